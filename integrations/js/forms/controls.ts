@@ -1,28 +1,24 @@
 import { isActive } from "../internal/focus.js";
-import { isObject } from "../internal/json.js";
+import { isObject, sameJson } from "../internal/json.js";
 import { all } from "../stores/store.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Field, type Interrupted } from "./field.js";
 import type { Form } from "./form.js";
 import { guard } from "./guards.js";
-import { Note, setAttribute, setEnabled } from "./marks.js";
+import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
+import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
-import { choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, setError, show, showChosen, type Control, type Parsed } from "./values.js";
+import {
+    choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, parseText, setError, show, showChosen, textOf, type Control, type Parsed,
+} from "./values.js";
+import { announceUpdate, isUpdating } from "./widgets.js";
 
-/* The controls whose value comes from a binding, not from a user who has typed before the document was open. */
-const bound = new WeakSet<Element>();
+/* The controls whose value comes from a binding, not from a user who has typed before the document was open, with their present field. */
+const bound = new WeakMap<Element, Field | undefined>();
 
-/** Whether the browser may have filled in the values of an earlier visit of the page. */
-function isRevisited(): boolean {
-    return ["reload", "back_forward"].includes((performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ?? "");
-}
-
-/** Whether the user has made a choice in a control that has never been bound. */
-function isChosenEarly(control: Control): boolean {
-    return !bound.has(control) && isChoice(control) && globalThis.CSS?.supports?.("selector(:user-valid)") && control.matches(":user-valid, :user-invalid");
-}
+export const isBound = (control: Element): boolean => bound.get(control) !== undefined;
 
 /** The controls of a form that have one name. */
 export class ControlField extends Field {
@@ -40,51 +36,88 @@ export class ControlField extends Field {
     #choices: readonly unknown[] | undefined;
     #message = "";
     #text: TextControl | undefined;
+    /* Whether the first refresh must leave the text alone. Setting it again would lose a composition, or the point of "12." */
+    #keepsEarlyText = false;
 
     constructor(private readonly form: Form, name: string, readonly controls: readonly Control[]) {
         super(form, name);
-        // Inside a label, a note would become part of the control's name.
-        const insert = (note: Element) => (controls.at(-1)!.closest("label") ?? controls.at(-1)!).after(note);
+        const insert = (note: Element) => insertAfter(controls.at(-1)!, note);
         this.#error = new Note("error", controls, () => form.noteFor("error", name), insert);
         this.#editors = new Note("editor", controls, () => form.noteFor("editor", name), insert);
-        const early = controls.find((control) => !bound.has(control) && isTyping(control) && control.value !== "" && control.value !== control.defaultValue);
+        const fresh = controls.filter((control) => !bound.has(control));
+        const early = fresh.find(isTypedEarly);
         this.#control = early ?? controls.find((control) => control.type !== "output") ?? controls[0]!;
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
-        const chosen = controls.some(isChosenEarly) ? chosenIn(controls) : [];
+        const chosen = fresh.some(isChosenEarly) ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) } : undefined;
         controls.forEach((control) => this.#listen(control));
         this.#markThreads();
+        this.#closed.signal.addEventListener("abort", form.source.watch(name, () => this.refresh()));
+        this.#keepsEarlyText = early !== undefined;
         this.refresh();
+        this.#keepsEarlyText = false;
         const active = controls.find(isActive);
         if (active) {
             this.enter(active);
         }
         if (early) {
-            this.#keepEarly(early as HTMLInputElement, text);
-        }
-        if (chosen.some((each) => !chosenIn(controls).includes(each))) {
-            form.page.unsaved.giveBack({ name, text: chosen.join("\n") });
+            this.#keepEarlyText(early, text);
+        } else if (chosen) {
+            this.#keepEarlyChoice(chosen.now, chosen.rendered);
         }
         form.page.add(this);
-        if (active === this.#control && active.value === text && selectionStart != null) {
+        if (active === this.#control && active.value === text && selectionStart != null && (active as HTMLInputElement).selectionStart !== selectionStart) {
             (active as HTMLInputElement).setSelectionRange(selectionStart, selectionEnd);
         }
     }
 
-    /* The user has typed without seeing the stored value, so the text replaces that only after they have confirmed it. */
-    #keepEarly(control: HTMLInputElement, text: string): void {
-        if (control.value === text) {
+    /* If the user has typed without seeing the stored value, the text replaces that only after they have confirmed it. */
+    #keepEarlyText(control: Control, text: string): void {
+        const stored = this.#text ? control.value : this.shown;
+        if (text === stored && !control.validity.badInput) {
             return;
         }
-        const replaces = control.value !== "" && control.value !== control.defaultValue || isRevisited();
+        const [slot, rendered] = [this.slot()!, asRendered(control).value];
+        const wasSeen = stored === rendered || !this.#text && sameJson(parseText(rendered, control, slot), { value: slot.get() });
+        const isEdit = (wasSeen || stored === "") && !isRevisited();
         if (!this.#text) {
-            control.value = text;
-            this.type();
+            this.element ??= control;
+            this.beginTyping();
             if (!this.focused) {
-                return replaces ? this.hold([]) : this.commit();
+                return isEdit ? this.commit() : this.hold([]);
             }
-        } else if (replaces || !this.#text.replace(text)) {
-            this.form.page.unsaved.giveBack({ name: this.name, text });
+        } else if (!isEdit || !this.#text.replace(text)) {
+            this.giveBack(text);
         }
+    }
+
+    #keepEarlyChoice(chosen: readonly string[], rendered: readonly string[]): void {
+        const stored = chosenIn(this.controls);
+        if (sameJson(chosen, stored)) {
+            return;
+        }
+        if (sameJson(rendered, stored) && !isRevisited() && this.form.allows(this.name)) {
+            this.#showChosen(chosen);
+            this.#choose(this.#control);
+        } else if (chosen.some((each) => !stored.includes(each))) {
+            this.giveBack(chosen.join("\n"));
+        }
+    }
+
+    #choose(control: Control): void {
+        [this.#control, this.#choices] = [control, undefined];
+        this.choose((slot) => parse(this.controls, control, slot));
+    }
+
+    #showChosen(values: readonly string[]): void {
+        showChosen(this.controls, values);
+        this.#control = this.controls.find((control) => (control as HTMLInputElement).checked) ?? this.#control;
+        this.#choices = undefined;
+        announceUpdate(this.#control);
+    }
+
+    /** Whether a script has changed the value without an event. */
+    get changedSilently(): boolean {
+        return !this.typed && !this.#text && this.#control.type !== "output" && this.text !== this.shown;
     }
 
     #markThreads(): void {
@@ -105,10 +138,10 @@ export class ControlField extends Field {
     }
 
     #listen(control: Control): void {
-        bound.add(control);
+        bound.set(control, this);
         guard(control);
         const on = <E extends keyof HTMLElementEventMap>(event: E, listener: (event: HTMLElementEventMap[E]) => unknown) =>
-            (control as HTMLElement).addEventListener(event, listener, { signal: this.#closed.signal });
+            (control as HTMLElement).addEventListener(event, (fired) => isUpdating(control) || listener(fired), { signal: this.#closed.signal });
         const typed = () => {
             if (!this.#text && !isChoice(control)) {
                 this.#control = control;
@@ -118,8 +151,8 @@ export class ControlField extends Field {
         on("input", typed);
         on("change", ({ isTrusted }) => {
             if (isChoice(control)) {
-                [this.#control, this.#choices] = [control, undefined];
-                return this.choose((slot) => parse(this.controls, control, slot));
+                // A widget may report what the binding has shown, which is nothing if the stored value has no option.
+                return !isTrusted && !this.typed && chosenIn(this.controls).join("\n") === this.shown || this.#choose(control);
             }
             // Scripts and autofill may send no `input` before.
             if (!this.typed && control.value !== this.shown) {
@@ -135,8 +168,8 @@ export class ControlField extends Field {
             this.keyPressed(event);
             if (isDate(control) && editsDate(event)) {
                 // An incomplete date causes no `input`.
-                this.#byKey = true;
-                typed();
+                [this.#control, this.#byKey] = [control, true];
+                this.beginTyping();
             }
         });
         on("focusin", () => this.enter(control));
@@ -150,12 +183,15 @@ export class ControlField extends Field {
 
     protected override set text(text: string) {
         if (isChoice(this.#control)) {
-            showChosen(this.controls, text === "" ? [] : text.split("\n"));
-            this.#control = this.controls.find((control) => (control as HTMLInputElement).checked) ?? this.#control;
-            this.#choices = undefined;
+            this.#showChosen(text === "" ? [] : text.split("\n"));
         } else if (this.#control.value !== text) {
             this.#control.value = text;
+            announceUpdate(this.#control);
         }
+    }
+
+    protected override get chosen(): boolean {
+        return isChoice(this.#control);
     }
 
     protected override get string(): string | undefined {
@@ -208,7 +244,7 @@ export class ControlField extends Field {
         const control = this.controls[0]!;
         if (this.#text?.text !== (text ?? undefined) && (this.#text || isTextControl(control))) {
             if (this.typed) {
-                this.form.page.unsaved.giveBack({ name: this.name, text: this.text });
+                this.giveBack(this.text);
             }
             this.#text?.close();
             this.#text = text ? new TextControl(control as HTMLInputElement, text, (edit) => this.#editText(edit)) : undefined;
@@ -232,19 +268,33 @@ export class ControlField extends Field {
     protected override showStored(slot: Slot, changed: boolean): void {
         const { controls } = this;
         const sameChoices = () => choiceStates(controls).length === this.#choices?.length && choiceStates(controls).every((each, i) => each === this.#choices![i]);
-        if (!this.#text && (changed || !isChoice(controls[0]!) || !sameChoices())) {
+        if (this.#keepsEarlyText) {
+            this.shown = textOf(this.#control, slot);
+        } else if (!this.#text && (changed || !isChoice(controls[0]!) || !sameChoices())) {
+            const before = this.text;
             show(controls, slot);
-            [this.shown, this.#choices, this.#byKey] = [this.#control.value, choiceStates(controls), false];
+            // A listener can add the option for a new value.
+            [this.#choices, this.#byKey] = [choiceStates(controls), false];
+            if (this.text !== before || changed && !this.writing) {
+                announceUpdate(this.#control);
+            }
+            this.shown = this.text;
         }
     }
 
     override discard(): void {
         this.#choices = undefined;
         super.discard();
+        // The reset of a form empties the inputs that a widget has added.
+        announceUpdate(this.#control);
     }
 
     protected override showState(enabled: boolean, error: string): void {
+        const wasDisabled = this.#control.hasAttribute("disabled");
         this.controls.forEach((control) => control.type === "output" || setEnabled(control, enabled));
+        if (this.#control.hasAttribute("disabled") !== wasDisabled) {
+            announceUpdate(this.#control);
+        }
         if (error !== this.#message) {
             this.#message = error;
             this.#error.set(error);
@@ -262,6 +312,7 @@ export class ControlField extends Field {
 
     override close(): void {
         super.close();
+        this.controls.forEach((control) => bound.get(control) === this && bound.set(control, undefined));
         this.#closed.abort();
         this.#text?.close();
     }

@@ -1,24 +1,21 @@
 import { isActive, refocus } from "../internal/focus.js";
-import { isObject, sameJson } from "../internal/json.js";
+import { sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
-import { Visit } from "./focus.js";
+import { competes, INITIAL, isOutdated, next, type Effect, type EntryEvent } from "./entry.js";
+import { currentEvent, Visit } from "./focus.js";
 import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
+import { originOf } from "./origin.js";
 import type { Problem } from "./options.js";
-import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
+import { BLOCKED, UNFINISHED } from "./problems.js";
 import type { Scope } from "./scope.js";
+import { SentValues } from "./sent.js";
 import { isNode, type Slot } from "./sources.js";
-import { textOf, write, type Control, type Parsed } from "./values.js";
+import { hasPartialYear, textOf, write, type Control, type Parsed } from "./values.js";
 
 /** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
 export const snapshot = (value: unknown): unknown =>
     (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
-
-/** Whether an encoded operation has a value or a member name anywhere in it. */
-function mentions(json: unknown, value: unknown): boolean {
-    return sameJson(json, value) || typeof json === "object" && json !== null
-        && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
-}
 
 /** What a user was typing into a field whose binding has ended. */
 export interface Interrupted extends Kept {
@@ -29,30 +26,12 @@ export interface Interrupted extends Kept {
     readonly seen?: readonly unknown[];
 }
 
-/** One field of a node or a map, and the value that the user has entered for it. Subclasses connect it to controls. */
+/** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
 export abstract class Field {
-    /* Whether the user has entered a value that the document lacks. Nothing overwrites it. */
-    #typed = false;
-    /* Whether that value was refused, so that it is not written without a request. */
-    #refused = false;
-    /* Whether the user has been unable to edit it since they last did. */
-    #paused = false;
-    /* Whether it was chosen. */
-    #chosen = false;
-    /* Whether the field's object was missing at the last refresh, and this field has not created it since. */
-    #missing = false;
-    /* The value that was waiting when another user created that object, or changed the field. */
-    #own: string | undefined;
-    #problem: Problem | undefined;
-    #enabled = true;
-    #stored: unknown;
-    /* The stored value that the controls have last shown. For a rejected value, those before each edit that was pending. */
-    #seen: readonly unknown[] = [];
-    /* The latest edit. It has no text if it was typed into a string. */
-    #written: { readonly text: string | undefined; readonly value: unknown; readonly chosen: boolean; readonly seen: readonly unknown[] } | undefined;
-    /* The values of earlier edits on which the service has not decided yet. */
-    #corrected: unknown[] = [];
-    #writing = false;
+    #state = INITIAL;
+    readonly #sent = new SentValues();
+    /** Whether an edit of this field is running. */
+    protected writing = false;
     #visit: Visit | undefined;
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
@@ -64,6 +43,12 @@ export abstract class Field {
     /** The typed value, or the chosen ones in a line each. */
     protected abstract get text(): string;
     protected abstract set text(text: string);
+
+    /** Whether the entered value is a choice. */
+    protected abstract get chosen(): boolean;
+
+    /** The controls, as far as they are known. */
+    protected abstract readonly controls: readonly Element[];
 
     /** Returns the typed value in the type of the field; undefined if it is what the control showed before. */
     protected abstract parse(slot: Slot): Parsed | undefined;
@@ -89,8 +74,19 @@ export abstract class Field {
         return element;
     }
 
+    /** Whether the user has entered a value that the document lacks. Nothing overwrites it. */
     get typed(): boolean {
-        return this.#typed;
+        return this.#state.entry.kind !== "stored";
+    }
+
+    /** Whether the controls have the user's own text, which may be stored already. */
+    get showsInput(): boolean {
+        const { entry } = this.#state;
+        return entry.kind !== "stored" || entry.verbatim === true;
+    }
+
+    get #editing(): boolean {
+        return this.#state.enabled && this.#state.entry.kind === "editing";
     }
 
     get focused(): boolean {
@@ -99,13 +95,18 @@ export abstract class Field {
 
     /** Why the value is not in the document. */
     get problem(): Problem | undefined {
-        return this.#typed && !this.#enabled ? BLOCKED : this.#problem;
+        const { entry, enabled } = this.#state;
+        return this.typed && !enabled ? BLOCKED : entry.kind === "held" ? entry.problem : entry.notice;
     }
 
     /** Identifies the field in all clients of the document. */
     key(): string {
         const { source } = this.scope;
         return this.string ?? [source.structure, ...source.path(true), this.name].join("/");
+    }
+
+    hasKey(key: string): boolean {
+        return key.endsWith(this.string ?? this.name) && key === this.key();
     }
 
     /** Returns the names by which a rejection can refer to the field. */
@@ -149,31 +150,80 @@ export abstract class Field {
         return this.#visit;
     }
 
+    #advance(event: EntryEvent): readonly Effect[] {
+        const [state, effects] = next(this.#state, event);
+        this.#state = state;
+        return effects;
+    }
+
+    #perform(effects: readonly Effect[]): void {
+        for (const effect of effects) {
+            switch (effect.type) {
+                case "write":
+                    this.#writeTyped(effect.verbatim);
+                    break;
+                case "showStored": {
+                    const slot = this.slot();
+                    if (slot) {
+                        this.showStored(slot, effect.changed);
+                    }
+                    break;
+                }
+                case "showText":
+                    this.text = effect.text;
+                    break;
+                case "giveBack":
+                    this.giveBack(effect.text);
+                    break;
+                case "refocus":
+                    if (this.#editing) {
+                        this.#continueIn(this.element);
+                    }
+                    break;
+            }
+        }
+    }
+
+    #handle(event: EntryEvent): void {
+        this.#perform(this.#advance(event));
+        this.#show();
+    }
+
+    #show(): void {
+        const { problem, scope } = this;
+        this.showState(this.#state.enabled, problem ? scope.describe(problem) : "");
+        scope.page.unsaved.track(this);
+    }
+
     /** Call it when the user has finished a value without asking for it to be written. */
     protected leave(): void {
-        if (!this.#refused || this.#problem === UNFINISHED) {
-            this.finish();
-        }
+        this.#handle({ type: "leave" });
+    }
+
+    /** Writes what the user has typed, or shows why that is impossible. */
+    commit(): void {
+        this.#handle({ type: "enter" });
     }
 
     /** Like `commit`, for an action that is not about this field. A waiting value then replaces only one that the user has seen. */
     finish(): void {
-        // Lists add up.
-        if (!this.#refused || !this.#competes() || Array.isArray(this.#stored)) {
-            this.commit();
-        }
+        this.#handle({ type: "submit" });
     }
 
-    /* Whether the typed value hides a stored one that the controls have not shown. */
-    #competes(): boolean {
-        const stored = this.#stored;
-        return stored !== false && String((stored as string | undefined) ?? "") !== "" && !this.#seen.some((each) => sameJson(each, stored));
+    /** Call it when the window loses the focus. */
+    pause(): void {
+        this.#handle({ type: "blur" });
+    }
+
+    /** Call it when the page is hidden or ends. */
+    hide(): void {
+        this.#handle({ type: this.ready ? "hide" : "blur" });
     }
 
     /* Makes undo go back to a value that has arrived during the typing, and returns whether there is one. */
     #redirectUndo(): boolean {
         const slot = this.slot();
-        if (!slot || this.#seen.some((each) => sameJson(each, this.#stored))) {
+        if (!slot || !isOutdated(this.#state)) {
             return false;
         }
         undoOf(this.element)?.redirect(this.shown, textOf(this.element as Control | undefined, slot));
@@ -184,17 +234,29 @@ export abstract class Field {
         if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
-            if (this.#typed) {
+            if (this.typed) {
                 undoOf(target as Element)?.discarding(this.#redirectUndo());
             }
             this.discard();
         }
     }
 
-    /** Call it when the user has changed the typed value. */
+    /** Call it when the user begins to change the text. */
+    protected beginTyping(): void {
+        this.#handle({ type: "type" });
+    }
+
+    /** Call it when the user has changed the text. */
     protected type(): void {
-        [this.#chosen, this.#paused, this.#own] = [false, false, undefined];
-        this.#set(true, undefined);
+        const slot = this.slot();
+        // On the way to "125", the text "12" must not give way to a value that has arrived meanwhile. It does after an undo, whose event is synthetic.
+        const passes = isOutdated(this.#state) && currentEvent()?.isTrusted;
+        if (!slot || passes || this.parse(slot)) {
+            this.beginTyping();
+        } else {
+            this.#advance({ type: "revert" });
+            this.refresh();
+        }
     }
 
     /**
@@ -202,86 +264,29 @@ export abstract class Field {
      *
      * @param seen the stored values that they know of
      */
-    protected hold(seen = this.#seen): void {
-        this.#seen = seen;
-        this.#set(true, UNFINISHED, true);
-    }
-
-    #set(typed: boolean, problem: Problem | undefined, refused = false): void {
-        [this.#typed, this.#problem, this.#refused] = [typed, problem, refused];
-        this.#show();
-    }
-
-    #show(): void {
-        const { problem, scope } = this;
-        this.showState(this.#enabled, problem ? scope.describe(problem) : "");
-        scope.page.unsaved.track(this);
+    protected hold(seen = this.#state.seen): void {
+        this.#handle({ type: "restore", problem: UNFINISHED, seen });
     }
 
     /** Shows the stored value, unless the user is typing, and whether it may be edited. */
     refresh(): void {
         const slot = this.slot();
-        const wasEnabled = this.#enabled;
-        this.#enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
+        const enabled = this.accepts(slot) && slot !== undefined && !slot.fixed && this.scope.allows(this.name);
+        const whenEnabled = this.#advance({ type: "rights", enabled });
         const value = snapshot(slot?.get());
-        const changed = !sameJson(value, this.#stored);
-        this.#paused = this.#typed && (this.#paused || !this.#enabled || !wasEnabled);
-        if (slot) {
-            this.#keepApart(slot, changed, value);
-        }
-        this.#stored = value;
-        if (changed && !this.#writing && !(this.#written && sameJson(value, this.#written.value))) {
+        const changed = !sameJson(value, this.#state.stored);
+        const missing = slot ? slot.missing === true : this.#state.missing;
+        const text = this.typed ? this.text : "";
+        this.#perform(this.#advance({ type: "read", value, missing, isList: slot?.type === "array", text }));
+        if (changed && !this.writing && !this.#sent.isLatest(value)) {
             // These steps would replace the value of another user.
-            undoOf(this.element)?.[this.#typed ? "forgetEarlier" : "clear"]();
+            undoOf(this.element)?.[this.typed ? "forgetEarlier" : "clear"]();
         }
-        const waits = this.#problem === UNFINISHED || this.#problem === INCOMPLETE;
-        if (changed && this.#refused && this.#isStored()) {
-            [this.#typed, this.#problem, this.#refused] = [false, undefined, false];
-        } else if (changed && this.#refused && !waits && !this.focused && !this.unreadable) {
-            const text = this.#own ?? this.text;
-            [this.#typed, this.#problem, this.#refused, this.#own] = [false, undefined, false, undefined];
-            this.scope.page.unsaved.giveBack({ name: this.name, text });
-        } else if (this.#problem === INCOMPLETE && slot && !slot.missing) {
-            // Another user has created the object, perhaps with a value of this field.
-            this.#problem = UNFINISHED;
-        }
-        if (slot && !this.#typed) {
-            this.#seen = [value];
-            this.showStored(slot, changed);
+        this.#handle({ type: "compared", result: this.#compare(), changed, pinned: this.focused || this.unreadable !== undefined, text });
+        if (!this.typed) {
             undoOf(this.element)?.saved(this.shown);
         }
-        const unblocked = this.#enabled && !wasEnabled;
-        if (unblocked && (!this.#refused || this.#problem === BLOCKED)) {
-            [this.#problem, this.#refused] = [undefined, false];
-        }
-        if (this.#paused && this.ready && this.#competes() && !this.#isStored()) {
-            [this.#problem, this.#refused] = [UNFINISHED, true];
-        }
-        this.#show();
-        if (unblocked && this.#typed && !this.#refused) {
-            this.#continueIn(this.element);
-        }
-    }
-
-    /* Keeps a value that is not written apart from what another user stores in its field or object, who may undo that again. */
-    #keepApart(slot: Slot, changed: boolean, value: unknown): void {
-        const missing = slot.missing === true;
-        const held = this.#refused || this.#paused;
-        if (!missing && (this.#missing || changed && held && this.#own === undefined)) {
-            this.#own = held ? this.text : undefined;
-        } else if (missing && this.#own !== undefined) {
-            // A text counts as typed only if it differs from what was shown.
-            this.showStored(slot, true);
-            this.text = this.#own;
-            [this.#typed, this.#problem, this.#refused, this.#own] = [true, INCOMPLETE, true, undefined];
-        } else if (changed && !this.#typed) {
-            this.#own = undefined;
-        }
-        this.#missing = missing;
-        if (changed && this.#typed && this.#own !== undefined && slot.type === "array") {
-            // Writing the list would otherwise remove the choices of others.
-            this.text = [...new Set([...Array.isArray(value) ? value.map(String) : [], ...this.#own.split("\n")])].filter(Boolean).join("\n");
-        }
+        this.#perform(whenEnabled);
     }
 
     /* Lets the user go on typing. If they are elsewhere by now, only they can tell whether the value is complete. */
@@ -289,41 +294,43 @@ export abstract class Field {
         const focus = () => refocus(element) && (this.enter(element!), true);
         if (!focus()) {
             // A framework has yet to enable the control.
-            setTimeout(() => !this.#typed || this.#refused || !this.#enabled || focus() || this.hold());
+            setTimeout(() => !this.#editing || focus() || this.hold());
         }
     }
 
     /** Returns the typed value if it is valid. */
     entered(): { readonly value: unknown } | undefined {
         const slot = this.slot();
-        const parsed = this.#typed && slot ? this.parse(slot) ?? { value: slot.get() } : undefined;
+        const parsed = this.typed && slot ? this.parse(slot) ?? { value: slot.get() } : undefined;
         return parsed && "value" in parsed ? parsed : undefined;
     }
 
-    #isStored(): boolean {
+    #compare(): "equal" | "different" | "invalid" {
         const entered = this.entered();
-        return entered !== undefined && sameJson(snapshot(entered.value), snapshot(this.slot()?.get()));
+        return !entered ? "invalid" : sameJson(snapshot(entered.value), snapshot(this.slot()?.get())) ? "equal" : "different";
     }
 
     /** Whether the typed value needs nothing more from the user to be written. */
     get ready(): boolean {
-        return this.#enabled && !this.#refused && this.entered() !== undefined;
+        const entered = this.#editing ? this.entered() : undefined;
+        return entered !== undefined && !hasPartialYear(entered.value, this.element as Control | undefined, this.slot()!);
     }
 
-    /** Writes what the user has typed, or shows why that is impossible. */
-    commit(): void {
+    #writeTyped(keepsText: boolean): void {
         const slot = this.slot();
-        if (this.#typed && slot) {
-            // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
-            const parsed = this.parse(slot);
-            if (this.#enabled || !parsed) {
-                if (parsed && "value" in parsed) {
-                    this.#redirectUndo();
-                }
-                const problem = parsed && this.#write(slot, parsed, this.text);
-                this.#set(problem !== undefined, problem, problem !== undefined);
-                this.refresh();
+        // Typing and deleting again is no edit, and must not undo what another user has stored meanwhile.
+        const parsed = slot && this.parse(slot);
+        if (slot && (this.#state.enabled || !parsed)) {
+            if (parsed && "value" in parsed) {
+                this.#redirectUndo();
             }
+            const problem = parsed && this.#write(slot, parsed, this.text);
+            const verbatim = keepsText && parsed !== undefined && !problem;
+            if (verbatim) {
+                this.shown = this.text;
+            }
+            this.#advance({ type: "written", problem, verbatim });
+            this.refresh();
         }
     }
 
@@ -331,10 +338,9 @@ export abstract class Field {
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
         if (slot) {
-            [this.#chosen, this.#own] = [true, undefined];
-            const problem = this.#write(slot, parse(slot), this.text);
-            // The choice stays until the user has filled in the rest of its object.
-            this.#set(problem === INCOMPLETE, problem, problem === INCOMPLETE);
+            // The choice replaces a value that was held.
+            this.#advance({ type: "escape" });
+            this.#advance({ type: "chosen", problem: this.#write(slot, parse(slot), this.text) });
             this.refresh();
         }
     }
@@ -369,9 +375,9 @@ export abstract class Field {
 
     /** Runs an edit, and returns why it has failed. */
     protected edit(edit: () => void, text: string | undefined): Problem | undefined {
-        this.#writing = true;
+        this.writing = true;
         const problem = this.scope.attempt(this.name, edit);
-        this.#writing = false;
+        this.writing = false;
         if (!problem) {
             this.#wrote(text);
         }
@@ -379,52 +385,41 @@ export abstract class Field {
     }
 
     #wrote(text: string | undefined): void {
-        [this.#missing, this.#own] = [false, undefined];
-        if (this.#written && this.string === undefined) {
-            this.#corrected.push(this.#written.value);
-        }
-        const seen = [...new Set([...this.#written?.seen ?? [], ...this.#seen])];
-        this.#written = { text, value: snapshot(this.slot()?.get()), chosen: this.#chosen, seen };
+        this.#advance({ type: "sent" });
+        this.#sent.add({ text, value: snapshot(this.slot()?.get()), chosen: this.chosen, seen: this.#state.seen });
         this.scope.page.wrote(this);
     }
 
     /** Shows a problem that is not about a typed value. */
     protected complain(problem: Problem): void {
-        this.#set(this.#typed, problem, this.#refused);
+        this.#handle({ type: "notice", problem });
     }
 
     /** Drops what the user has typed. */
     discard(): void {
-        this.#own = undefined;
         this.#clearUnreadable();
-        this.#set(false, undefined);
+        this.#advance({ type: "escape" });
         this.refresh();
     }
 
     /** Call it when the service has decided on all edits. */
     settle(): void {
-        [this.#written, this.#corrected] = [undefined, []];
+        this.#sent.clear();
     }
 
-    #editsIn({ edits }: RejectedEdit): RejectedEdit["edits"] {
+    #operationsIn({ edits }: RejectedEdit): unknown[] {
         const structure = this.string ?? this.scope.source.structure;
-        return edits.filter(({ path }) => structure === "" || path.endsWith(`/${structure}`));
+        return edits.filter(({ path }) => structure === "" || path.endsWith(`/${structure}`)).map(({ operation }) => operation);
     }
 
     /** Returns whether a rejection has taken back the latest edit of this field. */
     isTakenBack(rejected: RejectedEdit): boolean {
-        return this.#written !== undefined && this.#editsIn(rejected).length > 0
-            && (this.string !== undefined || !sameJson(this.#written.value, snapshot(this.slot()?.get())));
+        return this.#sent.isTakenBack(this.#operationsIn(rejected), snapshot(this.slot()?.get()));
     }
 
     /** Returns whether a rejection is about an earlier value of this field, which the user has replaced since. */
     hasCorrected(rejected: RejectedEdit): boolean {
-        const key = this.name.split(".").at(-1);
-        const isFor = (operation: unknown, value: unknown) =>
-            mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value));
-        const index = this.#corrected.findIndex((value) => this.#editsIn(rejected).some(({ operation }) => isFor(operation, value)));
-        this.#corrected.splice(0, index + 1);
-        return index >= 0;
+        return this.#sent.hasCorrected(this.#operationsIn(rejected), this.name.split(".").at(-1)!);
     }
 
     /**
@@ -433,31 +428,39 @@ export abstract class Field {
      */
     reject(problem: Problem, takenBack: boolean): void {
         this.refresh();
-        const text = takenBack && !this.#typed && (!this.#written?.chosen || this.slot()?.missing) ? this.#written?.text : undefined;
-        if (text !== undefined) {
-            [this.text, this.#seen] = [text, this.#written!.seen];
-        }
+        const sent = takenBack ? this.#sent.latest : undefined;
         if (takenBack) {
             this.settle();
         }
-        this.#set(this.#typed || text !== undefined, problem, this.#refused || text !== undefined);
+        if (sent?.text !== undefined && !this.typed && (!sent.chosen || this.slot()?.missing)) {
+            this.text = sent.text;
+            this.#handle({ type: "restore", problem, seen: sent.seen });
+        } else {
+            this.complain(problem);
+        }
     }
 
     /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
     clearRejection(): void {
-        if (!this.#refused) {
-            this.#set(this.#typed, undefined);
-        }
+        this.#handle({ type: "notice", problem: undefined });
+    }
+
+    /** Returns a text of this field as a value that does not go back into its control. */
+    protected detached(text: string): Kept {
+        return { name: this.name, text, ...originOf(this.controls) };
+    }
+
+    protected giveBack(text: string): void {
+        this.scope.page.unsaved.giveBack(this.detached(text));
     }
 
     /** Returns the typed value with what is needed to find its field again. */
     kept(): Kept {
-        const { source } = this.scope;
-        const text = this.#own ?? this.text;
+        const { own } = this.#state;
+        const value = this.detached(own ?? this.text);
         // In the next control, nothing would tell that the value hides that of another user.
-        const competes = this.#competes();
-        return source.removed() || competes && this.#own !== undefined ? { name: this.name, text }
-            : { name: this.name, text, key: this.key(), context: competes ? undefined : this.context() };
+        const hides = competes(this.#state);
+        return this.scope.source.removed() || hides && own !== undefined ? value : { ...value, key: this.key(), context: hides ? undefined : this.context() };
     }
 
     /** Returns a text that differs if the value has changed, or if the key now belongs to another row. */
@@ -466,13 +469,13 @@ export abstract class Field {
     }
 
     /** Takes over a value that was typed into another binding of the field, and returns whether it could. */
-    resume({ text, problem, element, seen = this.#seen }: Interrupted): boolean {
-        if (this.#typed || this.string !== undefined) {
+    resume({ text, problem, element, seen = this.#state.seen }: Interrupted): boolean {
+        if (this.typed || this.string !== undefined) {
             return false;
         }
-        [this.text, this.#seen] = [text, seen];
-        this.#set(true, problem, problem !== undefined);
-        if (problem && this.#isStored()) {
+        this.text = text;
+        this.#handle({ type: "restore", problem, seen });
+        if (problem && this.#compare() === "equal") {
             this.discard();
         } else if (element) {
             this.#continueIn(this.successorOf(element));
@@ -482,13 +485,14 @@ export abstract class Field {
 
     close(): void {
         const { scope } = this;
+        const { entry, enabled, seen } = this.#state;
         const slot = this.slot();
-        const parsed = this.#typed && slot ? this.parse(slot) : undefined;
-        if (this.#typed && (parsed || !slot)) {
-            const element = this.focused || !this.#enabled || isActive(this.element) ? this.element : undefined;
-            const problem = this.#refused && this.#problem !== BLOCKED ? this.#problem : undefined;
-            const valid = slot && parsed && "value" in parsed && !problem && this.#enabled;
-            scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen: this.#seen }, () => {
+        const parsed = this.typed && slot ? this.parse(slot) : undefined;
+        if (this.typed && (parsed || !slot)) {
+            const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
+            const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
+            const valid = slot && parsed && "value" in parsed && !problem && enabled;
+            scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen }, () => {
                 this.#clearUnreadable();
                 return valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value));
             });
@@ -496,9 +500,9 @@ export abstract class Field {
         // The next binding can be for another record.
         undoOf(this.element)?.clear();
         this.#visit?.end();
-        [this.#visit, this.#enabled] = [undefined, true];
+        [this.#visit, this.#state] = [undefined, INITIAL];
         scope.page.remove(this);
-        this.#set(false, undefined);
+        this.#show();
         this.setEditors([]);
     }
 }

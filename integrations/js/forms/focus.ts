@@ -1,27 +1,43 @@
 // Tells whether the user has left a control, or the page has only moved it or lost the focus itself.
 
-import { isActive, refocus } from "../internal/focus.js";
+import { activeElement, isActive, refocus } from "../internal/focus.js";
 
 const EXPANDED = '[aria-expanded="true"], [role="combobox"][aria-expanded="true"] *';
+const SEGMENT = '[role="spinbutton"]:not(input)';
+
+/** Returns the event whose listeners are running. */
+export const currentEvent = (): Event | undefined => globalThis.document?.defaultView?.event;
+
+/** Returns the group of segments, such as day, month and year, if an element is one of them or selects them all. */
+export function segmentsOf(element: HTMLElement | null | undefined): HTMLElement | undefined {
+    const isSegment = element?.matches?.(SEGMENT) || element?.isContentEditable && element.querySelector(SEGMENT);
+    return isSegment ? element!.closest<HTMLElement>('[role="group"]') ?? element! : undefined;
+}
 
 function moves({ addedNodes, removedNodes }: MutationRecord, element: Element): boolean {
     return [...addedNodes, ...removedNodes].some((node) => node.contains(element));
 }
 
-/** The stay of the user in one control. */
+/** The stay of the user in one control, or in one group of segments. */
 export class Visit {
     readonly #observer = new MutationObserver((records) => this.#check(records));
     readonly #ended = new AbortController();
     /** Whether the control showed a popup, such as a list of suggestions, when the latest key was pressed. */
     expanded = false;
+    /** The control, or its group. */
+    readonly area: HTMLElement;
 
     /** @param left is called once, when the user has left the control */
     constructor(readonly element: HTMLElement, private readonly left: () => void) {
+        this.area = segmentsOf(element) ?? element;
         // Some browsers take the focus from a moved element without an event.
         this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
         // The control's own listener may close the popup.
         element.addEventListener("keydown", () => (this.expanded = element.matches(EXPANDED)), { ...this.signalled, capture: true });
-        element.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
+        this.area.addEventListener("focusout", ({ relatedTarget, isTrusted }) => {
+            if (segmentsOf(relatedTarget as HTMLElement | null) === this.area) {
+                return;
+            }
             if (relatedTarget || !isTrusted) {
                 this.#leave();
             } else {
@@ -39,7 +55,7 @@ export class Visit {
     #check(records: readonly MutationRecord[], blurred = false): void {
         const { element } = this;
         // The element stays active while the user is in another window.
-        if (this.#ended.signal.aborted || isActive(element)) {
+        if (this.#ended.signal.aborted || isActive(element) || segmentsOf(activeElement(element.ownerDocument)) === this.area) {
             return;
         }
         if (!element.isConnected) {

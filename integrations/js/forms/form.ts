@@ -1,16 +1,19 @@
 import { all, type Unsubscribe } from "../stores/store.js";
 import { Buttons } from "./buttons.js";
-import { ControlField } from "./controls.js";
+import { ControlField, isBound } from "./controls.js";
 import { Note, removeCopies } from "./marks.js";
 import type { FormOptions, Problem } from "./options.js";
+import { originOf } from "./origin.js";
+import { isChosenEarly, isTypedEarly, reset } from "./rendered.js";
 import { Rows } from "./rows.js";
 import { Scope } from "./scope.js";
+import { isPassword, isSecret, markPassword } from "./secrets.js";
 import { valueSource, type Source } from "./sources.js";
-import type { Control } from "./values.js";
+import { chosenIn, type Control } from "./values.js";
 
 const NAMED = ":is([name], [data-name]):not([data-unbound])";
 const CONTROLS = `:is(input, textarea, select, output)${NAMED}`;
-const UNBOUND_TYPES = new Set(["hidden", "submit", "reset", "button", "image", "file", "password"]);
+const UNBOUND_TYPES = new Set(["submit", "reset", "button", "image", "file"]);
 /* The inputs that MUI, Vuetify and Angular Material hide behind their choices. These neither show nor report their values. */
 const HIDDEN_BY_LIBRARIES = "input[aria-hidden=true], .PrivateSwitchBase-input, :is(.v-selection-control, .v-select, .v-autocomplete) input, "
     + ".mdc-checkbox__native-control, .mdc-radio__native-control";
@@ -18,6 +21,12 @@ const HIDDEN_BY_LIBRARIES = "input[aria-hidden=true], .PrivateSwitchBase-input, 
 const RELEVANT = `${NAMED}, option, [data-rows], [data-add], [data-remove], [data-move], [data-set]`;
 
 const forms = new WeakMap<Element, Form>();
+/* By the roots of forms. Some pages reveal a password by replacing its input with another of the same name. */
+const passwordNames = new WeakMap<Element, Set<string>>();
+
+const nameOf = (element: Element) => element.getAttribute("data-name") ?? element.getAttribute("name") ?? "";
+/* A widget may hide the input that it stands for. */
+const isIgnored = (control: Control) => UNBOUND_TYPES.has(control.type) || control.type === "hidden" && !control.hasAttribute("data-bound");
 
 /** Returns the form that an element belongs to. What is inside a list of rows belongs only to the forms of these rows. */
 function formOf(element: Element | null, self = true): Form | undefined {
@@ -62,19 +71,28 @@ export class Form extends Scope {
         this.#buttons = new Buttons(this);
         forms.set(root, this);
         formOf(root.parentElement, false)?.scan();
-        const observer = new MutationObserver((records) => records.some((record) => this.#matters(record)) && this.scan());
-        observer.observe(root, { subtree: true, childList: true, attributeFilter: ["name", "data-name", "value"] });
+        const observer = new MutationObserver((records) => {
+            records.forEach(({ attributeName, oldValue, target }) => attributeName === "type" && oldValue === "password" && markPassword(target as Element));
+            if (records.some((record) => this.#matters(record))) {
+                this.scan();
+            }
+        });
+        observer.observe(root, { subtree: true, childList: true, attributeFilter: ["name", "data-name", "value", "type"], attributeOldValue: true });
         if (root.matches("form[id]")) {
             observer.observe(root.getRootNode(), { subtree: true, childList: true });
         }
         const closed = new AbortController();
         root.addEventListener("submit", (event) => this.#submit(event), { capture: true, signal: closed.signal });
-        root.addEventListener("reset", (event) => {
-            // The default values of the controls are not those of the document.
-            event.preventDefault();
-            this.discard();
+        if (!list) {
+            (root.closest("form") ?? root).addEventListener("reset", (event) => this.#reset(event), closed);
+        }
+        root.addEventListener("change", ({ target }) => {
+            const control = target as Control;
+            if (control.type === "hidden" && control.matches(NAMED) && !isBound(control)) {
+                this.#warn(nameOf(control), control, () => "it is hidden and lacks data-bound");
+            }
         }, closed);
-        this.#unsubscribe = all(source.watch(() => this.refresh()), () => observer.disconnect(), () => closed.abort());
+        this.#unsubscribe = all(() => observer.disconnect(), () => closed.abort());
         this.scan();
         this.page.open(this);
     }
@@ -84,9 +102,13 @@ export class Form extends Scope {
         return new Form(element, valueSource(node, this.options.formats), this.options, list);
     }
 
-    #matters({ type, target, addedNodes, removedNodes }: MutationRecord): boolean {
+    #matters({ type, attributeName, target, addedNodes, removedNodes }: MutationRecord): boolean {
         const has = (selector: string) => contains(addedNodes, selector) || contains(removedNodes, selector);
         const element = target.nodeType === 1 ? target as Element : null;
+        // The value of a hidden input is its attribute.
+        if (attributeName === "value" && (target as Control).type === "hidden") {
+            return false;
+        }
         return formOf(element, false) === this ? type === "attributes" || has(RELEVANT)
             : !this.root.contains(target) && (has("[form]") || element?.closest("select[form]") != null);
     }
@@ -105,9 +127,11 @@ export class Form extends Scope {
     /** Binds the controls and rows that the element has now. */
     scan(): void {
         const named = new Map<string, Control[]>();
-        for (const control of this.root.matches("input, textarea") ? [this.root as Control] : this.own<Control>(CONTROLS)) {
-            const name = control.getAttribute("data-name") ?? control.name;
-            if (UNBOUND_TYPES.has(control.type) || name === "" && control !== this.root) {
+        const found = this.root.matches("input, textarea") ? [this.root as Control] : this.own<Control>(CONTROLS);
+        const passwords = this.#findPasswords(found);
+        for (const control of found) {
+            const name = nameOf(control);
+            if (isIgnored(control) || (name === "" || passwords.has(name)) && control !== this.root) {
                 continue;
             }
             if (this.source.slot(name)) {
@@ -120,7 +144,7 @@ export class Form extends Scope {
             if (element.localName.includes("-") || element.matches(HIDDEN_BY_LIBRARIES)) {
                 // Other custom elements, such as icons, have names as well.
                 const isControl = () => element.localName === "input" || "formAssociated" in element.constructor || element.matches("[role=combobox], [role=radiogroup]");
-                this.#warn(element.getAttribute("data-name") ?? element.getAttribute("name")!, element,
+                this.#warn(nameOf(element), element,
                     () => isControl() && "it belongs to a component library. Bind it with useField or thalwegField");
             }
         }
@@ -128,6 +152,10 @@ export class Form extends Scope {
             const controls = named.get(name);
             if (controls?.length !== field.controls.length || controls.some((control, i) => control !== field.controls[i])) {
                 this.#fields.delete(name);
+                if (passwords.has(name) && field.typed) {
+                    // Closing would write the text.
+                    field.discard();
+                }
                 field.close();
             }
         }
@@ -145,6 +173,35 @@ export class Form extends Scope {
         this.list?.findRowButtons(this);
         this.#buttons.find();
         this.refresh();
+    }
+
+    /* Returns the names that this element's inputs for passwords have or have had. */
+    #findPasswords(controls: readonly Control[]): ReadonlySet<string> {
+        const names = passwordNames.get(this.root) ?? new Set();
+        for (const control of controls.filter((each) => each !== this.root && isPassword(each))) {
+            // Pages also use this hint to turn off autofill in ordinary inputs.
+            if (control.type !== "password" && !names.has(nameOf(control))) {
+                this.#warn(nameOf(control), control, () => "its type or autocomplete has marked it as a password");
+            }
+            passwordNames.set(this.root, names.add(nameOf(control)));
+        }
+        return names;
+    }
+
+    warnOfSilentChanges(): void {
+        for (const [name, field] of this.#fields) {
+            if (field.changedSilently) {
+                this.#warn(name, field.controls[0]!, () => "a script has changed its value without a native change event. See \"Widgets\" in the manual's details of forms");
+            }
+        }
+    }
+
+    /** Returns to the user what they have entered inside an element that will never be bound. */
+    giveBackEarly(element: Element): void {
+        for (const control of element.querySelectorAll<Control>(CONTROLS)) {
+            const text = isTypedEarly(control) ? control.value : isChosenEarly(control) ? chosenIn([control]).join("\n") : "";
+            this.page.unsaved.giveBack({ name: nameOf(control), text, ...originOf([control]) });
+        }
     }
 
     /* What users enter there would be lost. The control may still get a form of its own in this turn, or its class. */
@@ -180,6 +237,28 @@ export class Form extends Scope {
         this.#visit((form) => form.#fields.forEach((field) => field.discard()));
     }
 
+    /* The default values of bound controls are not those of the document, so this replaces the browser's reset. */
+    #reset(event: Event): void {
+        if (!event.defaultPrevented) {
+            event.preventDefault();
+            const { hasSingleFields } = this.page;
+            const form = event.target as HTMLFormElement;
+            // A control with the name "elements" hides the property.
+            for (const control of Reflect.get(Object.getPrototypeOf(form) as object, "elements", form) as Iterable<Control & { formResetCallback?(): void }> ?? []) {
+                // The controls of single fields are not known, but they have no name.
+                if (isBound(control) || hasSingleFields && nameOf(control) === "" && !control.hasAttribute("data-unbound") && !isSecret(control)) {
+                    continue;
+                }
+                if (control.matches("input, textarea, select, output")) {
+                    reset(control);
+                } else {
+                    control.formResetCallback?.();
+                }
+            }
+        }
+        this.discard();
+    }
+
     #submit(event: SubmitEvent): void {
         this.typed().forEach((field) => field.finish());
         // The Enter key would load the page again.
@@ -197,7 +276,7 @@ export class Form extends Scope {
         this.#buttons.refresh();
     }
 
-    refreshAll(): void {
+    override refreshAll(): void {
         this.#visit((form) => form.refresh());
     }
 

@@ -1,5 +1,6 @@
 // Keeps the browser from putting outdated values into controls, which would then count as entered.
 
+import { isSecret } from "./secrets.js";
 import { ControlUndo } from "./undo.js";
 import type { Control } from "./values.js";
 
@@ -39,6 +40,8 @@ export function guard(element: Element | undefined): void {
     if (element?.matches("input, textarea, select") && !guarded.has(element)) {
         const control = element as HTMLInputElement;
         guarded.set(control, TEXT_TYPES.has(control.type) ? new ControlUndo(control) : undefined);
+        // The attributes that tell this can change later.
+        isSecret(control);
         preventRestoring(control);
     }
 }

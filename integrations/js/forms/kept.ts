@@ -15,6 +15,10 @@ const PATIENCE_MILLIS = 2000;
 export interface Kept {
     readonly name: string;
     readonly text: string;
+    /** That of its control. */
+    readonly label?: string | undefined;
+    /** Whether it must be neither stored on the device nor shown outside its control. */
+    readonly secret?: boolean | undefined;
     /** That of its field, unless the field is gone or the value must not return to it. */
     readonly key?: string | undefined;
     /** That of its field. The value returns to the control only if this is still the same. */
@@ -25,7 +29,8 @@ const isKept = (value: unknown): value is Kept => isObject(value) && typeof valu
 
 function parse(record: string | null): Kept[] {
     try {
-        return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept).map(({ name, text, key, context }) => ({ name, text, key, context }));
+        return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept)
+            .map(({ name, text, label, key, context }) => ({ name, text, label: typeof label === "string" ? label : undefined, key, context }));
     } catch {
         return [];
     }
@@ -87,7 +92,7 @@ export class KeptValues {
             if (values.length === 0) {
                 storage.removeItem(prefix + this.#id);
             } else {
-                storage.setItem(prefix + this.#id, JSON.stringify(values, ["name", "text", "key", "context"]));
+                storage.setItem(prefix + this.#id, JSON.stringify(values, ["name", "text", "label", "key", "context"]));
             }
             this.#written = values.length > 0;
             return true;

@@ -37,14 +37,20 @@ export function setAttribute(element: Element, name: string, value: string): voi
 }
 
 /** Returns the element that gives a value back to its author. */
-export function returnedNote({ text, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
+export function returnedNote({ text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
     const note = markAdded(Object.assign(document.createElement("p"), { className: "thalweg-returned" }));
     const quote = Object.assign(document.createElement("q"), { textContent: text });
     quote.style.whiteSpace = "pre-wrap";
     note.setAttribute("role", "alert");
-    note.append(describe(RETURNED), " ", quote, " ",
+    note.append(describe(RETURNED), " ", quote, label ? ` (${label}) ` : " ",
         Object.assign(document.createElement("button"), { type: "button", textContent: describe(DISMISS), onclick: dismiss }));
     return note;
+}
+
+/** Inserts a note after a control and its label. Inside, it would be part of the name, and between them it would break styles. */
+export function insertAfter(control: Element, note: Element): void {
+    const following = control.nextElementSibling as HTMLLabelElement | null;
+    (control.closest("label") ?? (control.id && following?.htmlFor === control.id ? following : control)).after(note);
 }
 
 /** A text that describes some controls. It is in the page's own element for it, or else in a new one. */

@@ -6,11 +6,13 @@ import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
 import type { Field } from "./field.js";
 import type { Form } from "./form.js";
+import { FieldLookup } from "./lookup.js";
 import { returnedNote } from "./marks.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { isDraft, Unsaved } from "./unsaved.js";
+import { afterGestures } from "./widgets.js";
 
 const WORKSPACE = "thalweg";
 const NAME = "field";
@@ -35,6 +37,7 @@ export class Page {
     /* The scopes with the option `editable`, whose result any change of the document can affect. */
     readonly #guarded = new Set<Scope>();
     readonly #fields = new Set<Field>();
+    readonly #lookup = new FieldLookup(this.#fields);
     /* The fields with edits that the service may still reject. */
     readonly #pending = new Set<Field>();
     /* The fields that show a rejection. */
@@ -83,6 +86,7 @@ export class Page {
             this.#presence() && watchPresence(container, NAME, () => this.#showEditorsSoon()),
             typedValuesOf(container).subscribe(() => this.#showReturnedSoon()),
             this.unsaved.watch(),
+            afterGestures(() => this.#forms().forEach((form) => form.warnOfSilentChanges())),
         );
     }
 
@@ -97,17 +101,19 @@ export class Page {
 
     add(field: Field): void {
         this.#fields.add(field);
+        this.#lookup.invalidate();
         this.unsaved.offer(field);
         this.#showEditorsSoon();
     }
 
     remove(field: Field): void {
         [this.#fields, this.#pending, this.#rejected, this.#occupied].forEach((fields) => fields.delete(field));
+        this.#lookup.invalidate();
         this.focus(field, false);
     }
 
     #changed(): void {
-        this.#guarded.forEach((scope) => scope.refresh());
+        this.#guarded.forEach((scope) => scope.checkEditable());
         // The key of a row without an identifier changes when the row moves.
         this.#publish();
         if ([...this.#occupied].some(([field, key]) => field.key() !== key)) {
@@ -147,9 +153,18 @@ export class Page {
         }
     }
 
+    #forms(): Form[] {
+        return [...this.#scopes].filter((scope): scope is Form => "root" in scope);
+    }
+
+    /** Whether a framework renders the control of some field. */
+    get hasSingleFields(): boolean {
+        return this.#forms().length < this.#scopes.size;
+    }
+
     /* Returns the form that shows what belongs to no control. */
     #reporter(): Form | undefined {
-        const forms = [...this.#scopes].filter((scope): scope is Form => "root" in scope);
+        const forms = this.#forms();
         return forms.find((form) => form.noteFor("error", "")) ?? forms.find((form) => form.root.localName === "form");
     }
 
@@ -232,7 +247,8 @@ export class Page {
             names.set(value, (names.get(value) ?? new Set<string>()).add(name.slice(0, MAX_NAME_LENGTH) || "?"));
         }
         const previous = this.#occupied;
-        this.#occupied = new Map(names.size === 0 ? [] : Array.from(this.#fields, (field) => [field, field.key()] as const).filter(([, key]) => names.has(key)));
+        const keys = [...names.keys()].filter((key) => typeof key === "string");
+        this.#occupied = new Map(keys.flatMap((key) => this.#lookup.find(key).map((field) => [field, key] as const)));
         previous.forEach((_, field) => this.#occupied.has(field) || field.setEditors([]));
         this.#occupied.forEach((key, field) => field.setEditors([...names.get(key)!]));
     }

@@ -8,7 +8,7 @@ import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
 import type { Form } from "./form.js";
 import { markAdded, setEnabled } from "./marks.js";
 import { invalidArgument } from "./scope.js";
-import { isNode } from "./sources.js";
+import { identifierOf, isNode } from "./sources.js";
 
 type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAtEnd(content: unknown): void };
 
@@ -51,6 +51,8 @@ export class Rows {
     readonly #buttons = new Map<Form, Element[]>();
     readonly #closed = new AbortController();
     readonly #template: HTMLTemplateElement;
+    /* The rows that came with the page, until the first refresh. */
+    readonly #rendered: HTMLElement[];
     #array: ArrayNode | undefined;
     #unwatch: Unsubscribe | undefined;
 
@@ -66,6 +68,8 @@ export class Rows {
         if (!this.#template.content.firstElementChild) {
             throw invalidArgument(`the template of the rows "${this.name}" must have an element`);
         }
+        this.#rendered = [...element.querySelectorAll<HTMLElement>(":scope > [data-row]")];
+        this.#closed.signal.addEventListener("abort", form.source.watch(this.name, () => this.refresh()));
         form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
     }
 
@@ -89,7 +93,7 @@ export class Rows {
     refresh(): void {
         const value = this.form.source.slot(this.name)?.get();
         const array = isNode(value) && Array.isArray(value) ? value as unknown as ArrayNode : undefined;
-        if (array !== this.#array) {
+        if (array !== this.#array || this.#rendered.length > 0) {
             this.#unwatch?.();
             this.#array = array;
             this.#unwatch = array && watch(array, () => this.#arrange(), "nodeChanged");
@@ -98,8 +102,25 @@ export class Rows {
         this.refreshButtons(this.form);
     }
 
+    /* Binds the rendered rows where they are, because the user may be typing in one. */
+    #adopt(nodes: readonly unknown[]): void {
+        const unbound = new Map(nodes.filter(isNode).map((node) => [identifierOf(node), node]));
+        for (const root of this.#rendered.splice(0)) {
+            const node = unbound.get(root.dataset.row);
+            if (unbound.delete(root.dataset.row)) {
+                this.#rows.set(node, this.form.row(markAdded(root), node as unknown as TreeNode, this));
+            } else {
+                this.form.giveBackEarly(root);
+                root.remove();
+            }
+        }
+    }
+
     #arrange(): void {
         const nodes = Array.from(this.#array ?? []).filter((node) => isNode(node) && !Array.isArray(node));
+        if (this.#rendered.length > 0) {
+            this.#adopt(nodes);
+        }
         const present = new Set(nodes);
         this.#rows.forEach((row, node) => present.has(node) || this.#remove(node, row));
         const active = activeElement(this.element.ownerDocument);

@@ -26,6 +26,9 @@ export abstract class Scope {
     readonly container: Container;
     readonly part: string | undefined;
     readonly page: Page;
+    /* The latest answers of the option `editable`, and whether one has changed since `checkEditable`. */
+    readonly #answers = new Map<string, boolean>();
+    #answerChanged = false;
 
     /**
      * @param options its functions are read anew for each call
@@ -40,13 +43,36 @@ export abstract class Scope {
     /** Shows the present values and rights. */
     abstract refresh(): void;
 
+    /** The same, also inside rows. */
+    refreshAll(): void {
+        this.refresh();
+    }
+
+    /** Asks the option `editable` again, and refreshes only if an answer differs. */
+    checkEditable(): void {
+        if (!this.container.disposed) {
+            this.#answers.forEach((_, name) => this.#isEditable(name));
+        }
+        if (this.#answerChanged) {
+            this.#answerChanged = false;
+            this.refreshAll();
+        }
+    }
+
+    #isEditable(name: string): boolean {
+        const answer = this.options.editable?.(name, this.source.value) !== false;
+        this.#answerChanged ||= this.#answers.get(name) === !answer;
+        this.#answers.set(name, answer);
+        return answer;
+    }
+
     protected writable(): boolean {
         const { container, part } = this;
         return !container.disposed && !container.readOnly && (part === undefined || container.canEdit(part));
     }
 
     allows(name: string): boolean {
-        return this.writable() && this.options.editable?.(name, this.source.value) !== false;
+        return this.writable() && this.#isEditable(name);
     }
 
     /** Runs an edit of a field or a list, and returns why it has failed. */

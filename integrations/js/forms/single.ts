@@ -1,11 +1,12 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
 import { activeElement, isActive } from "../internal/focus.js";
-import { isObject } from "../internal/json.js";
+import { isObject, sameJson } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
-import { Field, snapshot } from "./field.js";
-import { type Visit } from "./focus.js";
+import { Field, snapshot, type Interrupted } from "./field.js";
+import { currentEvent, segmentsOf, type Visit } from "./focus.js";
 import { guard } from "./guards.js";
+import type { Kept } from "./kept.js";
 import type { BoundField, FieldOptions } from "./options.js";
 import { INVALID } from "./problems.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
@@ -21,12 +22,10 @@ function fits(slot: Slot | undefined): boolean {
     return slot?.type !== "handle" && (isNode(value) ? Array.isArray(value) : !isObject(value) || value.type !== "__fluid_handle__");
 }
 
-/** Returns the input in which the user is typing, unless the present event is a choice, such as that of a suggested value. */
-function typingControl(): Control | undefined {
-    const active = activeElement() as HTMLInputElement | undefined;
-    const event = active?.ownerDocument.defaultView?.event;
-    const chosen = /click|mouse|pointer|touch/.test(event?.type ?? "") || (event as KeyboardEvent | undefined)?.key === "Enter";
-    return active && isTyping(active) && !active.readOnly && !chosen ? active : undefined;
+/** Whether the present event is a choice, such as that of a suggested value. */
+function isChoosing(): boolean {
+    const event = currentEvent();
+    return /click|mouse|pointer|touch/.test(event?.type ?? "") || (event as KeyboardEvent | undefined)?.key === "Enter";
 }
 
 class ValueField extends Field {
@@ -37,6 +36,9 @@ class ValueField extends Field {
     editors: readonly string[] = [];
     error = "";
     protected override shown = "";
+    protected override chosen = false;
+    /* The value that an earlier binding has handed over. It tells about the control until the user enters that. */
+    #resumed: Kept | undefined;
     /* Whether the latest input was a typo in a number input. Vue empties that control before the user has left it. */
     #mistyped = false;
     /* What the control had after the latest input. When the binding ends, React has already put the next record's value into it. */
@@ -50,8 +52,22 @@ class ValueField extends Field {
         super(scope, name);
     }
 
+    protected override get controls(): readonly Element[] {
+        return this.element ? [segmentsOf(this.element) ?? this.element] : [];
+    }
+
+    protected override detached(text: string): Kept {
+        const value = super.detached(text);
+        return { ...value, label: value.label ?? this.#resumed?.label, secret: value.secret || this.#resumed?.secret };
+    }
+
+    override resume(interrupted: Interrupted): boolean {
+        this.#resumed = interrupted;
+        return super.resume(interrupted);
+    }
+
     override get text(): string {
-        const { input } = this;
+        const input = this.input instanceof Date && !this.control ? this.#converted(this.input)?.value ?? this.input : this.input;
         return this.#replaced ? this.#latest!.text : typeof input === "string" ? input : this.control?.value ?? (Array.isArray(input) ? input.join("\n") : String(input ?? ""));
     }
 
@@ -75,7 +91,7 @@ class ValueField extends Field {
         const visit = super.enter(element);
         if (visit) {
             guard(element);
-            element.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
+            visit.area.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
             if (isTyping(element)) {
                 element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
                 visit.signalled.signal?.addEventListener("abort", () => this.#waitFor(""));
@@ -124,6 +140,11 @@ class ValueField extends Field {
     protected override leave(): void {
         this.#noteUnreadable();
         super.leave();
+        const latest = this.#latest;
+        if (this.typed && this.input == null && latest?.value === "" && this.control?.value) {
+            // The user has emptied the control, and then searched in vain. The component may be about to drop that text.
+            setTimeout(() => this.typed && this.#latest === latest && this.control?.value === "" && this.finish());
+        }
     }
 
     override close(): void {
@@ -135,6 +156,7 @@ class ValueField extends Field {
     protected override type(): void {
         const [control, slot] = [this.control, this.slot()];
         this.#latest = control && slot && { value: control.value, text: this.text, parsed: this.parse(slot) };
+        this.chosen = false;
         super.type();
     }
 
@@ -143,20 +165,54 @@ class ValueField extends Field {
         this.#waitFor("");
     }
 
+    /* Returns the input or segment into which the user has typed a value. The one with the focus can belong to another field. */
+    #sourceOf(value: unknown): HTMLElement | undefined {
+        const active = activeElement();
+        if (!active || Array.isArray(value) || typeof value === "boolean" || isChoosing() || !(isTyping(active) ? !active.readOnly : segmentsOf(active))) {
+            return undefined;
+        }
+        const hasEvent = /input|change|key|paste|cut|composition/i.test(currentEvent()?.type ?? "");
+        return this.focused || hasEvent || active === this.control || (active as Control).value === String(value) ? active : undefined;
+    }
+
+    #converted(value: unknown): { readonly value: unknown } | undefined {
+        const slot = this.slot();
+        const parsed = slot && parseValue(value, undefined, slot);
+        return parsed && "value" in parsed ? parsed : undefined;
+    }
+
+    /* Some components also report the value that they were given. */
+    #isEcho(value: unknown, source: HTMLElement | undefined): boolean {
+        const type = currentEvent()?.type ?? "";
+        const isInput = source && (/input/i.test(type) || (source as Control).value === value && value !== this.shown);
+        if (isInput || this.typed && /key|change|blur|focus|submit/.test(type)) {
+            return false;
+        }
+        const given = this.typed ? this.entered() : { value: snapshot(this.slot()?.get()) };
+        // The decimal "12.50" comes back as 12.5.
+        return given !== undefined && (sameJson(this.#converted(value), given) || value === given.value
+            || typeof given.value === "string" && given.value !== "" && Number(given.value) === value);
+    }
+
     set(value: unknown): void {
-        const control = Array.isArray(value) || typeof value === "boolean" ? undefined : typingControl();
+        const source = this.#sourceOf(value);
+        if (!isChoosing() && this.#isEcho(value, source)) {
+            return this.#waitFor("");
+        }
+        const control = source && isTyping(source) ? source : undefined;
         [this.input, this.control] = [value, control];
         this.#mistyped = control?.type === "number" && control.validity.badInput && (value ?? "") === "";
         // A component need not report its focus.
         guard(activeElement());
-        if (control) {
-            this.enter(control);
+        if (source) {
+            this.enter(source);
             this.type();
         } else if (this.#isInvalidText(value)) {
             // A button that clears an input, or Enter in a combobox, passes a text that the user can go on to correct.
             this.type();
             this.commit();
         } else {
+            this.chosen = true;
             this.choose((slot) => parseValue(value, undefined, slot));
         }
         this.#waitFor("");
@@ -175,6 +231,10 @@ class ValueField extends Field {
         // A value from an earlier page or binding has had no input.
         const control = this.control ?? (element && isTyping(element) && element.value === input ? element : undefined);
         if (this.#mistyped && (input ?? "") === "" && !control?.validity.badInput) {
+            return { problem: INVALID };
+        }
+        // Components pass null while only some segments have a value.
+        if (input == null && segmentsOf(element)?.querySelector("[aria-valuenow]")) {
             return { problem: INVALID };
         }
         // An incomplete date or number has the same value as an empty control.
@@ -241,8 +301,8 @@ export class SingleField extends Scope {
     #read(): FieldState {
         const [field, slot] = [this.#field, this.source.slot(this.#name)];
         return {
-            value: field?.typed ? field.input : snapshot(slot?.get()),
-            text: field?.typed ? field.text : slot ? textOf(field?.control, slot) : "",
+            value: field?.showsInput ? field.input : snapshot(slot?.get()),
+            text: field?.showsInput ? field.text : slot ? textOf(field?.control, slot) : "",
             error: field?.error || undefined,
             editors: field?.editors ?? [],
             disabled: !slot || slot.fixed === true || !fits(slot) || !this.allows(this.#name),
@@ -255,7 +315,7 @@ export class SingleField extends Scope {
                 console.warn(`Thalweg cannot bind "${this.#name}" as a single field, because it has a node or a handle. Bind a SharedString with useInput.`);
             }
             const field = this.#field = new ValueField(this, this.#name, () => [...this.#listeners].forEach((each) => each()));
-            this.#unwatch = this.source.watch(() => field.refresh());
+            this.#unwatch = this.source.watch(this.#name, () => field.refresh());
             field.refresh();
             this.page.add(field);
             this.page.open(this);

@@ -1,10 +1,11 @@
 // Finds the value for the name of a control, in a tree or a map.
 
 import { isObject } from "../internal/json.js";
-import type { Unsubscribe } from "../stores/store.js";
+import { all, type Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { Reading } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
+import { watchKey } from "./keys.js";
 import type { Format, FormOptions, FormValue } from "./options.js";
 
 const PLACE = Symbol.for("thalweg.place");
@@ -73,7 +74,8 @@ export interface Source {
     fingerprint(): unknown;
     /** Whether the node has been removed, itself or with an ancestor. */
     removed(): boolean;
-    watch(listener: () => void): Unsubscribe;
+    /** Calls a listener when the value for a name may have changed. */
+    watch(name: string, listener: () => void): Unsubscribe;
 }
 
 /** Below a missing object whose type is unknown. */
@@ -203,13 +205,41 @@ function nodeSlot(node: Node, name: string, format: Format | undefined, prefix =
     return kind === "object" && name in node && typeof node[name] !== "function" ? { ...UNREACHABLE, format, get: () => node[name] } : undefined;
 }
 
+/** Watches each node on the way to a field, and the array that the field may have. */
+function watchField(node: Node, name: string, listener: () => void): Unsubscribe {
+    const value = node as unknown as FormValue;
+    const isMap = schemaOf(node).kind === "map";
+    const key = isMap || Object.hasOwn(node, name) ? name : name.split(".")[0]!;
+    if (!isMap && !Object.hasOwn(node, key)) {
+        // A getter can read anything.
+        return watch(value, listener);
+    }
+    const watchChild = () => {
+        const child = isMap ? (node as unknown as Keyed).get(key) : node[key];
+        return !isNode(child) ? undefined
+            : key === name ? watch(child as unknown as FormValue, listener, "nodeChanged") : watchField(child, name.slice(key.length + 1), listener);
+    };
+    let unwatchChild = watchChild();
+    return all(() => unwatchChild?.(), watchKey(value, key, () => {
+        unwatchChild?.();
+        unwatchChild = watchChild();
+        listener();
+    }));
+}
+
+/** Returns the value of a node's identifier field, if it has one. */
+export function identifierOf(node: Node): string | undefined {
+    const found = Object.entries(schemaOf(node).info ?? {}).find(([, field]) => field?.kind === "identifier");
+    return found && String(node[found[0]]);
+}
+
 function pathOf(node: Node, stable: boolean): string[] {
     const { parent, key } = node[PLACE]();
     if (!parent) {
         return [];
     }
-    const identifier = stable && typeof key === "number" ? Object.entries(schemaOf(node).info ?? {}).find(([, field]) => field?.kind === "identifier") : undefined;
-    return [...pathOf(parent, stable), String(identifier ? node[identifier[0]] : key)];
+    const identifier = stable && typeof key === "number" ? identifierOf(node) : undefined;
+    return [...pathOf(parent, stable), identifier ?? String(key)];
 }
 
 function topOf(node: Node): Node {
@@ -221,7 +251,7 @@ function topOf(node: Node): Node {
 const FIXED = { fingerprint: () => undefined, removed: () => false };
 
 export function valueSource(value: FormValue, formats: FormOptions["formats"]): Source {
-    const common = { ...FIXED, value, watch: (listener: () => void) => watch(value, listener) };
+    const common = { ...FIXED, value, watch: (name: string, listener: () => void) => watchKey(value, name, listener) };
     const given: unknown = value;
     if (isNode(given) && !Array.isArray(value)) {
         const root = topOf(given);
@@ -232,6 +262,7 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
             structure: given[PLACE]().tree ?? "",
             slot: (name) => nodeSlot(given, name, member(formats, name)),
             path: (stable) => pathOf(given, stable),
+            watch: (name, listener) => watchField(given, name, listener),
         };
     }
     const map = given as Keyed | undefined;

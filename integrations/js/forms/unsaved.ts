@@ -68,6 +68,10 @@ export class Unsaved {
     watch(): Unsubscribe {
         const page = globalThis.document as Document | undefined;
         const setHidden = (hidden: boolean) => {
+            if (hidden) {
+                // The user may never come back, and phones end hidden pages without an event.
+                [...this.#typed].forEach((field) => field.hide());
+            }
             this.#hidden = hidden;
             this.#keep();
         };
@@ -80,13 +84,13 @@ export class Unsaved {
         return all(
             on(page?.defaultView, "pagehide", (event) => {
                 this.#endInterruptions();
-                [...this.#typed].forEach((field) => field.ready && field.commit());
                 setHidden(true);
                 // Otherwise the lock ends with the page, which may still write its record.
                 if ((event as PageTransitionEvent).persisted) {
                     setShown(false);
                 }
             }),
+            on(page?.defaultView, "blur", () => [...this.#typed].forEach((field) => field.pause())),
             on(page?.defaultView, "pageshow", () => (setShown(true), setHidden(page?.visibilityState === "hidden"))),
             this.container.on("closed", () => (this.#keep(), setShown(false))),
             on(page, "visibilitychange", () => setHidden(page?.visibilityState === "hidden")),
@@ -156,7 +160,7 @@ export class Unsaved {
     }
 
     #keep(): void {
-        const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting] : [];
+        const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting].filter(({ secret }) => !secret) : [];
         this.#returnedStored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
@@ -250,11 +254,11 @@ export class Unsaved {
         return lost;
     }
 
-    /** Returns a value to its author: in its control if there is one, and otherwise in the status. */
-    giveBack({ name, text, key, context }: Kept): void {
-        const value = { name, text, key, context };
-        if (text.trim() !== "" && !(key !== undefined && [...this.fields].some((field) => field.key() === key && this.#putBack(value, field)))) {
-            this.#returned.set(value, { name, text, dismiss: () => this.#dismiss(value) });
+    /** Returns a value to its author: in its control if there is one, and otherwise in the status. A secret is dropped. */
+    giveBack({ name, text, label, secret, key, context }: Kept): void {
+        const value = { name, text, label, key, context };
+        if (!secret && text.trim() !== "" && !(key !== undefined && [...this.fields].some((field) => field.hasKey(key) && this.#putBack(value, field)))) {
+            this.#returned.set(value, { name, text, label, dismiss: () => this.#dismiss(value) });
             this.#returnedChanged();
             this.#handOver();
         }

@@ -21,7 +21,7 @@ const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "mont
 
 const errors = new WeakMap<Control, string>();
 const problem = (code: string, reason: string) => ({ problem: { code, reason } });
-const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
+export const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
 const isNumeric = (control: Control | undefined) => control?.type === "number" || control?.type === "range";
 
 /** Whether the user chooses a value at once, instead of typing it. */
@@ -54,6 +54,11 @@ function kindOf(control: Control | undefined, slot: Slot): { type: string; forma
     return { type, format: slot.format ?? DATE_CONTROLS.get(control?.type ?? "") ?? (decimal ? "decimal" : undefined) };
 }
 
+/** Whether a value is a date whose year has fewer than four digits, as it has while the user is typing it. */
+export function hasPartialYear(value: unknown, control: Control | undefined, slot: Slot): boolean {
+    return typeof value === "string" && /^0\d{3}-/.test(value) && DATES.has(kindOf(control, slot).format);
+}
+
 function isList(controls: readonly Control[], slot: Slot): boolean {
     const control = controls[0]!;
     return control.type === "select-multiple"
@@ -77,11 +82,18 @@ export function showChosen(controls: readonly Control[], values: readonly string
 export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
 function parseNumber(text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control)): Parsed {
-    // Digit groups are refused: 1,250 has another value in each language.
+    // Input methods for Chinese and Japanese produce full-width digits and signs.
+    const typed = text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
+    // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
+    const [, whole, mark, digits] = /^([+-]?\d*)([.,])(\d{3})$/.exec(typed) ?? [];
+    if (mark && mark !== separator) {
+        return format === "integer" ? problem("integer", `Enter a whole number without a separator, such as ${whole}${digits}.`)
+            : problem("number", `${typed} can mean ${whole}${digits} or ${whole}${separator}${digits}. Enter one of these.`);
+    }
     const exponent = isNumeric(control) ? "(e[+-]?[0-9]{1,3})?" : "";
-    const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[${separator}][0-9]+)${exponent}$`, "i");
-    const plain = text.trim().replace(separator, ".").replace(/^\+/, "");
-    if (!pattern.test(text.trim()) || !Number.isFinite(Number(plain))) {
+    const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[.,][0-9]+)${exponent}$`, "i");
+    const plain = typed.replace(",", ".").replace(/^\+/, "");
+    if (!pattern.test(typed) || !Number.isFinite(Number(plain))) {
         return format === "integer" ? problem("integer", "Enter a whole number.") : problem("number", `Enter a number such as 1234${separator}5.`);
     }
     if (format === "integer" && !(type === "number" ? Number.isSafeInteger(Number(plain)) : /^-?\d+$/.test(plain))) {
@@ -168,11 +180,17 @@ export function parseValue(value: unknown, control: Control | undefined, slot: S
         const type = slot.type ?? (slot.format === "decimal" || typeof slot.get() === "string" ? "string" : "number");
         return type === "number" && slot.format !== "integer" && Number.isFinite(value) ? { value } : parseNumber(String(value), undefined, type, slot.format, ".");
     }
-    // A chosen value has a point in every language.
-    return typeof value === "string" || value == null ? parseText(value ?? "", control, slot, control || `${value}`.includes(",") ? undefined : ".") : { value };
+    if (typeof value !== "string" && value != null) {
+        return { value };
+    }
+    // A chosen value has a point in every language, and so has the number that a mask makes of "1.250,125".
+    const text = value ?? "";
+    const hasPoint = !text.includes(",") && (!control || control.value.replace(/[^\d,-]/g, "").replace(",", ".") === text);
+    return parseText(text, control, slot, hasPoint ? "." : undefined);
 }
 
-function parseText(text: string, control: Control | undefined, slot: Slot, separator?: string): Parsed {
+/** Returns what is stored for a text, without checking the constraints of its control. */
+export function parseText(text: string, control: Control | undefined, slot: Slot, separator?: string): Parsed {
     const { type, format } = kindOf(control, slot);
     const free = type === "string" && format === undefined;
     if ((free ? text : text.trim()) === "") {

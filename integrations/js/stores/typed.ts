@@ -6,6 +6,8 @@ import type { Unsubscribe } from "./store.js";
 export interface ReturnedValue {
     /** The name of its field. */
     readonly name: string;
+    /** The label of its control, if that had one. */
+    readonly label?: string | undefined;
     readonly text: string;
     /** Removes it from the list and from the device. */
     readonly dismiss: () => void;

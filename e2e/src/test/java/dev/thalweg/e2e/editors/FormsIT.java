@@ -152,7 +152,7 @@ class FormsIT extends OrderForms {
 
         type(control(ada, "article").first(), "rasp");
         bob.evaluate("() => order.lines.removeAt(0)");
-        assertThat(ada.locator("form > [role=alert]")).hasText("This was not saved: rasp Dismiss");
+        assertThat(ada.locator("form > [role=alert]")).hasText("This was not saved: rasp (Article) Dismiss");
         ada.getByText("Dismiss").click();
         ada.evaluate("() => order.lines.push(...['a', 'b', 'c'].map(article => ({ article, count: 1 })))");
         assertThat(ada.locator("form > [role=alert]")).hasText("At most three lines");
@@ -497,8 +497,8 @@ class FormsIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"proxies", "returned"})
-    void reactiveStateAndReturnedWorkInNode(String name) throws IOException {
+    @ValueSource(strings = {"entry", "proxies", "returned"})
+    void statesAndReturnedWorkInNode(String name) throws IOException {
         ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }
 }

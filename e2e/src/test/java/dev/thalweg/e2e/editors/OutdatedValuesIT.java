@@ -63,7 +63,7 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @Test
-    void choicesFromBeforeTheBindingAreReturned() throws IOException {
+    void anEarlyChoiceIsReturnedUnlessItsControlShowedTheStoredValue() throws IOException {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate("unbind(), document.forms[0].innerHTML += ''");
         control(ada, "payment").last().check();
@@ -71,7 +71,8 @@ class OutdatedValuesIT extends OrderForms {
 
         ada.evaluate("bind(container)");
 
-        assertThat(ada.locator(".thalweg-returned q")).hasText(new String[] {"HIGH", "INVOICE"});
+        assertThat(ada.locator(".thalweg-returned q")).hasText("INVOICE");
+        awaitStored(Order::priority, Priority.HIGH);
         assertThat(control(ada, "payment").first()).isChecked();
     }
 
@@ -130,9 +131,9 @@ class OutdatedValuesIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @CsvSource({"plain, 3, 12", "react, 3, 12", "material, 3, 12", "plain, 3 Control+z, 12", "plain, 3 Backspace, 12",
-        "plain, 3 Escape, 40", "material, 3 Escape, 40"})
-    void undoDoesNotReplaceTheValueOfAnotherUser(String page, String keys, String shown) throws IOException {
+    @CsvSource({"plain, 3", "react, 3", "material, 3", "plain, 3 Control+z", "plain, 3 Backspace", "plain, 3 Escape",
+        "material, 3 Escape"})
+    void undoDoesNotReplaceTheValueOfAnotherUser(String page, String keys) throws IOException {
         Page ada = open(page, "Ada", Scopes.ALL);
         Locator budget = ada.getByLabel("Budget");
         List.of(("1 2 Enter " + keys).split(" ")).forEach(budget::press);
@@ -144,7 +145,7 @@ class OutdatedValuesIT extends OrderForms {
         assertThat(ada.getByLabel("Urgent")).isChecked();
 
         List.of("Control+z", "Control+z", "Control+z").forEach(budget::press);
-        assertEquals(shown, budget.inputValue());
+        assertThat(budget).hasValue("40");
         budget.press("Tab");
 
         assertThat(budget).hasValue("40");

@@ -8,8 +8,10 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
+import com.microsoft.playwright.options.WaitUntilState;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
@@ -54,11 +56,13 @@ class ApprovalSampleIT {
             createRequest(ada);
             Page grace = logIn(ada.url(), "grace");
             fillIn(ada, grace);
+            editBeforeTheDocumentIsOpen(ada, grace);
             discuss(ada, grace);
             keepAReply(ada, grace);
             inspect(ada, "draft");
             approve(ada, grace);
             inspect(grace, "approved");
+            assertThat(grace.request().get(grace.url()).text()).contains("<fieldset id=\"controls\" disabled");
 
             // The row is written after the lock.
             await().atMost(Duration.ofMinutes(1)).pollInSameThread().until(() -> {
@@ -137,6 +141,29 @@ class ApprovalSampleIT {
         assertThat(ada.getByLabel("Price", EXACT).last()).hasValue("0.00");
         enter(grace.getByLabel("Price", EXACT).last(), "118.90");
         assertThat(ada.locator("#total")).hasText("Total: €1,437.90");
+    }
+
+    private static void editBeforeTheDocumentIsOpen(Page ada, Page grace) {
+        Page early = ada.context().newPage();
+        List<Route> delayed = new ArrayList<>();
+        early.route("**/schema.js", delayed::add);
+        Response response = early.navigate(ada.url(), new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+        assertThat(response.headerValue("cache-control")).contains("no-store");
+        assertThat(early.getByLabel("Title", EXACT)).hasValue("Survey kit <2031>");
+        assertThat(early.locator("#reason")).hasValue(REASON);
+        early.getByLabel("Needed by", EXACT).clear();
+        early.locator("#reason").fill(REASON + " It is urgent.");
+        early.getByLabel("Article", EXACT).nth(1).fill("Staff");
+
+        early.waitForCondition(() -> !delayed.isEmpty());
+        delayed.forEach(Route::resume);
+
+        assertThat(grace.getByLabel("Needed by", EXACT)).hasValue("");
+        assertThat(grace.locator("#reason")).hasValue(REASON + " It is urgent.");
+        early.keyboard().type(", 4 m\n");
+        assertThat(grace.getByLabel("Article", EXACT).nth(1)).hasValue("Staff, 4 m");
+        assertThat(early.getByLabel("Article", EXACT)).hasCount(3);
+        early.close();
     }
 
     private static void addItem(Page page, String article, String quantity, String price) {

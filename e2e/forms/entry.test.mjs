@@ -1,0 +1,72 @@
+// Each event of a field's state machine, in each state.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { INITIAL, next } from "./node_modules/thalweg/forms/entry.js";
+import { BLOCKED, INCOMPLETE, INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+
+const ENTRIES = {
+    stored: { kind: "stored" },
+    verbatim: { kind: "stored", verbatim: true },
+    editing: { kind: "editing" },
+    window: { kind: "editing", paused: "window" },
+    rights: { kind: "editing", paused: "rights" },
+    invalid: { kind: "held", problem: INVALID },
+    unfinished: { kind: "held", problem: UNFINISHED },
+    "not-saved": { kind: "held", problem: BLOCKED },
+};
+const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.kind);
+const rights = (enabled) => ({ type: "rights", enabled });
+const refresh = (value, { pinned = true, missing = false } = {}) => [
+    { type: "read", value, missing, isList: false, text: "mine" },
+    { type: "compared", result: value === "mine" ? "equal" : "different", changed: value !== "old", pinned, text: "mine" },
+];
+
+function play(state, events) {
+    return events.flat().reduce(([before], event) => next(before, typeof event === "string" ? { type: event } : event), [state]);
+}
+
+/* The events, and for each of ENTRIES the next state with the effects of the last event. "=" is the same state; a single result is for all. */
+const TABLE = {
+    typing: [["type"], "editing"],
+    "going back to the shown text": [["revert"], "verbatim"],
+    Escape: [["escape"], "stored"],
+    leaving: [["leave"], "= stored,showStored =,write =,write =,write = =,write ="],
+    submitting: [["submit"], "= stored,showStored =,write =,write =,write =,write =,write =,write"],
+    Enter: [["enter"], "= stored,showStored =,write =,write =,write =,write =,write =,write"],
+    "another window": [["blur"], "= = window = = = = ="],
+    "a hidden page": [["hide"], "= = =,write =,write =,write = = ="],
+    "an edit": [["sent"], "="],
+    "a successful write": [[{ type: "written", verbatim: false }], "stored"],
+    "a write of a hidden page": [[{ type: "written", verbatim: true }], "verbatim"],
+    "a failed write": [[{ type: "written", problem: INVALID }], "invalid"],
+    "a failed choice": [[{ type: "chosen", problem: INVALID }], "stored"],
+    "a choice in an incomplete object": [[{ type: "chosen", problem: INCOMPLETE }], "incomplete"],
+    "a rejected text": [[{ type: "restore", problem: INVALID, seen: [] }], "invalid"],
+    "a text of the previous binding": [[{ type: "restore", seen: [] }], "editing"],
+    "another rejection": [[{ type: "notice", problem: INVALID }], "= = = = = = invalid invalid"],
+    "an outdated rejection": [[{ type: "notice" }], "="],
+    "a lock": [[rights(false)], "= = rights rights = = = ="],
+    "an unlock": [[rights(false), rights(true)], "= stored rights,refocus rights,refocus =,refocus = = rights,refocus"],
+    "the same value": [[refresh("old")], "=,showStored = = = = = = ="],
+    "a new value": [[refresh("new")], "=,showStored stored,showStored = unfinished unfinished = = ="],
+    "an emptied field": [[refresh(""), "leave"], "= stored =,write unfinished unfinished = = ="],
+    "a new value while the user is elsewhere": [[refresh("new", { pinned: false })],
+        "=,showStored stored,showStored = unfinished unfinished stored,giveBack,showStored = stored,giveBack,showStored"],
+    "an equal value": [[refresh("mine")], "=,showStored stored,showStored = = = stored,showStored stored,showStored stored,showStored"],
+    "submitting after a new value": [[refresh("new"), "submit"], "= stored =,write unfinished unfinished = = ="],
+    "Enter after a new value": [[refresh("new"), "enter"], "= stored =,write unfinished,write unfinished,write =,write =,write =,write"],
+};
+
+for (const [name, [events, row]] of Object.entries(TABLE)) {
+    test(name, () => Object.entries(ENTRIES).forEach(([from, entry], index) => {
+        const [state, effects] = play({ ...INITIAL, entry, stored: "old", seen: ["old"] }, events);
+        assert.equal([nameOf(state.entry), ...effects.map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
+    }));
+}
+
+test("a value waits again when another user undoes the creation of its object", () => {
+    const [created] = play({ ...INITIAL, entry: { kind: "held", problem: INCOMPLETE }, missing: true }, refresh("mine"));
+    assert.equal(created.entry.kind, "stored");
+    const [undone, effects] = next(created, refresh(undefined, { missing: true })[0]);
+    assert.deepEqual([undone.entry.problem, effects.at(-1)], [INCOMPLETE, { type: "showText", text: "mine" }]);
+});

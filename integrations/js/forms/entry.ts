@@ -1,0 +1,199 @@
+// The state machine of a field: what happens to a value that the user has entered. It uses neither the page nor the document.
+
+import { sameJson } from "../internal/json.js";
+import type { Problem } from "./options.js";
+import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
+
+/** What the controls of a field show. A notice is an error that is not about this text, such as the rejection of a choice. */
+export type Entry =
+    /** The stored value. With `verbatim`, it stays as the user has spelled it, because "1.0" may be the beginning of "1.05". */
+    | { readonly kind: "stored"; readonly verbatim?: boolean; readonly notice?: Problem | undefined }
+    /** A value that is written when the user has finished it. `paused` tells what has interrupted them since their last input. */
+    | { readonly kind: "editing"; readonly paused?: "rights" | "window"; readonly notice?: Problem | undefined }
+    /** A value that could not be written, or that the user has to confirm. */
+    | { readonly kind: "held"; readonly problem: Problem };
+
+export interface EntryState {
+    readonly entry: Entry;
+    /** Whether the user may edit the field. */
+    readonly enabled: boolean;
+    readonly stored: unknown;
+    /** The stored value that the controls have last shown. For a rejected value, those before each edit that was pending. */
+    readonly seen: readonly unknown[];
+    /** The text that was waiting when another user created the field's object, or changed the field. */
+    readonly own: string | undefined;
+    /** Whether the field's object is missing. */
+    readonly missing: boolean;
+}
+
+/** The stored value was read. `text` is that of the controls. */
+interface Read {
+    readonly type: "read";
+    readonly value: unknown;
+    readonly missing: boolean;
+    readonly isList: boolean;
+    readonly text: string;
+}
+
+/** The entered value was compared with the stored one. This follows `read`, whose effects can change the text. */
+interface Compared {
+    readonly type: "compared";
+    readonly result: "equal" | "different" | "invalid";
+    /** Whether `read` has found a new value. */
+    readonly changed: boolean;
+    /** Whether the text must stay in its control, because the user is there or the browser does not reveal it. */
+    readonly pinned: boolean;
+    readonly text: string;
+}
+
+export type EntryEvent =
+    | Read
+    | Compared
+    /** `submit` is an action of the whole form, `blur` the window's loss of the focus, and `hide` a hidden or ending page. */
+    | { readonly type: "type" | "leave" | "submit" | "enter" | "escape" | "blur" | "hide" }
+    /** The user is back at the text that the controls showed before. */
+    | { readonly type: "revert" }
+    /** An edit has put the value into the document. It can be that of another field, which has created their object. */
+    | { readonly type: "sent" }
+    /** The result of writing a typed value. */
+    | { readonly type: "written"; readonly problem: Problem | undefined; readonly verbatim: boolean }
+    /** The result of writing a choice. */
+    | { readonly type: "chosen"; readonly problem: Problem | undefined }
+    | { readonly type: "rights"; readonly enabled: boolean }
+    /** The controls have got a rejected value, or one from before this binding. */
+    | { readonly type: "restore"; readonly problem: Problem | undefined; readonly seen: readonly unknown[] }
+    /** An error has occurred that returns no text, or such an error is outdated. */
+    | { readonly type: "notice"; readonly problem: Problem | undefined };
+
+export type Effect =
+    | { readonly type: "write"; readonly verbatim: boolean }
+    | { readonly type: "showStored"; readonly changed: boolean }
+    | { readonly type: "showText" | "giveBack"; readonly text: string }
+    | { readonly type: "refocus" };
+
+type Transition = readonly [EntryState, readonly Effect[]];
+
+const STORED: Entry = { kind: "stored" };
+const EDITING: Entry = { kind: "editing" };
+const held = (problem: Problem): Entry => ({ kind: "held", problem });
+const to = (state: EntryState, entry: Entry, ...effects: Effect[]): Transition => [{ ...state, entry }, effects];
+const isBlank = (value: unknown) => value === false || String((value as string | undefined) ?? "") === "";
+
+export const INITIAL: EntryState = { entry: STORED, enabled: true, stored: undefined, seen: [], own: undefined, missing: false };
+
+/** Whether the stored value is one that the controls have not shown. */
+export const isOutdated = ({ seen, stored }: EntryState): boolean => !seen.some((each) => sameJson(each, stored));
+
+/** Whether the entered value would replace work that the user has not seen. The empty fields of a new object are no work. */
+export function competes(state: EntryState): boolean {
+    const { stored, seen, missing } = state;
+    return isBlank(stored) ? !missing && seen.length > 0 && !seen.some(isBlank) : isOutdated(state);
+}
+
+/** Returns the state after an event, and what the field has to do. */
+export function next(state: EntryState, event: EntryEvent): Transition {
+    const { entry } = state;
+    switch (event.type) {
+        case "type":
+            return to({ ...state, own: undefined }, EDITING);
+        case "revert":
+            return to({ ...state, own: undefined }, { kind: "stored", verbatim: !isOutdated(state) });
+        case "escape":
+            return to({ ...state, own: undefined }, STORED);
+        case "leave":
+        case "submit":
+        case "enter":
+            return finish(state, event.type);
+        case "blur":
+            return to(state, entry.kind === "editing" ? { paused: "window", ...entry } : entry);
+        case "hide":
+            return [state, entry.kind === "editing" ? [{ type: "write", verbatim: true }] : []];
+        case "sent":
+            return [{ ...state, missing: false, own: undefined }, []];
+        case "written":
+            return to(state, event.problem ? held(event.problem) : { kind: "stored", verbatim: event.verbatim });
+        case "chosen":
+            // The choice stays until the user has filled in the rest of its object.
+            return to({ ...state, own: undefined }, event.problem === INCOMPLETE ? held(INCOMPLETE) : { kind: "stored", notice: event.problem });
+        case "restore":
+            return to({ ...state, seen: event.seen }, event.problem ? held(event.problem) : EDITING);
+        case "notice":
+            return to(state, entry.kind === "held" ? held(event.problem ?? entry.problem) : { ...entry, notice: event.problem });
+        case "rights":
+            return changeRights(state, event.enabled);
+        case "read":
+            return read(state, event);
+        case "compared":
+            return compare(state, event);
+    }
+}
+
+function finish(state: EntryState, action: "leave" | "submit" | "enter"): Transition {
+    const { entry } = state;
+    if (entry.kind === "stored") {
+        return entry.verbatim ? to(state, { ...entry, verbatim: false }, { type: "showStored", changed: false }) : [state, []];
+    }
+    // Lists add up.
+    const isHarmless = !competes(state) || Array.isArray(state.stored);
+    const writes = entry.kind === "editing" || action === "enter" || isHarmless && (action === "submit" || entry.problem === UNFINISHED);
+    return [state, writes ? [{ type: "write", verbatim: false }] : []];
+}
+
+function changeRights(before: EntryState, enabled: boolean): Transition {
+    const { entry } = before;
+    const state = { ...before, enabled };
+    if (!enabled) {
+        return to(state, entry.kind === "editing" ? { ...entry, paused: "rights" } : entry);
+    }
+    if (before.enabled || entry.kind === "held" && entry.problem !== BLOCKED) {
+        return [state, []];
+    }
+    return entry.kind === "stored" ? to(state, STORED) : to(state, { kind: "editing", paused: "rights" }, { type: "refocus" });
+}
+
+/* Keeps a value that is not written apart from what another user stores in its field or object, who may undo that again. */
+function read(before: EntryState, { value, missing, isList, text }: Read): Transition {
+    const { entry } = before;
+    const state = { ...before, stored: value, missing };
+    const changed = !sameJson(value, before.stored);
+    const waits = entry.kind === "held" || entry.kind === "editing" && entry.paused !== undefined;
+    let { own } = before;
+    if (missing && own !== undefined) {
+        // A text counts as typed only if it differs from what was shown.
+        return to({ ...state, own: undefined }, held(INCOMPLETE), { type: "showStored", changed: true }, { type: "showText", text: own });
+    }
+    if (!missing && (before.missing || changed && waits && own === undefined)) {
+        own = waits ? text : undefined;
+    } else if (changed && entry.kind === "stored") {
+        own = undefined;
+    }
+    if (changed && isList && entry.kind !== "stored" && own !== undefined) {
+        // Writing the list would otherwise remove the choices of others.
+        const choices = new Set([...Array.isArray(value) ? value.map(String) : [], ...own.split("\n")]);
+        return [{ ...state, own }, [{ type: "showText", text: [...choices].filter(Boolean).join("\n") }]];
+    }
+    return [{ ...state, own }, []];
+}
+
+function compare(state: EntryState, { result, changed, pinned, text }: Compared): Transition {
+    const { entry } = state;
+    const current = { ...state, seen: [state.stored] };
+    const show: Effect = { type: "showStored", changed };
+    switch (entry.kind) {
+        case "stored":
+            return entry.verbatim && pinned && !changed ? [current, []] : to(current, { ...entry, verbatim: false }, show);
+        case "editing": {
+            const wasAway = entry.paused === "rights" || entry.paused === "window" && changed;
+            return to(state, wasAway && state.enabled && result === "different" && competes(state) ? held(UNFINISHED) : entry);
+        }
+        case "held":
+            if (changed && result === "equal") {
+                return to(current, STORED, show);
+            }
+            if (changed && !pinned && entry.problem !== UNFINISHED && entry.problem !== INCOMPLETE) {
+                return to({ ...current, own: undefined }, STORED, { type: "giveBack", text: state.own ?? text }, show);
+            }
+            // Another user has created the object, perhaps with a value of this field.
+            return to(state, entry.problem === INCOMPLETE && !state.missing ? held(UNFINISHED) : entry);
+    }
+}

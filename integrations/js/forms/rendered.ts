@@ -1,0 +1,41 @@
+// The values that the HTML of a page has, and what the user has changed in them before the document was open.
+
+import { isChoice, isSelect, isTyping, type Control } from "./values.js";
+
+/** Whether the browser may have filled in the values of an earlier visit of the page. */
+export function isRevisited(): boolean {
+    return ["reload", "back_forward"].includes((performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ?? "");
+}
+
+/** Gives a control the value of its HTML, as the reset of a form does. */
+export function reset(control: Control): void {
+    if (isSelect(control)) {
+        const options = [...control.options];
+        options.forEach((option) => (option.selected = option.defaultSelected));
+        if (!control.multiple && control.size <= 1 && !options.some((option) => option.defaultSelected)) {
+            control.selectedIndex = options.findIndex((option) => !option.disabled);
+        }
+    } else if (isChoice(control)) {
+        (control as HTMLInputElement).checked = (control as HTMLInputElement).defaultChecked;
+    } else if (control.value !== control.defaultValue || control.validity.badInput) {
+        control.value = control.type === "file" ? "" : control.defaultValue;
+    }
+}
+
+/** Returns a copy of a control as the page first showed it. Browsers normalize the values of the HTML, such as times. */
+export function asRendered(control: Control): Control {
+    const copy = control.cloneNode(true) as Control;
+    reset(copy);
+    return copy;
+}
+
+/** Whether the text of a control that has never been bound differs from that of its HTML. */
+export function isTypedEarly(control: Control): boolean {
+    return (isTyping(control) || control.type === "range" || control.type === "color")
+        && (control.validity.badInput || control.value !== control.defaultValue && control.value !== asRendered(control).value);
+}
+
+/** Whether the user has made a choice in a control that has never been bound. */
+export function isChosenEarly(control: Control): boolean {
+    return isChoice(control) && globalThis.CSS?.supports?.("selector(:user-valid)") && control.matches(":user-valid, :user-invalid");
+}

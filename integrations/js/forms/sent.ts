@@ -1,0 +1,57 @@
+import { isObject, sameJson } from "../internal/json.js";
+
+/** An edit of a field. */
+export interface Sent {
+    /** It is missing if the user has typed into a string. */
+    readonly text: string | undefined;
+    readonly value: unknown;
+    readonly chosen: boolean;
+    /** The stored values that the user knew of. */
+    readonly seen: readonly unknown[];
+}
+
+/** Whether an encoded operation has a value or a member name anywhere in it. */
+function mentions(json: unknown, value: unknown): boolean {
+    return sameJson(json, value) || typeof json === "object" && json !== null
+        && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
+}
+
+/** The edits of one field on which the service has not decided yet. */
+export class SentValues {
+    #latest: Sent | undefined;
+    /* The values of the earlier edits. */
+    #corrected: unknown[] = [];
+
+    get latest(): Sent | undefined {
+        return this.#latest;
+    }
+
+    add(sent: Sent): void {
+        if (this.#latest && sent.text !== undefined) {
+            this.#corrected.push(this.#latest.value);
+        }
+        this.#latest = { ...sent, seen: [...new Set([...this.#latest?.seen ?? [], ...sent.seen])] };
+    }
+
+    clear(): void {
+        [this.#latest, this.#corrected] = [undefined, []];
+    }
+
+    isLatest(value: unknown): boolean {
+        return this.#latest !== undefined && sameJson(value, this.#latest.value);
+    }
+
+    /** Returns whether the rejected operations of the field's data structure include the latest edit. */
+    isTakenBack(operations: readonly unknown[], stored: unknown): boolean {
+        return this.#latest !== undefined && operations.length > 0 && (this.#latest.text === undefined || !this.isLatest(stored));
+    }
+
+    /** Returns whether they are about an earlier value, and forgets that one. */
+    hasCorrected(operations: readonly unknown[], key: string): boolean {
+        const isFor = (operation: unknown, value: unknown) =>
+            mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value));
+        const index = this.#corrected.findIndex((value) => operations.some((operation) => isFor(operation, value)));
+        this.#corrected.splice(0, index + 1);
+        return index >= 0;
+    }
+}
