@@ -2,9 +2,11 @@ package org.example.approval;
 
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TypeScriptSchema;
+import dev.thalweg.spring.DocumentRole;
 import java.security.Principal;
 import java.util.UUID;
 import org.example.approval.Request.Purchase;
+import org.example.approval.Request.Status;
 import org.springframework.http.HttpStatus;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -16,6 +18,8 @@ import org.springframework.web.server.ResponseStatusException;
 /** Serves the pages. Edits in the form do not pass through it: they go to Thalweg's service. */
 @Controller
 record Pages(ThalwegClient thalweg, Requests requests, Inbox inbox) {
+    private record Values(Purchase purchase, String reason) {}
+
     @GetMapping("/")
     String list(Principal user, Model model) {
         model.addAttribute("rows", requests.all()).addAttribute("inbox", inbox.of(user.getName()));
@@ -31,9 +35,15 @@ record Pages(ThalwegClient thalweg, Requests requests, Inbox inbox) {
         return "redirect:/requests/" + id;
     }
 
+    /** The page contains the values, so it checks the access itself. Spring Security sends it with no-store. */
     @GetMapping("/requests/{id}")
     String request(@PathVariable String id, Authentication user, Model model) {
-        var row = requests.find(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+        var role = requests.roleOf(user, id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+        var row = requests.find(id).orElseThrow();
+        Values values = thalweg.read(id, Request.TYPE,
+                request -> new Values(request.purchase().root().value(), request.reason().getText())).join();
+        model.addAttribute("purchase", values.purchase()).addAttribute("reason", values.reason());
+        model.addAttribute("mayEdit", role == DocumentRole.EDITOR && values.purchase().status() == Status.DRAFT);
         boolean approver = AuthorityUtils.authorityListToSet(user.getAuthorities()).contains("ROLE_APPROVER");
         model.addAttribute("row", row).addAttribute("mayApprove", approver && !user.getName().equals(row.requester()));
         model.addAttribute("users", ApprovalApplication.USERS);
