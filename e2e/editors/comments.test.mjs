@@ -54,6 +54,26 @@ scenario("words return with undo", ["|30 days|", "|all damages|", "|Payment|"], 
     }
 });
 
+scenario("the undo of an editor skips comments, and that of the document does not", ["|30 days|"], async ({ ada, bob, ids, settle }) => {
+    ada.at("today|").type(" or later");
+    const own = ada.at("|supplier|").comment("Which one?");
+    ada.comments.reply(ids[0], "Agreed");
+    ada.comments.resolve(ids[0]);
+    const threads = ada.comments.threads();
+    assert.ok(ada.run(undo).doc.eq(CONTRACT));
+    assert.equal(undo(ada.state), false);
+    assert.match(ada.run(redo).doc.textContent, /today or later/);
+    ada.run(undo);
+    await settle();
+    assert.deepEqual(bob.comments.threads(), threads);
+    assert.equal(bob.highlighted(own), "supplier");
+    while (ada.options.container.canUndo) {
+        ada.options.container.undo();
+    }
+    await settle();
+    assert.deepEqual(bob.comments.threads().map(({ comments, resolved }) => [comments.length, resolved]), [[1, undefined]]);
+});
+
 scenario("undo tells equal paragraphs apart", [], async ({ ada, bob, settle }) => {
     const id = bob.select(12, 15).comment("The third");
     await settle();

@@ -105,6 +105,8 @@ function open(options: CommentsOptions): Anchors | Targets {
     }
     const { store, texts } = documents.get(map) ?? { store: new Store(map), texts: new Map<string, Anchors | Targets>() };
     const anchors = texts.get(text?.handle.url ?? TARGETS) ?? (text ? new Anchors(container, part, store, text) : new Targets(container, part, store));
+    // Others have been notified of a comment, so the keys of an editor must not take it back. Only maps with undoAll have this method.
+    (Reflect.get(map, Symbol.for("thalweg.hideFromEditors")) as (() => void) | undefined)?.();
     documents.set(map, { store, texts: texts.set(anchors.url, anchors) });
     return anchors;
 }

@@ -3,14 +3,24 @@ package dev.thalweg.web.module;
 import dev.thalweg.dds.map.MapEvent;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.undo.UndoRedoStackManager;
+import org.jspecify.annotations.Nullable;
+import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.JSProperty;
 
 /** The JavaScript class {@code SharedMap}. */
 @JSClass(name = "SharedMap")
 public final class JsMap extends JsChannel<MapEvent> {
+    @JSFunctor
+    private interface Task extends JSObject {
+        void run();
+    }
+
     private final SharedMap map;
 
     JsMap(JsContainer container, SharedMap map) {
@@ -21,6 +31,16 @@ public final class JsMap extends JsChannel<MapEvent> {
     SharedMap map() {
         return map;
     }
+
+    @Override
+    @Nullable
+    Subscription trackInDocument(UndoRedoStackManager manager) {
+        offerToComments(this, () -> manager.hideFromEditors(map));
+        return super.trackInDocument(manager);
+    }
+
+    @JSBody(params = {"map", "hide"}, script = "map[Symbol.for('thalweg.hideFromEditors')] = hide;")
+    private static native void offerToComments(Object map, Task hide);
 
     /** Returns the URL that identifies the type in schemas and documents. */
     @JSExport

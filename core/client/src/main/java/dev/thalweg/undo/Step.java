@@ -11,6 +11,8 @@ final class Step {
     /** What the edits of an editor must have in common to join this step, or null if none can. */
     @Nullable
     Object group;
+    /** Whether the step is a restore of the document. */
+    boolean restore;
     /** Whether the step has been undone. */
     boolean undone;
     /** Whether the step has been removed from the undo and redo stacks. */
@@ -35,6 +37,16 @@ final class Step {
             }
         }
         return !parts.isEmpty();
+    }
+
+    /** Returns whether the user has edited one of some channels in this step. */
+    boolean edits(List<?> channels) {
+        for (Part part : parts) {
+            if (channels.contains(part.tracker.channel)) {
+                return !restore;
+            }
+        }
+        return false;
     }
 
     /** Marks the step as removed from the undo and redo stacks and releases its parts. */

@@ -42,12 +42,12 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
 
     @Override
     public boolean canRevert(boolean redo) {
-        return redo ? manager.canRedo() : manager.canUndo();
+        return manager.editorStep(redo) != null;
     }
 
     @Override
     public boolean revert(boolean redo) {
-        return (redo ? manager.redoOperation() : manager.undoOperation()).done() > 0;
+        return manager.moveEditorStep(redo).done() > 0;
     }
 
     private final class StringPart extends RevertiblePart<Revertible> {

@@ -17,6 +17,7 @@ import dev.thalweg.undo.UndoOutcome.Reason;
 import dev.thalweg.undo.UndoOutcome.Skipped;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class UndoRedoStackManager {
     private final ArrayDeque<Step> cleared = new ArrayDeque<>();
     private @Nullable Step evicted;
     private final Listeners<Changed> listeners = new Listeners<>();
+    private final List<SharedMap> hiddenFromEditors = new ArrayList<>();
     private @Nullable Changed lastEvent;
     private int steps;
     /* The client whose restore is being recorded, and the step of the latest one. */
@@ -141,6 +143,16 @@ public final class UndoRedoStackManager {
         });
     }
 
+    /**
+     * Makes the undo and redo of {@linkplain #trackWithEditors editors} skip the steps that edit a map, such as that of
+     * comments. Restores are not skipped, and {@link #undoOperation} still reverts all steps.
+     */
+    public void hideFromEditors(SharedMap map) {
+        if (!hiddenFromEditors.contains(map)) {
+            hiddenFromEditors.add(map);
+        }
+    }
+
     /** Records this client's edits of a matrix. An undo skips the cells that have another value by now. */
     public Subscription track(SharedMatrix matrix) {
         return tracked(new MatrixTracker(this, matrix));
@@ -201,6 +213,38 @@ public final class UndoRedoStackManager {
         return listeners.add(listener);
     }
 
+    /** Returns the step that an editor would undo or redo, or null if there is none. */
+    @Nullable
+    Step editorStep(boolean again) {
+        for (Iterator<Step> latest = (again ? redo : undo).descendingIterator(); latest.hasNext();) {
+            Step step = latest.next();
+            if (!step.isBlocked() && !step.edits(hiddenFromEditors)) {
+                return step;
+            }
+        }
+        return null;
+    }
+
+    /** Undoes or redoes that step. */
+    UndoOutcome moveEditorStep(boolean again) {
+        ArrayDeque<Step> stack = again ? redo : undo;
+        Step step = editorStep(again);
+        if (step == null) {
+            return UndoOutcome.NOTHING;
+        }
+        if (!inTransaction()) {
+            // The step changes places with the later ones, which are hidden or blocked.
+            for (int i = stack.size(); i > 0; i--) {
+                Step other = stack.removeFirst();
+                if (other != step) {
+                    stack.addLast(other);
+                }
+            }
+            stack.addLast(step);
+        }
+        return again ? redoOperation() : undoOperation();
+    }
+
     int sequenceNumber() {
         return container.sequenceNumber();
     }
@@ -228,6 +272,7 @@ public final class UndoRedoStackManager {
         Step step = restoreStep;
         if (step == null || step.forgotten || step.undone || !client.equals(restorer)) {
             step = editStep();
+            step.restore = true;
             restoreStep = step;
             restorer = client;
         }
