@@ -1,7 +1,7 @@
 // The units in which two versions of a document are compared: starts and ends of blocks, characters and inline nodes.
 
 import type { Fragment, Node } from "prosemirror-model";
-import type { Step } from "prosemirror-transform";
+import { ReplaceStep, type Step } from "prosemirror-transform";
 import { BLOCK_END, cleanText, embedMarker, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
 import { commonUnits } from "../internal/diff.js";
 import type { Attributes } from "../thalweg-local.js";
@@ -9,6 +9,9 @@ import { markerLength, storedIndex, type Mirror, type Region } from "./mirror.js
 import { forEachLeaf, type Leaf, type Place } from "./read.js";
 import { isBlockType, storedName, writeAttrs, writeMarks, type Vocabulary } from "./schema.js";
 import { isCell } from "./tables.js";
+
+/* What one key inserts: a character, which can be a surrogate pair. */
+const MAX_TYPED = 2;
 
 /** A block of the editor. */
 export interface Line {
@@ -38,6 +41,20 @@ export interface Unit {
     match?: Unit | undefined;
 }
 
+interface Range {
+    readonly from: number;
+    readonly to: number;
+}
+
+/** Returns the range that the first of some steps replaces, if all of them insert too little for a comparison to find anything. */
+export function deletedRange(steps: readonly Step[]): Range | undefined {
+    let inserted = 0;
+    for (const step of steps) {
+        (step as Partial<ReplaceStep>).slice?.content.descendants((node) => void (inserted += node.isInline ? node.nodeSize : 0));
+    }
+    return inserted <= MAX_TYPED && steps[0] instanceof ReplaceStep ? steps[0] : undefined;
+}
+
 /** Calls a function with the stored text and attributes of each inline node. */
 export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
     visit: (text: string, attributes: Attributes, offset: number, node: Node) => void): void {
@@ -52,8 +69,13 @@ export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
     });
 }
 
-/** Returns the blocks and units of children of a document that begin at a position. */
-export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number): { lines: Line[]; units: Unit[] } {
+/**
+ * Returns the blocks and units of children of a document that begin at a position.
+ *
+ * @param deleted the result of {@link deletedRange}. A block inside it has only units for the two ends of its content, which match
+ *     nothing. All between them is deleted with them
+ */
+export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number, deleted?: Range): { lines: Line[]; units: Unit[] } {
     const lines: Line[] = [];
     const units: Unit[] = [];
     forEachLeaf(nodes, start, (node, position, path) => {
@@ -61,7 +83,12 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number):
         const add = (kind: Unit["kind"], key: string, text: string, at: number, attributes = NO_ATTRIBUTES) =>
             units.push({ kind, key, text, attributes, position: at, line, match: undefined });
         lines.push(line);
-        if (node.isTextblock) {
+        const end = position + node.nodeSize - 1;
+        if (deleted && deleted.from <= position && end < deleted.to && node.isTextblock && node.content.size > MAX_TYPED) {
+            add("start", "start", MARKER, position);
+            [position + 1, end - 1].forEach((at) => add("inline", "deleted", " ", at));
+            add("end", BLOCK_END, BLOCK_END, end);
+        } else if (node.isTextblock) {
             add("start", "start", MARKER, position);
             forEachInline(vocabulary, node.content, (text, attributes, offset, child) => {
                 let at = position + 1 + offset;
@@ -74,7 +101,7 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number):
                     at += character.length;
                 }
             });
-            add("end", BLOCK_END, BLOCK_END, position + node.nodeSize - 1);
+            add("end", BLOCK_END, BLOCK_END, end);
         } else if (isBlockType(node.type)) {
             add("whole", `block ${node.type.name}\n`, MARKER + BLOCK_END, position);
         }
@@ -83,8 +110,8 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number):
 }
 
 /** Returns the blocks and units of a region of the mirror's document, whose lines know where they are stored. */
-export function storedUnits(mirror: Mirror, { start, end }: Region): ReturnType<typeof unitsOf> {
-    const found = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, end.position), start.position);
+export function storedUnits(mirror: Mirror, { start, end }: Region, deleted?: Range): ReturnType<typeof unitsOf> {
+    const found = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, end.position), start.position, deleted);
     let [offset, next] = [start.offset, 0];
     for (const leaf of mirror.leaves.slice(start.index, end.index)) {
         if (leaf.type) {

@@ -14,7 +14,7 @@ import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.
 import { readInline } from "./read.js";
 import { storedName, writeAttrs, type Vocabulary } from "./schema.js";
 import { spanAt } from "./spans.js";
-import { forEachInline, matchUnits, reportUnstorable, storedRange, storedUnits, unitsOf, type Line, type Unit } from "./units.js";
+import { deletedRange, forEachInline, matchUnits, reportUnstorable, storedRange, storedUnits, unitsOf, type Line, type Unit } from "./units.js";
 
 /**
  * Translates typing and deleting inside a block, and lets the mirror adopt it.
@@ -155,7 +155,7 @@ class Comparison {
     constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste }: Suggested) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
-        const before = storedUnits(mirror, region);
+        const before = storedUnits(mirror, region, deletedRange(steps));
         const after = unitsOf(mirror.vocabulary, doc.content.cut(start.position, end), start.position);
         let offset = start.offset;
         for (const leaf of mirror.leaves.slice(start.index, region.end.index)) {
