@@ -18,7 +18,7 @@ const START = "<h1>@@</h1><p>@@ @@@ @@ @@</p><ul><li>@@ @@</li><li>@@</li></ul>"
     + "<table><tr><td>@@</td><td>@@</td></tr><tr><td>@@ @@</td><td></td></tr></table><p>@@ @@ @@</p>";
 
 /** Opens Tiptap for a user, who may only suggest if the name begins with "reviewer". */
-export async function openEditor(service, name, html, highlights = {}) {
+export async function openEditor(service, name, html, highlights = {}, extensions = EXTENSIONS) {
     const client = service.client(name, name.startsWith("reviewer") ? { scopes: ["doc:read", "part:suggest:text"] } : {});
     const container = await client.open("text", SCHEMA, { initialize: ({ text }) => setInitialContent(text, html, EXTENSIONS) });
     const { text } = container.initialObjects;
@@ -27,7 +27,7 @@ export async function openEditor(service, name, html, highlights = {}) {
     container.onRejectedEdit(({ reason }) => rejected.push(reason));
     const editor = new Editor({
         element: document.body.appendChild(document.createElement("div")),
-        extensions: [...EXTENSIONS, Collaboration.configure({ text, container, suggestions }), SuggestionHighlights.configure({ suggestions, ...highlights })],
+        extensions: [...extensions, Collaboration.configure({ text, container, suggestions }), SuggestionHighlights.configure({ suggestions, ...highlights })],
     });
     return { name, container, text, suggestions, editor, rejected, online: true };
 }
@@ -62,6 +62,14 @@ async function failsInTiptap({ doc, selection }, input, key, error) {
     const editor = new Editor({ element: document.body.appendChild(document.createElement("div")), extensions: EXTENSIONS, content: doc.toJSON() });
     editor.view.dispatch(editor.state.tr.setSelection(Selection.fromJSON(editor.state.doc, selection.toJSON())));
     return input.press(editor, key).then(() => false, ({ message }) => message === error.message).finally(() => closeEditor({ editor }));
+}
+
+/* Returns the nearest stored character on one side of a position that is not struck. */
+function beyondStruck({ editor, text }, position, forward) {
+    const [at, stored] = [toTextPosition(editor.state, position), text.collaborative()];
+    return stored.contents(...(forward ? [at, stored.length] : [0, at]))
+        .filter(({ attributes = {} }) => !Object.keys(attributes).some((key) => key.startsWith("$deletion:")))
+        .map(({ insert }) => insert).join("").at(forward ? 0 : -1);
 }
 
 function decision(user, ids, accept) {
@@ -131,7 +139,8 @@ class Session {
         const selected = this.select(user, this.pick([0, 0, 0, 2, 9]));
         const { empty, $from } = user.editor.state.selection;
         const key = this.pick(["Backspace", "Backspace", "Delete", "Enter", "Enter", "Control+b"]);
-        const neighbor = key === "Backspace" ? $from.nodeBefore?.text?.at(-1) : key === "Delete" ? $from.nodeAfter?.text?.[0] : "";
+        const adjacent = key === "Backspace" ? $from.nodeBefore?.text?.at(-1) : key === "Delete" ? $from.nodeAfter?.text?.[0] : "";
+        const neighbor = user.suggestions.suggesting && adjacent !== "" ? beyondStruck(user, $from.pos, key === "Delete") : adjacent;
         this.log.push(`  ${key}`);
         const { state } = user.editor;
         try {

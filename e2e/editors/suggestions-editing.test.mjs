@@ -2,67 +2,12 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { input } from "./dom.mjs";
-import { getHTMLFromFragment } from "@tiptap/core";
 import { NodeSelection } from "@tiptap/pm/state";
-import { ThalwegClient } from "thalweg/full";
 import { readDocument } from "thalweg/prosemirror";
-import { checkShown, stateOf } from "./review-oracle.mjs";
-import { closeEditor, deliver, openEditor } from "./review-session.mjs";
+import { open, positionOf } from "./reviewed.mjs";
 
 const MENU = "<p>Plum tart</p><p>Soup</p>";
 const PRICES = "<table><tr><td>Tea</td><td>4</td></tr><tr><td>Cake</td><td>7</td></tr></table><p>End</p>";
-
-function positionOf({ doc }, pattern) {
-    let found;
-    doc.descendants((node, position) => {
-        const index = node.isTextblock ? node.textContent.indexOf(pattern.replaceAll("|", "")) : -1;
-        found ??= index < 0 ? undefined : position + 1 + index + pattern.indexOf("|");
-    });
-    assert.ok(found, `the editor lacks ${pattern}`);
-    return found;
-}
-
-async function open(t, html, second = "reviewer") {
-    // Each selection begins an undo step.
-    let now = 0;
-    t.mock.method(Date, "now", () => now);
-    const service = ThalwegClient.inMemory();
-    const users = [await openEditor(service, "ada", html), await openEditor(service, second, html)];
-    t.after(() => {
-        users.forEach(closeEditor);
-        service.close();
-    });
-    users[1].suggestions.suggesting = true;
-    async function settle() {
-        await deliver(service, users);
-        for (const user of users) {
-            assert.deepEqual(user.rejected, []);
-            checkShown(user, stateOf(user.text, user.editor.schema));
-        }
-    }
-    for (const user of users) {
-        const { editor } = user;
-        Object.assign(user, {
-            /** Selects from the | in one pattern to that in another. */
-            async at(from, to = from) {
-                await settle();
-                now += 1000;
-                editor.commands.setTextSelection({ from: positionOf(editor.state, from), to: positionOf(editor.state, to) });
-            },
-            type: (text) => input.type(editor, text),
-            press: (key) => input.press(editor, key),
-        });
-    }
-    /* Asserts the export without suggestions, and that with all accepted. */
-    async function expect(...expected) {
-        await settle();
-        const { text, editor: { schema } } = users[0];
-        assert.deepEqual([false, true].map((accepted) => getHTMLFromFragment(readDocument(text, schema, { accepted }).content, schema)
-            .replace(/<colgroup>.*?<\/colgroup>|<\/?tbody>| (?:style|colspan|rowspan|target|rel|xmlns)="[^"]*"/g, "")
-            .replace(/<td><p>([^<]*)<\/p><\/td>/g, "<td>$1</td>")), expected);
-    }
-    return { ada: users[0], reviewer: users[1], expect };
-}
 
 async function withPear(t, second) {
     const opened = await open(t, MENU, second);
@@ -151,6 +96,25 @@ test("a cut whose paste was undone still moves its suggestion", async (t) => {
     await ada.press("Control+v");
     await expect("<p></p><p>SoupPlum tart</p>", "<p></p><p>SoupPear tart</p>");
 });
+
+for (const [name, decide, word] of [
+    ["accepted", ({ ada }) => ada.suggestions.acceptAll(), "Pear"], ["withdrawn", ({ reviewer }) => reviewer.suggestions.declineAll(), "Plum"],
+]) {
+    for (const key of ["Control+v", "Control+z"]) {
+        test(`a paste does not revive a suggestion that was ${name} after ${key}`, async (t) => {
+            const opened = await withPear(t);
+            const { ada, expect } = opened;
+            await ada.at("|Plum", "tart|");
+            await ada.press("Control+x");
+            await ada.press(key);
+            await ada.at("Soup|");
+            decide(opened);
+            await ada.at("Soup|");
+            await ada.press("Control+v");
+            await expect(...Array(2).fill(`<p>${word} tart</p><p>SoupPear tart</p>`));
+        });
+    }
+}
 
 test("a copy has one version", async (t) => {
     const { ada, expect } = await withPear(t);
@@ -350,7 +314,7 @@ test("typing over selected cells changes only their words", async (t) => {
     await reviewer.type("9");
     const table = (first, last) => `<table><tr><td>${first}</td><td></td></tr><tr><td></td><td>${last}</td></tr></table><p>End</p>`;
     await expect(table("Tea", "7"), table("", "9"));
-    assert.deepEqual(ada.suggestions.list().map(({ deleted, inserted, formatted }) => [deleted, inserted, formatted]), [["Tea7", "9", []]]);
+    assert.deepEqual(ada.suggestions.list().map(({ deleted, inserted, formatted }) => [deleted, inserted, formatted]), [["Tea\n7", "9", []]]);
 });
 
 test("a reviewer's new words outlive the rejection of a format in the same command", async (t) => {

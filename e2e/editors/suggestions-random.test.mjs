@@ -6,16 +6,17 @@ import { redo, undo } from "thalweg/prosemirror";
 import { baseOf } from "thalweg/suggestions";
 import { actions, near, START } from "./commands.mjs";
 import { generator, schema } from "./documents.mjs";
-import { assertDocument, Editor } from "./replicas.mjs";
+import { assertDocument, Editor, setAttributes } from "./replicas.mjs";
 import { documentOf, openSuggested, SuggestingEditor } from "./suggested.mjs";
 
 const FIRST = Number(process.env.SEED ?? 1);
-const RUNS = Number(process.env.RUNS ?? 2);
+const RUNS = Number(process.env.RUNS ?? 20);
 const NOTHING = () => false;
 
+const isStruck = ({ attributes = {} }) => Object.keys(attributes).some((key) => key.startsWith("$deletion:"));
+
 /* Readers ignore the tags, so it is enough to leave out what is struck. */
-const accepted = (contents) => documentOf(contents.filter(({ attributes = {} }) => !Object.keys(attributes).some((key) => key.startsWith("$deletion:"))),
-    { withSuggestions: true });
+const accepted = (contents) => documentOf(contents.filter((span) => !isStruck(span)), { withSuggestions: true });
 
 /* Returns a transaction of a random command at a random selection. Half of them are near the previous one. */
 function transactionOf(editor, random, place) {
@@ -45,17 +46,35 @@ function direct(contents, { steps }) {
     let units = contents.flatMap(split);
     const changed = (attributes, changes) => Object.fromEntries(Object.entries({ ...attributes, ...changes }).filter(([, value]) => value !== null));
     const edited = (edit) => (edit.insert === undefined ? units.splice(0, edit.retain ?? edit.delete).filter(() => edit.retain)
-        .map(({ insert, attributes }) => ({ insert, attributes: changed(attributes, edit.attributes) })) : split(edit));
+        .map(({ insert, attributes }) => ({ insert, attributes: changed(attributes, edit.attributes) })) : split(edit).map((unit) => ({ ...unit, isNew: true })));
     const text = {
         length: units.length,
-        contents: () => contents,
+        contents: (from, to) => (from === undefined ? contents : units.slice(from, to)),
         apply: (edits) => (units = [...edits.flatMap(edited), ...units]),
         on: () => NOTHING,
         holdRemote: () => NOTHING,
         undoManager: () => ({ stopCapturing: NOTHING }),
     };
     new Editor({ text: { collaborative: () => text } }).edit((tr) => steps.forEach((step) => tr.step(step)));
-    return units;
+    return withoutCrossings(units, contents);
+}
+
+/*
+ * The empty cell of a new row in a struck column goes with that column, and so does that of a new column in a struck row. A header
+ * must be stored, because readers would add an ordinary cell.
+ */
+function withoutCrossings(units, original) {
+    const linesOf = ({ attributes }) => (attributes?.$in ?? []).filter(({ type }) => /^table./.test(type)).map(({ id }) => id);
+    const [known, remaining] = [original, original.filter((unit) => !isStruck(unit))].map((each) => new Set(each.flatMap(linesOf)));
+    const isCrossing = (i) => units[i]?.isNew && units[i + 1]?.insert === "\n" && units[i].attributes?.$in?.at(-1).type === "tableCell"
+        && linesOf(units[i]).some((line) => !known.has(line)) && linesOf(units[i]).some((line) => known.has(line) && !remaining.has(line));
+    return units.filter((_, i) => !isCrossing(i) && !isCrossing(i - 1));
+}
+
+/* Returns the text of some spans. The end of a block among the other spans separates words, and is a # meanwhile. */
+function listedText(contents, isListed) {
+    return contents.map(({ insert, attributes = {} }) => (isListed(attributes) ? insert : insert.includes("\n") ? "#" : "")).join("")
+        .replaceAll("\u2028", "\n").replace(/(?<=[^\n#\uFFFC]\uFFFC*)#+(?=[^\n#])/g, "\n").replace(/[#\uFFFC]/g, "");
 }
 
 async function assertHighlights(editor) {
@@ -63,9 +82,9 @@ async function assertHighlights(editor) {
     await Promise.resolve();
     assert.deepEqual(editor.decorations(), fresh.decorations());
     fresh.destroy();
-    const tags = editor.text.contents().flatMap(({ insert, attributes = {} }) => Object.entries(attributes).map(([key, tag]) => ({ key, id: tag?.id, insert })));
-    const plain = (id, prefix) => tags.filter((tag) => tag.id === id && tag.key.startsWith(prefix)).map(({ insert }) => insert).join("")
-        .replaceAll("\uFFFC", "").replaceAll("\u2028", "\n");
+    const contents = editor.text.contents();
+    const tags = contents.flatMap(({ attributes = {} }) => Object.entries(attributes).map(([key, tag]) => ({ key, id: tag?.id })));
+    const plain = (id, prefix) => listedText(contents, (attributes) => Object.entries(attributes).some(([key, tag]) => tag?.id === id && key.startsWith(prefix)));
     const ids = new Set(tags.filter(({ key }) => /^\$(insertion|deletion|format)/.test(key)).map(({ id }) => id));
     assert.deepEqual(editor.suggestions.list().map(({ id, inserted, deleted }) => [id, inserted, deleted]).sort(),
         [...ids].map((id) => [id, plain(id, "$insertion"), plain(id, "$deletion:")]).sort());
@@ -134,7 +153,27 @@ async function concurrently(t, seed) {
     assert.deepEqual(editors[1].text.contents(), original);
 }
 
+// The check that keeps an author from changing an accepted suggestion cannot tell a decision from a tag that was overwritten.
+// Remove this test, and its entry in docs/known-faults.md, when it fails. It is why seed 22 fails concurrently.
+test("known failure: two writers suggest a format concurrently, and a further change is rejected as decided", async (t) => {
+    const { editors: [, bob, eve], exchange, settle } = await openSuggested(t, ["ada", "bob", "eve"], START);
+    const suggestLevel = (editor, level) => editor.at("|Plan").run(setAttributes("heading", { level }));
+    suggestLevel(bob, 2);
+    suggestLevel(eve, 3);
+    await exchange(1);
+    await exchange(2);
+    suggestLevel(bob, 4);
+    await settle(["bob: The suggestion was decided or changed in the meantime"]);
+    assert.deepEqual(bob.listed(), ["eve $.level"]);
+});
+
 for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
-    test(`in turn with seed ${seed}`, (t) => inTurn(t, seed));
-    test(`concurrently with seed ${seed}`, (t) => concurrently(t, seed));
+    for (const [name, play] of [["in turn", inTurn], ["concurrently", concurrently]]) {
+        test(`${name} with seed ${seed}`, (t) => {
+            // Ids decide the order of suggestions that begin at the same character.
+            const ids = generator(-seed);
+            t.mock.method(crypto, "getRandomValues", (array) => Object.assign(array, array.map(() => ids(2 ** 32))));
+            return play(t, seed);
+        });
+    }
 }

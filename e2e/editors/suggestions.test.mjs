@@ -76,7 +76,7 @@ test("a suggested block can be joined again, and then leaves no trace", async (t
         assert.deepEqual(bob.run(joinBackward).text.contents(), original);
     }
     bob.at("day|").type("!").run(splitBlock).type("Bread");
-    assert.deepEqual(bob.listed(), ["bob +!Bread\n"]);
+    assert.deepEqual(bob.listed(), ["bob +!\nBread\n"]);
     assert.equal(await bob.at("|Bread").run(joinBackward).shown(), "Soup of the day[+!|Bread]/Plum tart/");
     await settle();
 });

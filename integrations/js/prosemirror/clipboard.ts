@@ -23,9 +23,50 @@ interface Content {
     readonly copy: Slice;
 }
 
-interface Cut extends Content {
-    /** For each suggestion in it, how many characters that had before. */
-    sizes: readonly (readonly [id: string, size: number])[];
+/** What is about to be cut. Its suggestions move only once: after that, they can be decided, and a further paste is a copy. */
+class Cut {
+    readonly source: Excerpt;
+    readonly whole: Slice;
+    readonly copy: Slice;
+    /** Stops following the text. */
+    readonly close: () => void;
+    /* For each suggestion in it, how many characters that had before. */
+    #sizes: readonly (readonly [id: string, size: number])[] = [];
+    /* How many characters they have together at present. */
+    #total = 0;
+    #used = false;
+
+    constructor(content: Content, private readonly suggester: Suggester) {
+        ({ source: this.source, whole: this.whole, copy: this.copy } = content);
+        const ids = new Set([...new Set(content.source.tagged.values())]
+            .flatMap((attributes) => marksOf(attributes).filter(({ pending }) => pending).map(({ tag }) => tag.id)));
+        const sizes = [...ids].map((id) => [id, suggester.sizeOf(id)] as const);
+        // The editor may leave a selected cell or block in place. Its suggestion then does not tell whether the cut is back.
+        queueMicrotask(() => (this.#sizes = sizes.filter(([id, size]) => suggester.sizeOf(id) < size)));
+        // An editor's undo has its undo manager as the origin. The document's undo and a rejection have none.
+        this.close = suggester.text.on("changed", ({ local, origin }) => this.#follow(local && (origin === undefined || "canUndo" in Object(origin))));
+    }
+
+    /** Whether a paste or an undo has put its suggestions back, and that has not been undone. */
+    get used(): boolean {
+        return this.#used;
+    }
+
+    /** Announces a paste. That can leave out parts of the suggestions, such as the ends of blocks. */
+    use(): void {
+        this.#used = this.#sizes.length > 0;
+    }
+
+    #follow(reverts: boolean): void {
+        const sizes = this.#sizes.map(([id]) => this.suggester.sizeOf(id));
+        const total = sizes.reduce((sum, size) => sum + size, 0);
+        if (this.#sizes.every(([, size], i) => sizes[i]! >= size)) {
+            this.use();
+        } else if (reverts && total < this.#total) {
+            this.#used = false;
+        }
+        this.#total = total;
+    }
 }
 
 /* What an editor has cut from each text, until something else is copied. */
@@ -78,12 +119,7 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
     let move: Excerpt | undefined;
     const selected = (selection: Selection) => connection() && contentOf(connection()!, selection);
 
-    /* While a paste or an undo has put the suggestions of a cut back, a further paste is a copy. */
-    function pendingCut(): Cut | undefined {
-        const cut = suggester.suggesting() ? undefined : cuts.get(text);
-        const isBack = cut !== undefined && cut.sizes.length > 0 && cut.sizes.every(([id, size]) => suggester.sizeOf(id) >= size);
-        return isBack ? undefined : cut;
-    }
+    const pendingCut = () => (suggester.suggesting() || cuts.get(text)?.used ? undefined : cuts.get(text));
 
     function copy(view: EditorView, event: ClipboardEvent): boolean {
         const { selection, tr } = view.state;
@@ -92,13 +128,9 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         }
         const content = selected(selection);
         const isCut = event.type === "cut" && view.editable;
+        cuts.get(text)?.close();
         if (content && isCut && !suggester.suggesting()) {
-            const ids = new Set([...new Set(content.source.tagged.values())]
-                .flatMap((attributes) => marksOf(attributes).filter(({ pending }) => pending).map(({ tag }) => tag.id)));
-            const cut: Cut = { ...content, sizes: [...ids].map((id) => [id, suggester.sizeOf(id)]) };
-            cuts.set(text, cut);
-            // The editor may leave a selected cell or block in place. Its suggestion then does not tell whether the cut is back.
-            queueMicrotask(() => (cut.sizes = cut.sizes.filter(([id, size]) => suggester.sizeOf(id) < size)));
+            cuts.set(text, new Cut(content, suggester));
         } else {
             cuts.delete(text);
         }
@@ -133,7 +165,11 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         transformPasted(slice, view, plain) {
             const cut = move || plain || view.dragging ? undefined : pendingCut();
             const isMove = cut !== undefined && signature(slice) === signature(cut.copy) && cut.whole.content.firstChild?.type.schema === view.state.schema;
-            connection()?.expectPaste({ source: isMove ? cut.source : move });
+            const source = isMove ? cut.source : move;
+            connection()?.expectPaste({ source });
+            if (source === cuts.get(text)?.source) {
+                cuts.get(text)?.use();
+            }
             move = undefined;
             return isMove && cut.copy !== cut.whole ? cut.whole : slice;
         },

@@ -1,6 +1,6 @@
 // Input rules, autolinks and the commands of keys read the editor's document. Struck text is taken out of it while they run.
 
-import type { EditorState, Transaction } from "prosemirror-state";
+import { TextSelection, type EditorState, type Transaction } from "prosemirror-state";
 import { AddMarkStep, Mapping, ReplaceStep } from "prosemirror-transform";
 import type { EditorProps, EditorView } from "prosemirror-view";
 import type { Span } from "../internal/blocks.js";
@@ -26,6 +26,13 @@ interface Stretch {
     readonly spans: readonly Span[];
 }
 
+/** The range of a block in the text, and that without its delimiters if a caret can be in it. */
+interface StoredBlock {
+    readonly from: number;
+    readonly to: number;
+    readonly content: readonly [from: number, to: number] | undefined;
+}
+
 /* Returns the characters before a position of the editor, if a rule for some input could be misled by their struck ones. */
 function beforeInput({ mirror, binding }: Connection, position: number, input: string): Stretch | undefined {
     const at = mirror.leafAt(position);
@@ -42,27 +49,77 @@ function beforeInput({ mirror, binding }: Connection, position: number, input: s
     return isInWord || input !== "\n" && (input.trim() !== "" || shown.length <= MAX_PREFIX) ? { from, spans } : undefined;
 }
 
-/* Returns the struck blocks between the caret and the next block that a key can delete or join. */
-function struckBlocks({ mirror, binding, view }: Connection, direction: 1 | -1): Stretch | undefined {
-    const { empty, $head } = view.state.selection;
-    if (!empty || !$head.parent.isTextblock || $head.parentOffset !== (direction < 0 ? 0 : $head.parent.content.size)) {
-        return undefined;
-    }
-    const at = mirror.leafAt($head.pos);
+const read = ({ binding }: Connection, one: number, other: number) => binding.text.contents(Math.min(one, other), Math.max(one, other)) as Span[];
+
+/* Yields the stored blocks from the one with the caret on, as far as they are in the same cell. */
+function* blocksFromCaret({ mirror, view }: Connection, direction: 1 | -1): Generator<StoredBlock> {
+    const at = mirror.leafAt(view.state.selection.head);
     const cells = (index: number) => cellsOf(mirror.leaves[index]!.block?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
-    const blocks: Span[][] = [];
-    const start = at.offset + (direction < 0 ? 0 : mirror.leaves[at.index]!.block?.length ?? 0);
-    let edge = start;
-    for (let index = at.index + direction; mirror.leaves[index]?.block?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
-        const other = edge + direction * mirror.leaves[index]!.block!.length;
-        const spans = binding.text.contents(Math.min(edge, other), Math.max(edge, other)) as Span[];
-        if (!spans.every(isHidden)) {
-            break;
-        }
-        blocks.push(spans);
+    let edge = at.offset + (direction < 0 ? mirror.leaves[at.index]!.block?.length ?? 0 : 0);
+    for (let index = at.index; index === at.index || mirror.leaves[index]?.block?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
+        const leaf = mirror.leaves[index]!;
+        const other = edge + direction * (leaf.block?.length ?? 0);
+        const [from, to] = [Math.min(edge, other), Math.max(edge, other)];
+        yield { from, to, content: leaf.block && leaf.type?.isTextblock ? [from + markerLength(leaf), to - (leaf.block.closed ? 1 : 0)] : undefined };
         edge = other;
     }
-    return blocks.length > 0 ? { from: Math.min(start, edge), spans: (direction < 0 ? blocks.reverse() : blocks).flat() } : undefined;
+}
+
+/* Moves the caret over the struck text beside it, and over struck joins of blocks. */
+function passStruck(connection: Connection, direction: 1 | -1): void {
+    const { mirror, view } = connection;
+    const caret = mirror.toText(view.state.selection.head);
+    let [reached, target] = [caret, caret];
+    for (const { from, to, content } of blocksFromCaret(connection, direction)) {
+        const edge = direction < 0 ? from : to;
+        const spans = from <= reached && reached <= to ? read(connection, reached, edge) : [];
+        const ordered = direction < 0 ? spans.toReversed() : spans;
+        const shown = ordered.findIndex((span) => !isHidden(span));
+        reached += direction * textOf(shown < 0 ? ordered : ordered.slice(0, shown)).length;
+        if (content && (direction < 0 ? reached <= content[1] : reached >= content[0])) {
+            target = Math.max(content[0], Math.min(content[1], reached));
+        }
+        if (reached !== edge) {
+            break;
+        }
+    }
+    if (target !== caret) {
+        view.dispatch(view.state.tr.setSelection(TextSelection.create(view.state.doc, mirror.toEditor(target))));
+    }
+}
+
+/*
+ * Returns the struck blocks between the caret and the next block that a key can delete or join. It includes the content of the
+ * caret's block if all of that is struck, because keys treat an empty block differently.
+ */
+function struckBlocks(connection: Connection, direction: 1 | -1): Stretch | undefined {
+    const blocks = blocksFromCaret(connection, direction);
+    const own = blocks.next().value as StoredBlock;
+    const spans = read(connection, own.from, own.to);
+    const isEmptied = own.content !== undefined && !isHidden(spans[0]!) && !isHidden(spans.at(-1)!) && read(connection, ...own.content).every(isHidden);
+    const found = [isEmptied ? spans : [{ insert: textOf(spans) }]];
+    let { from } = own;
+    for (const block of blocks) {
+        const others = read(connection, block.from, block.to);
+        if (!others.every(isHidden)) {
+            break;
+        }
+        found.push(others);
+        from = Math.min(from, block.from);
+    }
+    const all = (direction < 0 ? found.toReversed() : found).flat();
+    return all.some(isHidden) ? { from, spans: all } : undefined;
+}
+
+/* Lets Backspace or Delete act on what is not struck yet. Returns what must be hidden from the commands of the key. */
+function prepareDeletion(connection: Connection, direction: 1 | -1): Stretch | undefined {
+    const { view } = connection;
+    if (!view.state.selection.empty || !view.state.selection.$head.parent.isTextblock) {
+        return undefined;
+    }
+    passStruck(connection, direction);
+    const { parent, parentOffset } = view.state.selection.$head;
+    return parentOffset === (direction < 0 ? 0 : parent.content.size) ? struckBlocks(connection, direction) : undefined;
 }
 
 export function inputProps(suggester: Suggester, connection: () => Connection | undefined): EditorProps {
@@ -91,7 +148,7 @@ export function inputProps(suggester: Suggester, connection: () => Connection | 
         handleKeyDown(view, event) {
             const own = ready(view);
             const stretch = !own ? undefined : event.key === "Enter" ? beforeInput(own, view.state.selection.from, "\n")
-                : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting() ? struckBlocks(own, event.key === "Delete" ? 1 : -1) : undefined;
+                : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting() ? prepareDeletion(own, event.key === "Delete" ? 1 : -1) : undefined;
             return stretch !== undefined && without(stretch, event.key !== "Backspace", () => view.someProp("handleKeyDown", (handle) => handle(view, event)));
         },
     };

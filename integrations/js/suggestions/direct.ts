@@ -34,7 +34,8 @@ function startBefore(text: CollaborativeText, position: number): Delimiter | und
     }
 }
 
-function endAfter(text: CollaborativeText, position: number): Delimiter | undefined {
+/** Returns the first end of a block at or after a position. */
+export function endAfter(text: CollaborativeText, position: number): Delimiter | undefined {
     for (let from = position; from < text.length;) {
         for (const { insert, attributes = NO_ATTRIBUTES } of read(text, from, from + WINDOW)) {
             if (insert.includes(BLOCK_END)) {

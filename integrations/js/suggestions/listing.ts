@@ -15,7 +15,7 @@ export interface Suggestion {
     readonly author: { readonly id: string; readonly name: string };
     /** When it was begun, in milliseconds since 1970, by the clock of the author. */
     readonly time: number;
-    /** The plain text that it adds, with a line feed for the end of each block. */
+    /** The plain text that it adds, with a line feed for the end of each block, and between words in different blocks. */
     readonly inserted: string;
     /** The same for what it removes. */
     readonly deleted: string;
@@ -115,11 +115,32 @@ function formatsOf(id: string, runs: readonly Listed[]): SuggestedFormat[] {
     return formats;
 }
 
+/** Tells whether a block ends in a range of the text. */
+type EndsBlock = (from: number, to: number) => boolean;
+
+function nodesOf(runs: readonly Pick<Listed, "from" | "span">[], endsBlock: EndsBlock): SuggestedNode[] {
+    const nodes: SuggestedNode[] = [];
+    /* The end of the last words, unless a line feed has followed them. */
+    let open: number | undefined;
+    for (const { from, span } of runs) {
+        const words = plain(span!.insert);
+        if (open !== undefined && open < from && !words.startsWith(BLOCK_END) && endsBlock(open, from)) {
+            addNodes(nodes, { insert: BLOCK_END });
+            open = undefined;
+        }
+        addNodes(nodes, span!);
+        if (words !== "") {
+            open = words.endsWith(BLOCK_END) ? undefined : from + span!.insert.length;
+        }
+    }
+    return nodes;
+}
+
 /** Describes a suggestion by its runs, which are in the order of the text. */
-export function suggestionOf(id: string, runs: readonly Listed[]): Suggestion {
-    const marks = runs.flatMap((run) => run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, span: run.span! })));
-    const [insertedNodes, deletedNodes]: [SuggestedNode[], SuggestedNode[]] = [[], []];
-    marks.forEach(({ mark: { kind }, span }) => kind !== "format" && addNodes(kind === "insertion" ? insertedNodes : deletedNodes, span));
+export function suggestionOf(id: string, runs: readonly Listed[], endsBlock: EndsBlock): Suggestion {
+    const marks = runs.flatMap((run) => run.marks.filter(({ tag }) => tag.id === id).map((mark) => ({ mark, from: run.from, span: run.span })));
+    const nodesWith = (kind: Mark["kind"]) => nodesOf(marks.filter(({ mark }) => mark.kind === kind), endsBlock);
+    const [insertedNodes, deletedNodes] = [nodesWith("insertion"), nodesWith("deletion")];
     const textOf = (nodes: readonly SuggestedNode[]) => nodes.map(({ text }) => text).join("");
     const keys = marks.flatMap(({ mark: { kind, changed } }) => (kind === "format" && wholeKey(changed) === changed ? [changed] : []));
     const { author, name, time } = marks[0]!.mark.tag;

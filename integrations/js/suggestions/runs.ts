@@ -1,12 +1,13 @@
 // Where the suggestions of a text are. An edit moves the runs behind it, and only those that it touches are read again.
 
 import type { TextRange } from "../comments/characters.js";
-import type { Span } from "../internal/blocks.js";
+import { BLOCK_END, type Span } from "../internal/blocks.js";
 import { growthOf } from "../internal/edits.js";
 import { hasSuggestionKeys } from "../internal/suggested.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { same } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
+import { endAfter } from "./direct.js";
 import { blockTextOf, MAX_BLOCK_TEXT, suggestionOf, type Listed, type Suggestion } from "./listing.js";
 import { marksOf } from "./tags.js";
 
@@ -53,6 +54,8 @@ export class Runs {
     /* The entries of the last list, and those that have changed since. */
     #listed: Entry[] = [];
     readonly #changed = new Set<Entry>();
+    /* The entries whose snapshots depend on the ends of blocks between their runs. */
+    readonly #scattered = new Set<Entry>();
     #list: readonly Suggestion[] = [];
 
     constructor(readonly text: CollaborativeText) {
@@ -102,8 +105,13 @@ export class Runs {
         }
         const changed = [...this.#changed];
         this.#changed.clear();
+        changed.forEach((entry) => this.#scattered.delete(entry));
         for (const entry of changed.filter(({ runs }) => runs.size > 0)) {
-            const snapshot = suggestionOf(entry.id, [...entry.runs].sort((one, other) => one.from - other.from));
+            const snapshot = suggestionOf(entry.id, [...entry.runs].sort((one, other) => one.from - other.from), (from, to) => {
+                // While the text is ahead of its events, the answer holds only until the next call.
+                (this.#length === this.text.length ? this.#scattered : this.#changed).add(entry);
+                return (endAfter(this.text, from)?.position ?? to) < to;
+            });
             entry.snapshot = same(snapshot, entry.snapshot) ? entry.snapshot! : snapshot;
         }
         if (!changed.every((entry) => this.#isInPlace(entry))) {
@@ -139,6 +147,9 @@ export class Runs {
         for (const { at, length, edits } of changesOf(all, MAX_SEPARATE_CHANGES).reverse()) {
             const runs = this.#runs;
             const growth = growthOf(edits);
+            if (edits.some((edit) => "delete" in edit || "insert" in edit && edit.insert.includes(BLOCK_END))) {
+                this.#changeAround(at);
+            }
             // Ordinary typing changes only the runs that it divides. Other edits also change those at their ends.
             const reach = length === 0 && this.#unread.size === 0 && !hasSuggestionKeys(edits) ? 0 : 1;
             const end = this.#search((run) => run.from >= at + length + reach);
@@ -161,6 +172,15 @@ export class Runs {
         }
         if (version !== this.#version) {
             this.#listeners.forEach((listener) => listener());
+        }
+    }
+
+    #changeAround(position: number): void {
+        for (const entry of this.#scattered) {
+            if (startOf(entry) < position && [...entry.runs].some(({ to }) => to > position)) {
+                this.#changed.add(entry);
+                this.#version++;
+            }
         }
     }
 

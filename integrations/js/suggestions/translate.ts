@@ -7,6 +7,7 @@ import { combined } from "../internal/parts.js";
 import { isSuggestionKey, type Translation } from "../internal/suggested.js";
 import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
+import { continuedTag, liftingFormats } from "./continuing.js";
 import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
 import type { Reversal } from "./history.js";
 import { isStruck, markOfKind } from "./inherited.js";
@@ -26,16 +27,6 @@ const read = (text: CollaborativeText, from: number, to: number) => text.content
 const isBy = ({ tag }: Mark, author: Author) => tag.author === author.id && tag.name === author.name;
 const has = (attributes: Attributes | undefined, kind: Mark["kind"], author: string) =>
     marksOf(attributes).some((mark) => mark.kind === kind && mark.tag.author === author);
-
-/** Returns the tag of a suggestion of the author that a change continues. */
-function continuedTag(text: CollaborativeText, { at, length, edits }: Change, author: Author): Tag | undefined {
-    const formats = edits.every((edit) => "retain" in edit);
-    // Enter at the edge of a block inserts a whole block beside it, beyond its line feed or its marker.
-    const isBlock = edits.some((edit) => "insert" in edit && edit.attributes?.$block !== undefined);
-    const reach = formats ? 0 : isBlock ? 2 : 1;
-    return read(text, Math.max(0, at - reach), Math.min(text.length, at + length + reach)).flatMap(({ attributes }) => marksOf(attributes))
-        .find((mark) => mark.pending && formats === (mark.kind === "format") && isBy(mark, author))?.tag;
-}
 
 /**
  * Returns what to store if a change joins a suggested block to the one before it. Enter has put that block behind a line feed
@@ -133,8 +124,12 @@ class Translator implements Translation {
         if (has(attributes, "insertion", author)) {
             this.stored.push({ delete: insert.length });
         } else {
-            this.stored.push({ retain: insert.length, ...(!has(attributes, "deletion", author) && { attributes: { [DELETION + author]: this.tag } }) });
-            this.#correction.push({ insert, attributes });
+            // A removed item is shown in its list, although Backspace has lifted it first.
+            const lifting = liftingFormats(attributes);
+            const restored = lifting.every(({ tag }) => tag.id === this.tag.id) ? declined(lifting) : {};
+            const changes = has(attributes, "deletion", author) ? restored : { ...restored, [DELETION + author]: this.tag };
+            this.stored.push({ retain: insert.length, ...(Object.keys(changes).length > 0 && { attributes: changes }) });
+            this.#correction.push({ insert, attributes: withChanges(attributes, restored) });
         }
     }
 
@@ -176,7 +171,8 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
         const { attributes = NO_ATTRIBUTES } = marker as Span;
         const [{ cell }, end] = [cellsOf(attributes).at(-1)!, edits[edits.indexOf(marker) + 1]];
         const isDefault = attributes.$block === "paragraph" && Object.keys(attributes).length === 2 && cell.type === "tableCell" && !cell.attrs;
-        if (isNew && isDefault && end && "insert" in end && end.insert === BLOCK_END && marksOf(tags).some((mark) => mark.tag.id !== tag.id)) {
+        const crosses = marksOf(tags).some((mark) => mark.kind === "deletion" || mark.tag.id !== tag.id);
+        if (isNew && isDefault && crosses && end && "insert" in end && end.insert === BLOCK_END) {
             implied.add(marker).add(end);
         }
     }
@@ -187,7 +183,7 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
 /** Returns what to store instead of some edits, and the id of the suggestion. */
 export function translate(text: CollaborativeText, edits: readonly Edit[], author: Author): Translation & { readonly id: string } {
     const changes = changesOf(edits, Infinity);
-    const tag = changes.reduce<Tag | undefined>((found, change) => found ?? continuedTag(text, change, author), undefined) ?? newTag(author);
+    const tag = continuedTag(text, changes, (mark) => isBy(mark, author)) ?? newTag(author);
     const stored = changes.length === 1 ? rejoined(text, changes[0]!, author) : undefined;
     if (stored) {
         return { id: tag.id, stored, correction: [] };

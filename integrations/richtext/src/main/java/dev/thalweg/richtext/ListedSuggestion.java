@@ -33,12 +33,32 @@ final class ListedSuggestion {
     /** The index of a change that the characters at a position can continue. */
     private record Open(int index, int end) {}
 
+    /** What is inserted, or deleted, with a line feed between words in different blocks. */
+    private final class Content {
+        final List<Node> nodes = new ArrayList<>();
+        /* The end of the last words, or -1 if a line feed has followed them. */
+        private int end = -1;
+
+        void add(TextEdit.Insert piece, int start) {
+            String words = plain(piece.text());
+            boolean apart = end >= 0 && end < start && characters.substring(end, start).contains("\n");
+            if (apart && !words.startsWith("\n")) {
+                addNodes(nodes, new TextEdit.Insert("\n", JsonObject.EMPTY));
+                end = -1;
+            }
+            addNodes(nodes, piece);
+            if (!words.isEmpty()) {
+                end = words.endsWith("\n") ? -1 : start + piece.text().length();
+            }
+        }
+    }
+
     private final String characters;
     private final Tagged first;
     private final int from;
     private int to;
-    private final List<Node> inserted = new ArrayList<>();
-    private final List<Node> deleted = new ArrayList<>();
+    private final Content inserted = new Content();
+    private final Content deleted = new Content();
     private final List<FormatChange> formats = new ArrayList<>();
     private final Map<String, Open> open = new HashMap<>();
     private final Set<String> formatted = new TreeSet<>();
@@ -72,7 +92,7 @@ final class ListedSuggestion {
         JsonObject declined = JsonObject.EMPTY;
         for (Tagged tagged : tags) {
             if (tagged.inserts() || tagged.deletes()) {
-                addNodes(tagged.inserts() ? inserted : deleted, piece);
+                (tagged.inserts() ? inserted : deleted).add(piece, start);
             } else {
                 declined = declined.with(tagged.attribute(), SuggestionKeys.before(tagged.tag()));
                 if (!Parts.isPartName(tagged.attribute())) {
@@ -154,6 +174,6 @@ final class ListedSuggestion {
 
     private Suggestion build() {
         return new Suggestion(first.id(), new Author(first.stamp().id(), first.stamp().name()), first.time(), from, to,
-                inserted, deleted, formats, List.copyOf(formatted));
+                inserted.nodes, deleted.nodes, formats, List.copyOf(formatted));
     }
 }
