@@ -2,7 +2,7 @@
 
 import { Fragment, Slice, type Node, type Schema } from "prosemirror-model";
 import { ReplaceStep, type Transform } from "prosemirror-transform";
-import { MARKER, readBlocks, type Span } from "../internal/blocks.js";
+import { MARKER, readBlocks, type Block, type Span } from "../internal/blocks.js";
 import { sameJson } from "../internal/json.js";
 import { consumed } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
@@ -10,7 +10,7 @@ import type { Edit } from "../thalweg-local.js";
 import { readInline, readNodes, type Leaf, type Reading } from "./read.js";
 import { Vocabulary } from "./schema.js";
 import { applyEdits, changesOf, joinChanges, spansOf, type Change } from "./spans.js";
-import { replaceChildren } from "./steps.js";
+import { coveringCode, replaceChildren } from "./steps.js";
 
 /* Each change can read the same long list again. */
 const MAX_SEPARATE_CHANGES = 20;
@@ -130,6 +130,12 @@ export class Mirror {
     /** Returns the leaf at a position of the editor. */
     leafAt(position: number): Boundary {
         return this.#find(position, false);
+    }
+
+    /** Returns the block with a character of the text, and where it begins. */
+    blockAt(position: number): { block: Block | undefined; offset: number } {
+        const { index, offset } = this.#find(position, true);
+        return { block: this.leaves[index]?.block, offset };
     }
 
     /** Returns the position in the text for one in the editor. */
@@ -294,7 +300,8 @@ export class Mirror {
         }
         const { nodes } = inserted.length > 0 ? readInline(this.vocabulary, leaf.type!, inserted) : { nodes: Fragment.empty };
         const from = at.position + leaf.lead + 1 + index;
-        if (nodes.size !== length + growth || tr.maybeStep(new ReplaceStep(from, from + length, new Slice(nodes, 0, 0))).failed) {
+        const step = new ReplaceStep(from, from + length, new Slice(nodes, 0, 0));
+        if (nodes.size !== length + growth || tr.maybeStep(coveringCode(tr.doc, step)).failed) {
             return false;
         }
         this.commitSimple(at, index, edits, growth);

@@ -23,6 +23,14 @@ class SparseStep extends ReplaceStep {
     }
 }
 
+/** Widens a step to the code blocks at its ends, with the same effect. Tiptap highlights code again only if a step covers its block. */
+export function coveringCode(doc: Node, step: ReplaceStep): ReplaceStep {
+    const [start, end] = [doc.resolve(step.from), doc.resolve(step.to)];
+    const [from, to] = [start.parent.type.spec.code ? start.before() : step.from, end.parent.type.spec.code ? end.after() : step.to];
+    const after = from < step.from || to > step.to ? step.apply(doc).doc : null;
+    return after ? new SparseStep(from, to, after.slice(from, to + after.content.size - doc.content.size), step.getMap()) : step;
+}
+
 /** What follows each position of some nodes: a character, a node without content, or the start or end of a node. */
 class Tokens {
     readonly keys: string[] = [];
@@ -171,7 +179,7 @@ export function replaceChildren(tr: Transform, from: number, to: number, childre
     const start = Math.min(first, gaps[0]?.[0] ?? first);
     const end = Math.min(old.size - Math.max(old.findDiffEnd(nodes)!.a, gaps.at(-1)?.[1] ?? 0, start), nodes.size - start);
     const narrow = new SparseStep(from + start, to - end, tr.doc.copy(nodes).slice(start, nodes.size - end), map);
-    if (tr.maybeStep(narrow).failed) {
+    if (tr.maybeStep(coveringCode(tr.doc, narrow)).failed) {
         tr.step(new SparseStep(from, to, new Slice(nodes, 0, 0), map));
     }
 }

@@ -3,6 +3,7 @@
 import { createDocument, Extension, getSchema, type CommandProps, type Content, type Extensions } from "@tiptap/core";
 import type { Command } from "prosemirror-state";
 import { isHarmlessScheme, type ContentOptions } from "../internal/safe.js";
+import { withoutSuggestedIds } from "../prosemirror/ids.js";
 import { collaboration, redo, setInitialContent as setInitialDocument, undo, type CollaborationOptions } from "../prosemirror/index.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 
@@ -45,10 +46,15 @@ export const Collaboration = Extension.create<CollaborationOptions>({
         if (extensions.some(({ name }) => name === "undoRedo")) {
             console.warn("thalweg/tiptap has its own undo: use StarterKit.configure({ undoRedo: false })");
         }
-        const { schemes } = this.options;
+        const { schemes, suggestions } = this.options;
         const link = extensions.find(({ name }) => name === "link")?.options as { protocols?: (string | { scheme: string })[] } | undefined;
         const protocols = (link?.protocols ?? []).map((each) => (typeof each === "string" ? each : each.scheme)).filter(isHarmlessScheme);
-        return [collaboration({ ...this.options, schemes: { ...schemes, link: protocols.concat(schemes?.link ?? []) } })];
+        const ids = extensions.flatMap(({ name, options }) =>
+            (name === "uniqueID" ? [(options as { attributeName: string }).attributeName] : name === "tableOfContents" ? ["id", "data-toc-id"] : []));
+        return [
+            collaboration({ ...this.options, schemes: { ...schemes, link: protocols.concat(schemes?.link ?? []) } }),
+            ...(suggestions && ids.length > 0 ? [withoutSuggestedIds(ids, suggestions)] : []),
+        ];
     },
 
     dispatchTransaction({ transaction, next }) {
