@@ -59,6 +59,8 @@ export interface BoundEditor {
     readonly followsDrags?: boolean;
     /** Shows a change that did not come from {@link Binding.apply}: that of another user, of the program, or of undo. */
     changed(edits: readonly Edit[]): void;
+    /** Is called first for every change of the text, also for the editor's own. */
+    follow?(edits: readonly Edit[]): void;
     selection(): TextSelection | undefined;
     /**
      * Returns the range that must not change on the page while an input method has a draft there. Without this method, the
@@ -152,6 +154,7 @@ export class Binding {
             }
         });
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
+            editor.follow?.(edits);
             this.#cursors?.edited(edits);
             if (origin === this.#undo || origin === this.#adopted) {
                 this.#undone?.push(edits);
@@ -353,6 +356,16 @@ export class Binding {
         this.#recorded(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
         if (correction.length > 0 && !this.#hasDraft() && !this.#hiding) {
             this.#showDelayed();
+        }
+    }
+
+    /** Writes an edit that the editor does not show yet, and that undo leaves alone. Positions are those of the present text. */
+    amend(edits: readonly Edit[]): void {
+        const origin = {};
+        if (this.suggester?.suggesting()) {
+            this.suggester.write(this.suggester.translate(edits, false, false).stored, origin);
+        } else {
+            this.text.apply(edits, { origin });
         }
     }
 

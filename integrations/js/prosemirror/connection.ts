@@ -11,6 +11,7 @@ import { transformPosition } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
 import type { Suggester } from "../internal/suggested.js";
 import type { Edit } from "../thalweg-local.js";
+import { KeptCells } from "./cells.js";
 import type { Drag } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { taggedUnits, type Excerpt, type Paste } from "./moves.js";
@@ -34,6 +35,7 @@ export const key = new PluginKey<PluginState>("thalweg");
 export class Connection {
     readonly binding: Binding;
     mirror: Mirror;
+    readonly #cells: KeptCells;
     /** Whether one of the binding's transactions is being dispatched. */
     dispatching = false;
     /** False from the end of a plugin view to the start of the next. ProseMirror replaces them when its plugins change. */
@@ -55,6 +57,7 @@ export class Connection {
             followsDrags: true,
             policy: suggester ? undefined : policy,
             changed: (edits) => this.#receive(edits),
+            follow: (edits) => this.#cells.follow(edits),
             selection: () => {
                 const { anchor, head } = view.state.selection;
                 return this.#isCurrent() ? { anchor: this.mirror.toText(anchor), head: this.mirror.toText(head) } : undefined;
@@ -66,6 +69,7 @@ export class Connection {
             readOnlyChanged: whileAttached(() => this.#dispatch(view.state.tr)),
             focus: whileAttached(() => view.focus()),
         }, suggester);
+        this.#cells = new KeptCells(this.binding, () => this.mirror);
         try {
             this.mirror = this.#read();
         } catch (error) {
@@ -101,6 +105,11 @@ export class Connection {
         const region = mirror.around(mirror.leafAt(ends[0]!), mirror.leafAt(ends.at(-1)!));
         const units = storedUnits(mirror, region).units.filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
         return { units, tagged: taggedUnits(mirror, region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
+    }
+
+    /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
+    revert(again: boolean): boolean {
+        return this.#cells.revert(again);
     }
 
     /** Announces that the next change in this turn comes from the clipboard or from dragging. */
@@ -168,6 +177,9 @@ export class Connection {
         const { mirror, binding } = this;
         const paste = this.#paste;
         this.#paste = undefined;
+        if (undoable) {
+            this.#cells.edited();
+        }
         try {
             const typed = steps.length === 1 && !paste?.source ? writeSimple(mirror, steps[0]!, doc) : undefined;
             if (typed) {
@@ -207,6 +219,7 @@ export class Connection {
 
     #receive(edits: readonly Edit[]): void {
         const { mirror } = this;
+        this.#cells.receive(edits);
         if (!this.attached || !this.#isCurrent()) {
             mirror.receive(edits, new Transform(mirror.doc));
             if (this.attached) {

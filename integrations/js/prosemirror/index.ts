@@ -147,14 +147,14 @@ function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
 
 /** Undoes this user's last step. What others have written stays. */
 export const undo: Command = (state, dispatch) => {
-    const binding = key.getState(state)?.connection()?.binding;
-    return binding !== undefined && (uploadsOf(state)?.undo(!dispatch) || (dispatch ? binding.undo() : binding.canUndo));
+    const connection = key.getState(state)?.connection();
+    return connection !== undefined && (uploadsOf(state)?.undo(!dispatch) || (dispatch ? connection.revert(false) : connection.binding.canUndo));
 };
 
 /** Redoes the step that was undone last. */
 export const redo: Command = (state, dispatch) => {
-    const binding = key.getState(state)?.connection()?.binding;
-    return binding !== undefined && (dispatch ? binding.redo() : binding.canRedo);
+    const connection = key.getState(state)?.connection();
+    return connection !== undefined && (dispatch ? connection.revert(true) : connection.binding.canRedo);
 };
 
 /** Returns whether a transaction comes from the binding: it shows edits of others, undo, redo, or cursors. */

@@ -59,7 +59,8 @@ class SuggestionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "suggestions", "suggestions-editing", "suggestions-review", "suggestions-random", "review-random"
+        "suggestions", "suggestions-editing", "suggestions-review", "suggestions-random", "review-random",
+        "suggestions-keys", "extensions", "undone-cells"
     })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
