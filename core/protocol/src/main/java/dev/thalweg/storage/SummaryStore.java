@@ -24,7 +24,7 @@ public final class SummaryStore {
      * @param path   the path from the root with stored names, separated by slashes
      * @param folder whether the entry is a tree
      * @param id     the id of its object
-     * @param size   the size of a blob in bytes, 0 for a tree
+     * @param size   the size of a blob in bytes, 0 for a tree and for a missing attachment
      */
     public record Listed(String path, boolean folder, String id, int size) {
         /** Returns {@code 40000} for a tree and {@code 100644} for a blob. */
@@ -89,7 +89,8 @@ public final class SummaryStore {
     }
 
     /**
-     * Requires that every entry of a tree is stored, at all levels.
+     * Requires that every entry of a tree is stored, at all levels. Attachments may be missing, so that a document
+     * remains usable after it has lost one.
      *
      * @param like a complete tree, or null. Entries that are equal in both are not checked again
      * @throws ProtocolException with the first entry that is missing or has another type
@@ -108,11 +109,18 @@ public final class SummaryStore {
                 continue;
             }
             String here = path + entry.name();
-            require(here, entry, objects.info(entry.id()));
+            requireUnlessLost(here, entry);
             if (entry.folder()) {
                 requireComplete(tree(entry.id()), known != null && known.folder() ? tree(known.id()) : null, here + "/",
                         depth + 1, count);
             }
+        }
+    }
+
+    private void requireUnlessLost(String path, GitTree.Entry entry) throws ProtocolException {
+        ObjectInfo part = objects.info(entry.id());
+        if (part != null || entry.folder() || !SummaryNode.Attachment.standsAt(path)) {
+            require(path, entry, part);
         }
     }
 
@@ -129,26 +137,29 @@ public final class SummaryStore {
      * @param tree   names are not encoded; may contain handles and attachments
      * @param parent the commit that handles refer to, or null if there are none
      * @return the id of the stored tree
-     * @throws ProtocolException if the target of a handle or an attachment does not exist
+     * @throws ProtocolException if the target of a handle does not exist, or that of an attachment outside of the
+     *         folder {@code .blobs}
      */
     public String write(SummaryNode.Tree tree, @Nullable String parent) throws ProtocolException {
-        return write(tree, parent == null ? null : new Folder(tree(commit(parent).tree())), 0);
+        return write(tree, parent == null ? null : new Folder(tree(commit(parent).tree())), "", 0);
     }
 
-    private String write(SummaryNode.Tree tree, @Nullable Folder parent, int depth) throws ProtocolException {
+    private String write(SummaryNode.Tree tree, @Nullable Folder parent, String path, int depth)
+            throws ProtocolException {
         requireDepth(depth);
         List<GitTree.Entry> entries = new ArrayList<>();
         for (Map.Entry<String, SummaryNode> part : tree.entries().entrySet()) {
             String name = Percent.encode(part.getKey());
             GitTree.Entry entry = switch (part.getValue()) {
-                case SummaryNode.Tree folder -> new GitTree.Entry(name, true, write(folder, parent, depth + 1));
+                case SummaryNode.Tree folder ->
+                        new GitTree.Entry(name, true, write(folder, parent, path + name + "/", depth + 1));
                 case SummaryNode.Blob leaf -> new GitTree.Entry(name, false, putBlob(leaf.bytes()).id());
                 case SummaryNode.Attachment attachment -> new GitTree.Entry(name, false, attachment.id());
                 case SummaryNode.Handle handle -> resolve(name, handle, parent);
             };
             // Everything else was just stored, or is a part of the previous summary.
             if (part.getValue() instanceof SummaryNode.Attachment) {
-                require(name, entry, objects.info(entry.id()));
+                requireUnlessLost(path + name, entry);
             }
             entries.add(entry);
         }
@@ -220,6 +231,10 @@ public final class SummaryStore {
                 }
             } else {
                 ObjectInfo leaf = objects.info(entry.id());
+                if (leaf == null && SummaryNode.Attachment.standsAt(here)) {
+                    listed.add(new Listed(here, false, entry.id(), 0));
+                    continue;
+                }
                 if (leaf == null || !leaf.kind().equals("blob")) {
                     throw missing("blob", entry.id());
                 }

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -165,13 +166,18 @@ public final class DocumentExport {
         }
         output.write("],\"objects\":[\n");
         writeObjects(ids);
-        String missing = graph.missing(summary);
+        String missing = graph.missingExceptAttachments(summary);
         if (missing != null) {
             throw new StoreException(document + " is damaged: its summary lacks the object " + missing);
         }
-        missing = named == null ? null : graph.missing(named);
+        missing = named == null ? null : graph.missingExceptAttachments(named);
         if (missing != null) {
             throw new StoreException(document + " is damaged: a named version lacks the object " + missing);
+        }
+        missing = graph.missing(summary);
+        if (missing != null) {
+            SafeLog.of(DocumentExport.class).log(System.Logger.Level.WARNING,
+                    document + " and its export lack the attachment " + missing);
         }
         output.write("],\"sha256\":\"" + checksum.finish(position.created(), summary) + "\"}\n");
     }

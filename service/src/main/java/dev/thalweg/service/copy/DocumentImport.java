@@ -212,12 +212,14 @@ public final class DocumentImport {
                     + (head == 0 ? "none" : first + " to " + head));
         }
         String summary = header.string("summary");
-        String missing = graph.missing(summary);
+        // The document can have lost an attachment. Only the checksum tells that from a file that has lost it.
+        String missing = members.containsKey("sha256") ? graph.missingExceptAttachments(summary)
+                : graph.missing(summary);
         if (missing != null) {
             throw damaged("the object " + missing + " of the summary is missing or was changed");
         }
         String versions = header.optionalString("namedVersions");
-        missing = versions == null ? null : graph.missing(versions);
+        missing = versions == null ? null : graph.missingExceptAttachments(versions);
         if (missing != null) {
             throw damaged("the object " + missing + " of a named version is missing or was changed");
         }

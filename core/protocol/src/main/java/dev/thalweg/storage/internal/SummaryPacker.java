@@ -85,12 +85,12 @@ public final class SummaryPacker {
     private boolean blob(String id, String name, String path) throws ProtocolException {
         boolean attachment = SummaryNode.Attachment.standsAt(path);
         SummaryNode sent = attachment ? null : blobs.get(id);
-        if (sent == null) {
+        if (sent == null && !attachment) {
             ObjectInfo info = objects.objects().info(id);
             if (info == null || !info.kind().equals("blob")) {
                 return false;
             }
-            sent = attachment ? null : select(id, info.size(), path);
+            sent = select(id, info.size(), path);
         }
         if (sent instanceof SummaryNode.Blob blob) {
             code(blob.base64() ? PackedSummary.BASE64 : PackedSummary.TEXT);

@@ -16,6 +16,10 @@ import org.jspecify.annotations.Nullable;
 /** The ids of some objects of a document, and those of their parts. */
 public final class ObjectGraph {
     private final Map<String, List<String>> parts = new HashMap<>();
+    /* The trees that summaries have as their folders of attachments. */
+    private final Set<String> attachmentFolders = new HashSet<>();
+    /* The ids of the entries whose names begin with a dot. In such a folder, they are no attachments. */
+    private final Set<String> metadata = new HashSet<>();
 
     /** Returns the ids of the tree of a commit, or of the entries of a tree. Parents of a commit can be deleted. */
     public static List<String> parts(GitObject object) {
@@ -29,6 +33,11 @@ public final class ObjectGraph {
     /** Adds an object, without keeping its contents. */
     public void add(GitObject object) {
         parts.put(object.id(), parts(object));
+        for (GitTree.Entry entry : object instanceof GitTree tree ? tree.entries() : List.<GitTree.Entry>of()) {
+            if (entry.name().startsWith(".")) {
+                (entry.name().equals(".blobs") ? attachmentFolders : metadata).add(entry.id());
+            }
+        }
     }
 
     /** Adds a blob that was not read. */
@@ -43,6 +52,15 @@ public final class ObjectGraph {
 
     /** Returns the id of an object that a summary needs and that was not added, or null if it is complete. */
     public @Nullable String missing(String summary) {
+        return missing(summary, true);
+    }
+
+    /** Does the same, but ignores attachments, without which a document still opens. */
+    public @Nullable String missingExceptAttachments(String summary) {
+        return missing(summary, false);
+    }
+
+    private @Nullable String missing(String summary, boolean attachments) {
         Set<String> seen = new HashSet<>();
         Deque<String> ids = new ArrayDeque<>(List.of(summary));
         while (!ids.isEmpty()) {
@@ -51,7 +69,8 @@ public final class ObjectGraph {
             if (own == null) {
                 return id;
             }
-            own.stream().filter(seen::add).forEach(ids::add);
+            boolean all = attachments || !attachmentFolders.contains(id);
+            own.stream().filter(part -> all || metadata.contains(part)).filter(seen::add).forEach(ids::add);
         }
         return null;
     }
