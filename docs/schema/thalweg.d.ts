@@ -675,6 +675,8 @@ export interface NewDocument {
   sequenceNumber?: number;
   /** The first values of the quorum. */
   values?: unknown[];
+  /** Of the document whose attachments are copied. Their entries have an id instead of a value. */
+  sourceToken?: string;
   /** Whether the response has a session. */
   enableDiscovery?: boolean;
   /** Whether the response has a token. */
@@ -988,6 +990,8 @@ export interface GitCommit {
     /** Always empty. */
     url: string;
   };
+  /** On request: the size of the largest upload in bytes. */
+  maxAttachment?: number;
   /** On request: all trees and the small blobs. */
   contents?: GitTree;
   /** On request: a smaller form of contents. */

@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.BinaryHttp;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -20,9 +21,10 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** {@link Http} based on {@code java.net.http}. Outcomes are called on the event loop. */
-final class JvmHttp implements Http {
+final class JvmHttp implements BinaryHttp {
     private static final double STALL_MILLIS = 30_000;
 
     private final HttpClient client;
@@ -49,30 +51,48 @@ final class JvmHttp implements Http {
 
     @Override
     public void send(Request request, Outcome<Response> outcome) {
+        exchange(request, null, BodyHandlers.ofString(StandardCharsets.UTF_8),
+                Outcome.then(outcome, response -> outcome.succeeded(withText(response, response.body()))));
+    }
+
+    @Override
+    public void transfer(Request request, byte @Nullable [] bytes, Outcome<Received> outcome) {
+        exchange(request, bytes, BodyHandlers.ofByteArray(), Outcome.then(outcome, response -> {
+            boolean binary = response.headers().firstValue("Content-Type").orElse("").startsWith(TYPE);
+            outcome.succeeded(binary ? new Received(withText(response, ""), response.body())
+                    : new Received(withText(response, new String(response.body(), StandardCharsets.UTF_8)), null));
+        }));
+    }
+
+    private static Response withText(HttpResponse<?> response, String text) {
+        return new Response(response.statusCode(), text, retryAfter(response));
+    }
+
+    private <T> void exchange(Request request, byte @Nullable [] bytes, HttpResponse.BodyHandler<T> handler,
+            Outcome<HttpResponse<T>> outcome) {
         if (closed) {
             outcome.failed(JvmPlatform.CLOSED);
             return;
         }
-        BodyPublisher body = request.body() == null
-                ? BodyPublishers.noBody()
-                : BodyPublishers.ofString(request.body(), StandardCharsets.UTF_8);
+        BodyPublisher body = bytes != null ? BodyPublishers.ofByteArray(bytes)
+                : request.body() == null ? BodyPublishers.noBody()
+                        : BodyPublishers.ofString(request.body(), StandardCharsets.UTF_8);
         StallTimeout timeout = new StallTimeout(loop, stallMillis, body.contentLength());
         HttpRequest built;
         try {
-            built = build(request, request.body() == null ? body : timeout.sending(body));
+            built = build(request, body.contentLength() == 0 ? body : timeout.sending(body));
         } catch (IllegalArgumentException e) {
             loop.execute(() -> outcome.failed(Failure.permanent(0, request.url() + ": " + e.getMessage())));
             return;
         }
-        CompletableFuture<HttpResponse<String>> exchange = client.sendAsync(built,
-                timeout.receiving(BodyHandlers.ofString(StandardCharsets.UTF_8)));
+        CompletableFuture<HttpResponse<T>> exchange = client.sendAsync(built, timeout.receiving(handler));
         timeout.watch(exchange);
         Runnable cancelling = () -> exchange.cancel(true);
         pending.add(cancelling);
         var unused = exchange.whenComplete((response, error) -> loop.execute(() -> {
             pending.remove(cancelling);
             if (response != null) {
-                outcome.succeeded(new Response(response.statusCode(), response.body(), retryAfter(response)));
+                outcome.succeeded(response);
             } else if (closed) {
                 outcome.failed(JvmPlatform.CLOSED);
             } else {
@@ -99,7 +119,7 @@ final class JvmHttp implements Http {
     }
 
     /** The delay in seconds. The header contains seconds or a date. */
-    private static double retryAfter(HttpResponse<String> response) {
+    private static double retryAfter(HttpResponse<?> response) {
         String value = response.headers().firstValue("Retry-After").orElse("").trim();
         if (value.isEmpty()) {
             return 0;

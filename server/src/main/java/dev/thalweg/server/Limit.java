@@ -55,6 +55,11 @@ public enum Limit {
 
     /** Bytes of the body of one request: 64 MiB, room for a picture of 48 MiB in base64. */
     MAX_BODY(Unit.BYTES, ServerLimits.DEFAULT.maxBodyBytes()),
+    /**
+     * Bytes of one attachment: 1,000,000,000, about as many as a database stores in a row. Over HTTP, {@link #MAX_BODY}
+     * applies too.
+     */
+    MAX_ATTACHMENT(Unit.BYTES, 1_000_000_000),
 
     /** Time without a byte of a request's body: 30 s, as long as mobile networks are commonly gone. */
     BODY_IDLE_TIME(Unit.MILLISECONDS, 30_000),

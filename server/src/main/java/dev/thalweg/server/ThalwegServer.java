@@ -138,6 +138,7 @@ public final class ThalwegServer implements AutoCloseable {
         StoredDocuments stored = new StoredDocuments(store, committer, clock, recent,
                 settings.limits().getInt(Limit.DELTA_PAGE),
                 RuleCheck.install(settings.rules, replicas, settings.monitor()), replicas.loads());
+        stored.storage().limitAttachments(settings.limits().get(Limit.MAX_ATTACHMENT));
         ResourceLimits shared = options.tenants().several() ? settings.limits()
                 : settings.limits().with(Limit.TENANT_SHARE, 100);
         List<SharedJournal> opened = new ArrayList<>();

@@ -93,7 +93,7 @@ class RestTest extends OneDocument {
     }
 
     @Test
-    void blobsHaveGitIdsAndMayBeCached() throws Exception {
+    void blobsHaveGitIdsAndAreNotCached() throws Exception {
         HttpResponse<String> made = restless("POST", "/repos/tinylicious/git/blobs",
                 "{\"content\":\"what is up, doc?\",\"encoding\":\"utf-8\"}");
         assertThat(made.statusCode()).isEqualTo(201);
@@ -102,7 +102,7 @@ class RestTest extends OneDocument {
                 .get("/repos/tinylicious/git/blobs/bd9dbf5aae1a3862dd1526723246b20206e5fc37", token);
         assertThat(json(read).string("content"))
                 .isEqualTo(Base64.getEncoder().encodeToString("what is up, doc?".getBytes(StandardCharsets.UTF_8)));
-        assertThat(read.headers().firstValue("cache-control")).hasValue("private, max-age=31536000, immutable");
+        assertThat(read.headers().firstValue("cache-control")).hasValue("no-store");
         String tag = read.headers().firstValue("etag").orElseThrow();
         HttpResponse<String> again = TestServer.HTTP.send(HttpRequest.newBuilder(read.uri())
                 .header("Authorization", "Basic " + token).header("If-None-Match", tag).build(),

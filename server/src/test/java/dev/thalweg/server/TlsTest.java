@@ -5,11 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.http.HttpEndpoint;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.testkit.async.SocketListener;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2HeadersEncoder;
+import io.netty.handler.codec.http2.Http2CodecUtil;
+import io.netty.handler.codec.http2.Http2Flags;
+import io.netty.handler.codec.http2.Http2FrameTypes;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.URI;
@@ -23,12 +33,15 @@ import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.SubmissionPublisher;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLHandshakeException;
+import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,6 +121,38 @@ class TlsTest {
             }
             assertThat(client.send(HttpRequest.newBuilder(URI.create(server.address())).build(),
                     BodyHandlers.ofString()).statusCode()).isIn(200, 404);
+        }
+    }
+
+    @Test
+    void anUploadOverHttp2GetsAWindowForAllItsBytes() throws Exception {
+        try (ThalwegServer server = start(write(other, other));
+                SSLSocket socket = (SSLSocket) other.trusted().getSocketFactory().createSocket("127.0.0.1",
+                        server.port())) {
+            SSLParameters parameters = socket.getSSLParameters();
+            parameters.setApplicationProtocols(new String[] {"h2"});
+            socket.setSSLParameters(parameters);
+            socket.setSoTimeout(20_000);
+            ByteBuf headers = Unpooled.buffer();
+            new DefaultHttp2HeadersEncoder().encodeHeaders(1, new DefaultHttp2Headers().method("POST").scheme("https")
+                    .authority("127.0.0.1").path("/repos/tinylicious/git/blobs").add("content-length", "3000000")
+                    .add("authorization", "Basic " + TestTokens.of("report", Scopes.ALL)), headers);
+            ByteBuf frames = Unpooled.buffer().writeBytes(Http2CodecUtil.connectionPrefaceBuf());
+            Http2CodecUtil.writeFrameHeader(frames, 0, Http2FrameTypes.SETTINGS, new Http2Flags(), 0);
+            Http2CodecUtil.writeFrameHeader(frames, headers.readableBytes(), Http2FrameTypes.HEADERS,
+                    new Http2Flags().endOfHeaders(true), 1);
+            socket.getOutputStream().write(ByteBufUtil.getBytes(frames.writeBytes(headers)));
+
+            // By the id of the stream, which is 0 for the connection.
+            Map<Integer, Integer> increments = new HashMap<>();
+            while (increments.size() < 2) {
+                ByteBuf header = Unpooled.wrappedBuffer(socket.getInputStream().readNBytes(9));
+                ByteBuf payload = Unpooled.wrappedBuffer(socket.getInputStream().readNBytes(header.getMedium(0)));
+                if (header.getByte(3) == Http2FrameTypes.WINDOW_UPDATE) {
+                    increments.put(header.getInt(5), payload.readInt());
+                }
+            }
+            assertThat(increments.values()).allMatch(bytes -> bytes >= 3_000_000);
         }
     }
 

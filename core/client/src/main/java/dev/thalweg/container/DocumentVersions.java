@@ -15,6 +15,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -170,7 +171,7 @@ public final class DocumentVersions {
             } finally {
                 container.dispose();
             }
-            VersionCopy.addBlobs(tree, source, Outcome.then(outcome, complete -> create(newId, complete, outcome)));
+            create(newId, tree, source, outcome);
         }));
     }
 
@@ -203,14 +204,39 @@ public final class DocumentVersions {
                     edited.dispose();
                 }
             }
-            VersionCopy.addBlobs(tree, source, Outcome.then(outcome, complete -> create(newId, complete,
-                    Outcome.then(outcome, id -> outcome.succeeded(result.with("id", JsonValue.of(id)))))));
+            create(newId, tree, source,
+                    Outcome.then(outcome, id -> outcome.succeeded(result.with("id", JsonValue.of(id)))));
         }));
     }
 
-    private void create(String newId, SummaryNode.Tree content, Outcome<String> outcome) {
+    private void create(String newId, SummaryNode.Tree content, DocumentService source, Outcome<String> outcome) {
+        Runnable withBytes = () -> VersionCopy.addBlobs(content, source, Outcome.then(outcome,
+                complete -> unlessIncomplete(outcome, () -> services.service().create(newId, complete, outcome))));
+        CopiedSummary copy = new CopiedSummary(documentId, content);
+        if (copy.attachments().isEmpty()) {
+            withBytes.run();
+            return;
+        }
+        unlessIncomplete(outcome, () -> services.service().createCopy(newId, copy, new Outcome<>() {
+            @Override
+            public void succeeded(String id) {
+                outcome.succeeded(id);
+            }
+
+            @Override
+            public void failed(Failure failure) {
+                if (failure.code() == CopiedSummary.UNSUPPORTED.code()) {
+                    withBytes.run();
+                } else {
+                    outcome.failed(failure);
+                }
+            }
+        }));
+    }
+
+    private void unlessIncomplete(Outcome<String> outcome, Runnable creation) {
         try {
-            services.service().create(newId, content, outcome);
+            creation.run();
         } catch (IllegalArgumentException e) {
             outcome.failed(Failure.permanent(422, "document " + documentId
                     + " cannot be copied, because the service has lost a part of it: " + e.getMessage()));

@@ -54,10 +54,10 @@ final class StoredBlobs {
 
     /** Uploads a blob. If the service cannot be reached, it is added to the pending edits instead. */
     void upload(byte[] bytes, Outcome<Handle> outcome) {
-        String content = Blobs.encode(bytes);
+        byte[] content = bytes.clone();
         Runnable keep = () -> {
             String localId = container.services.ids().uuid();
-            add(localId, content, null);
+            add(localId, Blobs.encode(content), null);
             outcome.succeeded(Handle.blob(localId));
         };
         if (!container.connection.sends()) {

@@ -194,7 +194,7 @@ final class GitApi {
         return new Listing(entries, blobs);
     }
 
-    private static byte[] bytes(JsonReader body) throws ProtocolException {
+    static byte[] bytes(JsonReader body) throws ProtocolException {
         return bytes(JsonCasts.object(body.value(), "blob"));
     }
 
@@ -214,7 +214,7 @@ final class GitApi {
         }
     }
 
-    private static String id(JsonReader body) throws ProtocolException {
+    static String id(JsonReader body) throws ProtocolException {
         return JsonCasts.object(body.value(), "stored object").string("sha");
     }
 }

@@ -3,6 +3,7 @@ package dev.thalweg.driver;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 
 /**
  * Connects to services over Phoenix Channels, the protocol of Levee, instead of Socket.IO. Everything else is like
@@ -32,6 +33,11 @@ public final class PhoenixServiceFactory implements ServiceFactory {
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
         factory.create(documentId, summary, outcome);
+    }
+
+    @Override
+    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        factory.createCopy(documentId, summary, outcome);
     }
 
     @Override

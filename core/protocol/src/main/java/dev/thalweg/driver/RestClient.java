@@ -10,8 +10,11 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.RetryPolicy;
+import dev.thalweg.platform.internal.BinaryHttp;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,22 +61,40 @@ final class RestClient {
     <T extends @Nullable Object> void send(Authorization authorization, String method, String url,
             @Nullable String body,
             Reader<T> reader, Outcome<T> outcome) {
-        tokens.get(Outcome.then(outcome,
-                token -> attempt(authorization, method, url, body, token, true, reader, outcome)));
+        authorized((token, response) -> http.send(
+                new Http.Request(method, url, headers(authorization, token, body != null), body), response),
+                Http.Response::status,
+                Outcome.<Http.Response>then(outcome, response -> answered(method, url, response, reader, outcome)));
     }
 
-    private <T extends @Nullable Object> void attempt(Authorization authorization, String method, String url,
-            @Nullable String body,
-            String token, boolean first, Reader<T> reader, Outcome<T> outcome) {
-        Http.Request request = new Http.Request(method, url, headers(authorization, token, body != null), body);
-        http.send(request, Outcome.then(outcome, response -> {
-            if (response.status() != 401 && response.status() != 403 || !first) {
-                answered(method, url, response, reader, outcome);
-                return;
+    /** Returns whether {@link #transfer} can be used. */
+    boolean transfersBytes() {
+        return http instanceof BinaryHttp;
+    }
+
+    /** Posts bytes to the storage, or for null requests bytes, which other services send as JSON. */
+    void transfer(String url, byte @Nullable [] body, Outcome<BinaryHttp.Received> outcome) {
+        authorized((token, response) -> {
+            Map<String, String> headers = headers(Authorization.STORAGE, token, false);
+            if (body == null) {
+                headers.put("Accept", BinaryHttp.TYPE + ", application/json");
+            } else {
+                headers.put("Content-Type", BinaryHttp.TYPE);
             }
-            tokens.getInsteadOf(token, Outcome.then(outcome,
-                    another -> attempt(authorization, method, url, body, another, false, reader, outcome)));
-        }));
+            ((BinaryHttp) http).transfer(new Http.Request(body == null ? "GET" : "POST", url, headers, null), body,
+                    response);
+        }, received -> received.response().status(), outcome);
+    }
+
+    private <R> void authorized(BiConsumer<String, Outcome<R>> attempt, ToIntFunction<R> status, Outcome<R> outcome) {
+        tokens.get(Outcome.then(outcome, token -> attempt.accept(token, Outcome.then(outcome, response -> {
+            int code = status.applyAsInt(response);
+            if (code == 401 || code == 403) {
+                tokens.getInsteadOf(token, Outcome.then(outcome, another -> attempt.accept(another, outcome)));
+            } else {
+                outcome.succeeded(response);
+            }
+        }))));
     }
 
     private Map<String, String> headers(Authorization authorization, String token, boolean withBody) {
@@ -89,7 +110,8 @@ final class RestClient {
         return headers;
     }
 
-    private static <T extends @Nullable Object> void answered(String method, String url, Http.Response response,
+    /** Decodes a response in JSON, or fails with its error. */
+    static <T extends @Nullable Object> void answered(String method, String url, Http.Response response,
             Reader<T> reader,
             Outcome<T> outcome) {
         if (!response.ok()) {

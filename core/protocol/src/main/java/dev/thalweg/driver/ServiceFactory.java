@@ -2,6 +2,7 @@ package dev.thalweg.driver;
 
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 
 /** Creates and opens documents of an ordering service. */
 public interface ServiceFactory {
@@ -13,6 +14,11 @@ public interface ServiceFactory {
      * @param outcome    receives the id
      */
     void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome);
+
+    /** Creates a document with attachments of another one. By default, fails with code 501. Not API. */
+    default void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        outcome.failed(CopiedSummary.UNSUPPORTED);
+    }
 
     /** Returns the requests for a document, which need not exist. */
     DocumentService open(String documentId);

@@ -16,7 +16,6 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.WriteScopes;
-import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,6 +35,7 @@ final class SocketIoDocumentService implements DocumentService {
     private final Tokens tokens;
     private final RestClient rest;
     private final GitApi git;
+    private final AttachmentTransfers attachments;
     private int page = MAX_PAGE;
     private @Nullable EarlySocket early;
     /* Whether the service has shown that it is Thalweg's. */
@@ -50,6 +50,7 @@ final class SocketIoDocumentService implements DocumentService {
         this.tokens = tokens;
         rest = new RestClient(platform.http(), endpoint.tenant(), tokens);
         git = new GitApi(endpoint, rest);
+        attachments = new AttachmentTransfers(endpoint, rest, documentId);
     }
 
     @Override
@@ -199,12 +200,12 @@ final class SocketIoDocumentService implements DocumentService {
 
     @Override
     public void createBlob(byte[] bytes, Outcome<String> outcome) {
-        git.createBlob(new SummaryNode.Blob(Blobs.encode(bytes), true), outcome);
+        attachments.create(bytes.clone(), outcome);
     }
 
     @Override
     public void readBlob(String id, Outcome<byte[]> outcome) {
-        git.blob(id, outcome);
+        attachments.read(id, outcome);
     }
 
     /**

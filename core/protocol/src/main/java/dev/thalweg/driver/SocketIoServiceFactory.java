@@ -14,6 +14,8 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.WholeSummary;
+import dev.thalweg.storage.internal.CopiedSummary;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects to services that use Socket.IO 4 and the REST API of Routerlicious: Thalweg's own, tinylicious and
@@ -44,6 +46,26 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
+        post(documentId, WholeSummary.toJson(summary), null, outcome);
+    }
+
+    @Override
+    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        JsonObject json = summary.toJson();
+        Tokens source = tokens(summary.source());
+        RestClient rest = new RestClient(platform.http(), endpoint.tenant(), source);
+        Runnable unsupported = () -> outcome.failed(CopiedSummary.UNSUPPORTED);
+        new AttachmentTransfers(endpoint, rest, summary.source()).askLimit(Outcome.then(outcome, limit -> {
+            if (limit < 0) {
+                unsupported.run();
+            } else {
+                // During an upgrade, this request can reach an earlier release.
+                post(documentId, json, source.last(), AttachmentTransfers.unlessUnsupported(outcome, unsupported));
+            }
+        }));
+    }
+
+    private void post(String documentId, JsonObject summary, @Nullable String sourceToken, Outcome<String> outcome) {
         Tokens creation = new Tokens((request, token) -> creationToken(request, documentId, token), platform.timers(),
                 endpoint.tenant(), "");
         RestClient rest = new RestClient(platform.http(), endpoint.tenant(), creation);
@@ -51,7 +73,10 @@ public final class SocketIoServiceFactory implements ServiceFactory {
         if (!documentId.isEmpty()) {
             body.put("id", documentId);
         }
-        body.put("summary", WholeSummary.toJson(summary)).put("sequenceNumber", 0)
+        if (sourceToken != null) {
+            body.put("sourceToken", sourceToken);
+        }
+        body.put("summary", summary).put("sequenceNumber", 0)
                 .put("values", JsonArray.of(codeProposal())).put("enableDiscovery", false).put("generateToken", false)
                 .put("isEphemeralContainer", false).put("enableAnyBinaryBlobOnFirstSummary", true);
         rest.post(Authorization.ORDERER, endpoint.documents(), body.build(), answer -> {

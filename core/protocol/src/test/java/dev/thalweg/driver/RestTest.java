@@ -9,11 +9,14 @@ import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.Platform;
+import dev.thalweg.platform.internal.BinaryHttp;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -335,6 +338,59 @@ class RestTest {
         assertThat(tree.tree(".blobs").get("0")).isEqualTo(new SummaryNode.Attachment("large"));
         assertThat(tree.tree(".blobs").text(".redirectTable")).isEqualTo("[]");
         assertThat(tree.get("lost")).isEqualTo(new SummaryNode.Attachment("gone"));
+    }
+
+    /* A client that can send bytes, to a service that responds with text. */
+    private ServiceFactory withBytes() {
+        return new SocketIoServiceFactory(new Platform(machine, machine, machine, new BinaryHttp() {
+            @Override
+            public void send(Request request, Outcome<Response> outcome) {
+                machine.send(request, outcome);
+            }
+
+            @Override
+            public void transfer(Request request, byte @Nullable [] bytes, Outcome<Received> outcome) {
+                send(request, Outcome.then(outcome, response -> outcome.succeeded(new Received(response, null))));
+            }
+        }), ServiceEndpoint.at("http://service", "acme"), (request, outcome) -> outcome.succeeded("token"));
+    }
+
+    @Test
+    void uploadsJsonToAServiceThatDoesNotAnnounceOrUnderstandBytes() {
+        for (boolean announced : List.of(false, true)) {
+            Result<String> stored = new Result<>();
+            withBytes().open("d").createBlob(bytes("abc"), stored);
+            machine.open().remove().answer(200, announced ? "[{\"maxAttachment\":3}]" : "[{}]");
+            if (announced) {
+                assertThat(machine.open().peek().request.headers()).containsEntry("Content-Type", BinaryHttp.TYPE);
+                machine.open().remove().answer(400, "{\"code\":400}");
+            }
+            assertThat(machine.open().peek().request.body()).contains("YWJj");
+            machine.open().remove().answer(201, "{\"sha\":\"s\"}");
+            assertThat(stored.value).isEqualTo("s");
+        }
+    }
+
+    @Test
+    void readsFourAttachmentsAtATimeAlsoAsJson() {
+        DocumentService report = withBytes().open("d");
+        Result<byte[]> last = new Result<>();
+        for (int i = 1; i <= 6; i++) {
+            report.readBlob("s" + i, i == 6 ? last : new Result<>());
+        }
+        for (int left = 6; left > 0; left--) {
+            assertThat(machine.open()).hasSize(Math.min(4, left));
+            machine.open().remove().answer(left == 6 ? 502 : 200, "{\"content\":\"YWJj\",\"encoding\":\"base64\"}");
+        }
+        assertThat(last.value).isEqualTo(bytes("abc"));
+    }
+
+    @Test
+    void doesNotAskOtherServicesToCopyAttachments() {
+        Result<String> created = new Result<>();
+        factory.createCopy("copy", new CopiedSummary("d", SummaryNode.Tree.EMPTY), created);
+        machine.open().remove().answer(200, "[{}]");
+        assertThat(created.failure).isEqualTo(CopiedSummary.UNSUPPORTED);
     }
 
     @Test

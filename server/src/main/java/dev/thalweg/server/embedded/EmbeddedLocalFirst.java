@@ -23,6 +23,7 @@ import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import dev.thalweg.sync.SyncJson;
 import dev.thalweg.sync.internal.Link;
 import dev.thalweg.sync.internal.ServiceLink;
@@ -64,6 +65,11 @@ final class EmbeddedLocalFirst implements LocalFirstService {
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
         ordered.create(documentId, summary, outcome);
+    }
+
+    @Override
+    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        ordered.createCopy(documentId, summary, outcome);
     }
 
     @Override

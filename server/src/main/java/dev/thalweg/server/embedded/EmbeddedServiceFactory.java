@@ -2,15 +2,21 @@ package dev.thalweg.server.embedded;
 
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.rules.internal.EditAuthor;
+import dev.thalweg.server.http.RestException;
 import dev.thalweg.server.http.StoredDocuments;
 import dev.thalweg.server.http.internal.history.History;
+import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import org.jspecify.annotations.Nullable;
 
 /** Creates and opens documents for one client. */
@@ -29,13 +35,33 @@ final class EmbeddedServiceFactory implements ServiceFactory {
 
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
+        create(documentId, outcome,
+                (key, author) -> documents.stored().create(key, summary, ProtocolState.initial(), author));
+    }
+
+    @Override
+    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        Failure revoked = grant.revoked(summary.source());
+        if (revoked != null) {
+            timers.schedule(0, () -> outcome.failed(revoked));
+            return;
+        }
+        create(documentId, outcome, (key, author) -> documents.stored().storage().createCopy(key, summary,
+                grant.access().scopes(), ProtocolState.initial(), author));
+    }
+
+    @FunctionalInterface
+    private interface Creation {
+        void run(DocumentKey key, EditAuthor author) throws RestException, Refusal, ProtocolException, StoreException;
+    }
+
+    private void create(String documentId, Outcome<String> outcome, Creation creation) {
         documents.request(grant, documentId, timers, outcome, () -> {
             grant.require(Scopes.WRITE);
             documents.stored().requireQuota(grant.access().tenantId());
             String id = StoredDocuments.idFor(documentId);
             DocumentKey key = new DocumentKey(grant.access().tenantId(), id);
-            documents.stored().create(key, summary, ProtocolState.initial(),
-                    new EditAuthor(grant.access().user(), grant.access().scopes()));
+            creation.run(key, new EditAuthor(grant.access().user(), grant.access().scopes()));
             if (grant.revocable() != null) {
                 grant.revocable().authority().created(key, grant.credential(id).user());
             }

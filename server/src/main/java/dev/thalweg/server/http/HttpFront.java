@@ -207,7 +207,7 @@ final class HttpFront {
                 exchange.respond(RestResponse.busy(429, budgets.rates().reason(tenant), (int) Math.ceil(wait)));
                 return;
             }
-            Runnable task = () -> attempt(exchange, () -> answer(exchange, head.withBody(body.toString()), tenant, 0));
+            Runnable task = () -> attempt(exchange, () -> answer(exchange, head.withBody(body), tenant, 0));
             Executor own = tenant.equals(ANONYMOUS) ? null : routes.threads(head, tenant);
             if (own != null) {
                 own.execute(task);

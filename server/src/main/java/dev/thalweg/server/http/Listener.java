@@ -17,6 +17,7 @@ import dev.thalweg.server.http.internal.connection.ForwardedChannel;
 import dev.thalweg.server.http.internal.connection.NettyLoop;
 import dev.thalweg.server.http.internal.connection.Origins;
 import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.rest.BodyReader;
 import dev.thalweg.server.http.internal.rest.Deflated;
 import dev.thalweg.server.http.internal.rest.Exchange;
 import dev.thalweg.server.http.internal.rest.HealthRoute;
@@ -114,7 +115,7 @@ public final class Listener {
         sockets = settings.socketEndpoints();
         front = new HttpFront(budgets, new Origins(settings.origins()), access, polling, sockets,
                 new RestRoutes(store, committer, access, stored.storage(), settings.leveeResponses(),
-                        options.tenants().authority()),
+                        options.tenants().authority(), BodyReader.maxAttachment(budgets)),
                 new SyncRoutes(this.sync, access, limits.getInt(Limit.ANSWER_TIME)), options.endpoints(),
                 new HttpEndpoints(settings.endpoints()), new StaticPages(options.pages()),
                 new HealthRoute(this::health),
@@ -290,6 +291,7 @@ public final class Listener {
             if (certificate != null) {
                 http.setSsl(true).setKeyCertOptions(certificate).setUseAlpn(true);
                 http.getInitialSettings().setMaxHeaderListSize(http.getMaxHeaderSize());
+                http.setHttp2ConnectionWindowSize(Connection.HTTP2_WINDOW);
             }
             HttpServer server = loops.vertx().createHttpServer(http);
             servers.add(server);

@@ -6,8 +6,10 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.CopyingStore;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -85,6 +87,20 @@ public final class Committer {
     /** Tells the monitor that a document is about to be created. The monitor may block. */
     public void creating(DocumentKey document) {
         monitor.creating(document);
+    }
+
+    /**
+     * Creates a document with objects of another one, on the calling thread. Not API.
+     *
+     * @param bytes the size of those objects
+     */
+    public void createCopy(CopyingStore copies, StoreWrite.Create create, DocumentKey source, Collection<String> ids,
+            long bytes) throws StoreException {
+        monitor.creating(create.document());
+        copies.createCopy(create, source, ids);
+        usage.written(List.of(create), System.nanoTime());
+        usage.copied(create.document().tenantId(), bytes);
+        monitor.created(create.document());
     }
 
     /** Submits a write. */

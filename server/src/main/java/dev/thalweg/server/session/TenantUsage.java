@@ -125,6 +125,16 @@ public final class TenantUsage {
         }
     }
 
+    /** Called after the store has copied objects of some size. */
+    void copied(String tenantId, long bytes) {
+        Entry entry = entries.get(tenantId);
+        if (entry != null) {
+            synchronized (entry) {
+                entry.bytes += bytes;
+            }
+        }
+    }
+
     private static long size(List<GitObject> objects) {
         return objects.stream().mapToLong(object -> object.body().length).sum();
     }

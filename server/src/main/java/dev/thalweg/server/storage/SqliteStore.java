@@ -2,6 +2,7 @@ package dev.thalweg.server.storage;
 
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.internal.CompressingStore;
+import dev.thalweg.server.storage.internal.CopyingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.FolderLock;
 import dev.thalweg.server.storage.internal.LogRange;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SqliteStore
         implements ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider {
     private static final System.Logger LOG = SafeLog.of(SqliteStore.class);
     /* How long a reader waits for a service, which commits every second. */
     private static final long COMMIT_NANOS = 10_000_000_000L;
@@ -90,6 +91,7 @@ public final class SqliteStore
                 requireAppendLog(directory, file);
             }
             WriterConnection writer = WriterConnection.open(file);
+            SqliteCopies.deleteUnfinished(writer);
             return new SqliteStore(directory, lock, writer, new SqliteReaders(file), UncommittedMessages.NONE);
         } catch (IOException | SQLException e) {
             throw closing(lock, new StoreException("cannot open the data in " + directory + ": " + e.getMessage(),
@@ -193,6 +195,12 @@ public final class SqliteStore
         try (write) {
             writing.write(group);
         }
+    }
+
+    /** Not API. */
+    @Override
+    public CopyingStore copies() {
+        return (create, source, ids) -> SqliteCopies.create(writer(), create, source, ids);
     }
 
     @Override

@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Makes changes through one connection. All changes since the last commit are one transaction. */
 final class SqliteWriter {
@@ -52,7 +53,7 @@ final class SqliteWriter {
 
     SqliteWriter(Connection connection) throws SQLException {
         this.connection = connection;
-        create = connection.prepareStatement("INSERT INTO document (tenant, id, created) VALUES (?, ?, ?)");
+        create = connection.prepareStatement("INSERT INTO document (tenant, id, created, key) VALUES (?, ?, ?, ?)");
         find = connection.prepareStatement("SELECT key, coalesce((SELECT max(seq) FROM op WHERE document = key), 0)"
                 + " FROM document WHERE tenant = ? AND id = ?");
         append = connection.prepareStatement("INSERT INTO op (document, seq, quorum, message) VALUES (?, ?, ?, ?)");
@@ -122,7 +123,7 @@ final class SqliteWriter {
 
     private void apply(StoreWrite write) throws SQLException {
         switch (write) {
-            case Create create -> create(create);
+            case Create create -> create(create, null);
             case Append append -> append(append);
             case Put put -> {
                 long key = known(put.document()).key;
@@ -133,10 +134,19 @@ final class SqliteWriter {
         }
     }
 
-    private void create(Create write) throws SQLException {
+    /** Creates a document with a key that {@link SqliteCopies} has chosen, and returns true. */
+    boolean createWithKey(Create write, long key) throws StoreException {
+        return change("create " + write.document(), () -> {
+            create(write, key);
+            return true;
+        });
+    }
+
+    private void create(Create write, @Nullable Long chosenKey) throws SQLException {
         create.setString(1, write.document().tenantId());
         create.setString(2, write.document().documentId());
         create.setDouble(3, write.now());
+        create.setObject(4, chosenKey);
         create.executeUpdate();
         long key = known(write.document()).key;
         put(key, write.objects());

@@ -209,7 +209,7 @@ class DocumentStoreOnDeviceTest {
         opened.add(server);
         SharedDocument<Container> album = get(online().open("album", DocumentType.of(Board.TYPE.schema()), folder));
         album.disconnect();
-        Handle photo = get(album.<Handle>ask((container, handle) -> container.uploadBlob(new byte[20_000], handle)));
+        Handle photo = get(album.<Handle>ask((container, handle) -> container.uploadBlob(new byte[20_001], handle)));
         album.edit(container -> Board.TYPE.in(container).votes().increment(1));
         CompletableFuture<?> synced = album.synced();
         CompletableFuture<UnsentEdit> unsent = new CompletableFuture<>();

@@ -23,8 +23,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URLEncoder;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
 import java.util.List;
 import java.util.Random;
@@ -116,6 +118,10 @@ class SharedPortTest {
                     .header("Authorization", bearer));
 
             assertThat(json(read.body()).string("content").equals(content)).isTrue();
+            var bytes = HttpClient.newHttpClient().send(HttpRequest.newBuilder(read.uri())
+                    .headers("Authorization", bearer, "Accept", "application/octet-stream").build(),
+                    BodyHandlers.ofByteArray());
+            assertThat(bytes.body()).isEqualTo(Base64.getDecoder().decode(content));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CompressingStore;
+import dev.thalweg.server.storage.internal.CopyingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.LogRange;
 import dev.thalweg.server.storage.internal.LogRewrite;
@@ -39,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresStore
         implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = WriteHealth.PATIENCE_MILLIS;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
@@ -99,6 +100,12 @@ public final class PostgresStore
     @Override
     public void write(List<StoreWrite> group) throws StoreException {
         commits.write(group);
+    }
+
+    /** Not API. */
+    @Override
+    public CopyingStore copies() {
+        return new PostgresCopies(database);
     }
 
     @Override

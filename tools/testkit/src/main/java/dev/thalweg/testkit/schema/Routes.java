@@ -135,7 +135,8 @@ public final class Routes {
         add("GET", "/commits", "Returns versions of the document, the latest first.",
                 Map.of("sha", "The document, or the id of a commit.", "count", "The largest number, at most 100.",
                         "contents", "1 for a single version with its tree and the messages after it.", "last",
-                        "With contents: the sequence number of the last message that is wanted.", "packed",
+                        "With contents: the sequence number of the last message that is wanted.", "limits",
+                        "Without contents: 1 for the member maxAttachment.", "packed",
                         "With contents: 1 for the member packed instead of contents. A document that does not exist "
                                 + "then has an empty list instead of the status 404."),
                 null,
@@ -144,8 +145,9 @@ public final class Routes {
         add("GET", "/git/trees/{sha}", "Returns a tree.",
                 Map.of("recursive", "1 to include the trees in it.", "blobs", "1 to include small blobs."), null, 200,
                 ref("GitTree"));
-        get("/git/blobs/{sha}", "Returns a blob.", "GitBlob");
-        post("/git/blobs", "Stores a blob.", "NewBlob", 201, "StoredBlob");
+        get("/git/blobs/{sha}", "Returns a blob; as bytes if Accept begins with application/octet-stream.", "GitBlob");
+        post("/git/blobs", "Stores a blob. With application/octet-stream, the body is its bytes.", "NewBlob", 201,
+                "StoredBlob");
         post("/git/commits", "Stores a commit.", "NewCommit", 201, "GitCommit");
         post("/git/trees", "Stores a tree.", "NewTree", 201, "GitTree");
         get("/git/summaries/{commit}", "Returns a whole summary. The latest has the id latest.", "SummaryDownload");

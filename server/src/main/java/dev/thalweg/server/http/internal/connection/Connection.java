@@ -10,6 +10,9 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOutboundBuffer;
+import io.netty.handler.codec.http2.Http2ConnectionHandler;
+import io.netty.handler.codec.http2.Http2Exception;
+import io.netty.handler.codec.http2.Http2Stream;
 import io.netty.util.AttributeKey;
 import io.vertx.core.http.ServerWebSocket;
 import io.vertx.core.internal.http.WebSocketInternal;
@@ -32,6 +35,9 @@ public final class Connection {
             }
         }
     }
+
+    /** Bytes that a client of HTTP/2 may send without waiting for the service. Each request has a limit of its own. */
+    public static final int HTTP2_WINDOW = 16 * 1024 * 1024;
 
     private static final ChannelHandler REMAINING = new Remaining();
 
@@ -70,6 +76,23 @@ public final class Connection {
     /** Returns the loop that handles the connection. */
     public Loop loop() {
         return loop;
+    }
+
+    /**
+     * Lets a client of HTTP/2 send more of a body without waiting. Until memory is reserved for it, that is 64 KiB, because
+     * the service has to keep what arrives.
+     */
+    public void widenWindow(int streamId, long bytes) {
+        Http2ConnectionHandler handler = channel.pipeline().get(Http2ConnectionHandler.class);
+        Http2Stream stream = handler == null ? null : handler.connection().stream(streamId);
+        if (handler != null && stream != null) {
+            try {
+                handler.decoder().flowController().incrementWindowSize(stream, (int) Math.min(bytes, HTTP2_WINDOW));
+                channel.flush();
+            } catch (Http2Exception e) {
+                close();
+            }
+        }
     }
 
     /** Cancels the deadline. */

@@ -35,6 +35,8 @@ public final class BodyReader {
      * content, and a copy for the disk.
      */
     private static final int FACTOR = 5;
+    /* The same for an attachment that is sent as bytes: the buffer, its content, and a copy for the hash or the disk. */
+    private static final int BINARY_FACTOR = 3;
     /* A token has at most 16 KiB; encoding can add half of that. */
     private static final int FORM_HEAD = 32 * 1024;
     /* The first reservation for a body of unknown length, which is doubled whenever it is used up. */
@@ -49,6 +51,7 @@ public final class BodyReader {
     private final @Nullable RestAccess access;
     private final Done done;
     private final long limit;
+    private final int factor;
     private Buffer body = Buffer.buffer();
     private @Nullable String tenant;
     private Runnable releaseHead = () -> {
@@ -69,7 +72,17 @@ public final class BodyReader {
         this.access = access;
         this.done = done;
         Quota memory = access == null ? budgets.anonymousMemory() : budgets.memory();
-        limit = Math.min(budgets.limits().getInt(Limit.MAX_BODY), memory.perTenant() / FACTOR);
+        limit = access != null && head.isBinaryUpload() ? maxAttachment(budgets) : maxBody(budgets, memory);
+        factor = head.isBinaryUpload() ? BINARY_FACTOR : FACTOR;
+    }
+
+    private static int maxBody(Budgets budgets, Quota memory) {
+        return (int) Math.min(budgets.limits().getInt(Limit.MAX_BODY), memory.perTenant() / FACTOR);
+    }
+
+    /** Returns the size of the largest attachment in a request, in bytes. There is memory to send it as JSON, too. */
+    public static int maxAttachment(Budgets budgets) {
+        return (int) Math.min(budgets.limits().get(Limit.MAX_ATTACHMENT), maxBody(budgets, budgets.memory()));
     }
 
     /** Returns whether a request has a body. */
@@ -91,7 +104,7 @@ public final class BodyReader {
         });
         long length = length();
         if (length > limit) {
-            reject(tooLarge());
+            reject(head.isBinaryUpload() ? DocumentStorage.tooLarge(length, limit).response() : tooLarge());
         } else if (access == null) {
             admit();
         } else if (head.header("authorization") != null || !head.restless()) {
@@ -149,13 +162,13 @@ public final class BodyReader {
         }
         request.pause();
         exchange.connection().expectNothing();
-        exchange.reserve(room * FACTOR, () -> exchange.connection().loop().run(this::admitted),
+        exchange.reserve(room * factor, () -> exchange.connection().loop().run(this::admitted),
                 () -> reject(Exchange.busy("Too many large requests at the same time")));
     }
 
     /* Reserves more without waiting, because the bytes read so far would occupy memory meanwhile. */
     private boolean grow(long bytes) {
-        if (exchange.take(bytes * FACTOR)) {
+        if (exchange.take(bytes * factor)) {
             return true;
         }
         reject(Exchange.busy("Too many large requests at the same time"));
@@ -166,6 +179,9 @@ public final class BodyReader {
     private void admitted() {
         if (!over && room > body.length()) {
             body = Buffer.buffer((int) room).appendBuffer(body);
+        }
+        if (!over && request.version() == HttpVersion.HTTP_2 && (room > FIRST_ROOM || length() < 0)) {
+            exchange.connection().widenWindow((int) request.streamId(), limit);
         }
         receive();
     }

@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.history.HistoryLimits;
 import dev.thalweg.server.session.Committer;
 import dev.thalweg.server.session.RecentMessages;
@@ -26,6 +27,7 @@ import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
+import dev.thalweg.storage.internal.CopiedSummary;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.LongSupplier;
@@ -42,6 +44,7 @@ public final class DocumentStorage {
     private static final int MAX_ID = 200;
 
     private final DocumentStore store;
+    private final Committer committer;
     private final Writes writes;
     private final LongSupplier clock;
     private final RecentMessages recent;
@@ -49,6 +52,7 @@ public final class DocumentStorage {
     private final Loads loads;
     private final int page;
     private final @Nullable RuleCheck rules;
+    private volatile long maxAttachment = Limit.MAX_ATTACHMENT.defaultValue();
 
     /**
      * @param clock returns milliseconds since 1970
@@ -61,6 +65,7 @@ public final class DocumentStorage {
         this.recent = recent;
         this.page = page;
         this.store = store;
+        this.committer = committer;
         this.writes = new Writes(committer);
         this.clock = clock;
         limits = new HistoryLimits(store, clock);
@@ -107,6 +112,22 @@ public final class DocumentStorage {
      */
     public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author)
             throws Refusal, ProtocolException, StoreException {
+        create(key, summary, state, author, null);
+    }
+
+    /**
+     * Does the same with attachments of another document of the tenant.
+     *
+     * @param sourceScopes those of a token with which the author may read that document
+     */
+    public void createCopy(DocumentKey key, CopiedSummary summary, List<String> sourceScopes, ProtocolState state,
+            EditAuthor author) throws Refusal, ProtocolException, StoreException {
+        create(key, summary.tree(), state, author, new CopiedAttachments(this,
+                new DocumentKey(key.tenantId(), summary.source()), sourceScopes, summary.attachments().values()));
+    }
+
+    private void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author,
+            @Nullable CopiedAttachments copied) throws Refusal, ProtocolException, StoreException {
         requireMissing(key);
         double now = now();
         StagedObjects objects = new StagedObjects(store, key);
@@ -125,7 +146,12 @@ public final class DocumentStorage {
             }
         }
         try {
-            writes.make(new StoreWrite.Create(key, objects.objects(), scribe.latest(), now));
+            StoreWrite.Create create = new StoreWrite.Create(key, objects.objects(), scribe.latest(), now);
+            if (copied == null) {
+                writes.make(create);
+            } else {
+                copied.create(create, committer);
+            }
         } catch (StoreException e) {
             requireMissing(key);
             throw e;
@@ -299,11 +325,36 @@ public final class DocumentStorage {
         writes.make(new StoreWrite.Put(key, objects));
     }
 
+    /** Sets the size of the largest attachment in bytes. */
+    public void limitAttachments(long bytes) {
+        maxAttachment = bytes;
+    }
+
+    /** Throws if an attachment is too large. One that the document has is accepted, because a restore stores it again. */
+    void requireSize(DocumentKey key, GitBlob attachment) throws Refusal, StoreException {
+        int size = attachment.body().length;
+        if (size > maxAttachment && store.objectInfo(key, attachment.id()) == null) {
+            throw tooLarge(size, maxAttachment);
+        }
+    }
+
+    static Refusal tooLarge(long size, long limit) {
+        return new Refusal(413, "The attachment has " + size + " bytes, more than the limit of " + limit + " bytes");
+    }
+
     /** Stores an attachment and returns its id. */
     public String attach(DocumentKey key, byte[] bytes) throws Refusal, StoreException {
         requireWritable(key, true);
         GitBlob blob = new GitBlob(bytes);
+        requireSize(key, blob);
+        return keep(key, blob);
+    }
+
+    /** Stores a blob without checks, and returns its id. */
+    String keep(DocumentKey key, GitBlob blob) throws StoreException {
+        // It is hashed first, because the writes of all documents would otherwise wait for that.
+        String id = blob.id();
         writes.make(new StoreWrite.Put(key, List.of(blob)));
-        return blob.id();
+        return id;
     }
 }

@@ -1,6 +1,7 @@
 package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.platform.internal.BinaryHttp;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.connection.Connection;
 import dev.thalweg.server.http.internal.quota.Budgets;
@@ -35,6 +36,8 @@ public final class Exchange {
     private static final int RETRY_SECONDS = 5;
     /* Vert.x compresses on the event loop, which larger bodies would keep from other connections for too long. */
     private static final int MAX_COMPRESSED_ON_LOOP = 1024 * 1024;
+    /* Bytes are sent in such parts, because Netty copies all that it is given to memory outside the heap. */
+    private static final int PART = 256 * 1024;
 
     private final Budgets budgets;
     private final HttpServerRequest request;
@@ -44,6 +47,8 @@ public final class Exchange {
     private final List<Runnable> releases = new ArrayList<>();
     private volatile @Nullable String tenant;
     private final AtomicLong held = new AtomicLong();
+    /* The part of that which reserve() has added for a tenant. */
+    private final AtomicLong reserved = new AtomicLong();
     private volatile boolean compressible;
     private boolean over;
 
@@ -138,7 +143,8 @@ public final class Exchange {
         AtomicReference<Quota.@Nullable Withdrawal> waiting = new AtomicReference<>();
         waiting.set(budgets.memory().await(owner, bytes, () -> {
             held.addAndGet(bytes);
-            hold(() -> budgets.memory().release(owner, bytes));
+            reserved.addAndGet(bytes);
+            hold(() -> keepReserved(0));
             then.run();
         }));
         hold(connection.loop().after(budgets.limits().get(Limit.MEMORY_WAIT_TIME), () -> {
@@ -149,6 +155,15 @@ public final class Exchange {
         })::cancel);
     }
 
+    /* Releases the memory that was needed only to make a response, so that slow readers do not occupy it. */
+    private void keepReserved(long bytes) {
+        String owner = tenant;
+        long surplus = reserved.getAndAccumulate(bytes, Math::min) - bytes;
+        if (owner != null && surplus > 0) {
+            budgets.memory().release(owner, surplus);
+        }
+    }
+
     /** Returns the response to a request that exceeds a shared limit. */
     public static RestResponse busy(String reason) {
         return RestResponse.busy(503, reason + "; try again in " + RETRY_SECONDS + " s", RETRY_SECONDS);
@@ -156,6 +171,11 @@ public final class Exchange {
 
     /** Sends the response. It can be called on any thread, which compresses a large one. */
     public void respond(RestResponse answer) {
+        byte[] content = answer.bytes();
+        if (content != null) {
+            respond(content);
+            return;
+        }
         byte[] text = answer.body().getBytes(StandardCharsets.UTF_8);
         Deflated beginning = answer.beginning();
         boolean gzip = answer.status() == 200 && (beginning != null || text.length > MAX_COMPRESSED_ON_LOOP)
@@ -171,8 +191,43 @@ public final class Exchange {
         }
         if ((!gzip || reserveResponse(bytes.length)) && answered.compareAndSet(false, true)) {
             Buffer body = Buffer.buffer(bytes);
-            connection.loop().run(() -> send(answer, body, gzip));
+            connection.loop().run(() -> {
+                send(answer, body, gzip);
+                keepReserved(2L * body.length());
+            });
         }
+    }
+
+    private void respond(byte[] bytes) {
+        if (reserveResponse(bytes.length) && answered.compareAndSet(false, true)) {
+            keepReserved((long) bytes.length + PART);
+            connection.loop().run(() -> {
+                response().putHeader("cache-control", "no-store").putHeader("content-type", BinaryHttp.TYPE)
+                        .putHeader("content-encoding", "identity")
+                        .putHeader("content-length", String.valueOf(bytes.length));
+                sendFrom(bytes, 0);
+            });
+        }
+    }
+
+    private void sendFrom(byte[] bytes, int start) {
+        HttpServerResponse response = request.response();
+        if (response.closed()) {
+            finish();
+            return;
+        }
+        connection.expectReading();
+        int length = Math.min(PART, bytes.length - start);
+        Buffer part = Buffer.buffer(length).appendBytes(bytes, start, length);
+        boolean last = start + length == bytes.length;
+        (last ? response.end(part) : response.write(part)).onComplete(sent -> {
+            if (last || sent.failed()) {
+                connection.expectRequest();
+                finish();
+            } else {
+                connection.loop().execute(() -> sendFrom(bytes, start + length));
+            }
+        });
     }
 
     private boolean acceptsGzip() {
@@ -255,11 +310,11 @@ public final class Exchange {
         if (answer.retry() > 0) {
             response.putHeader("retry-after", String.valueOf(answer.retry()));
         }
-        if (answer.tag() == null) {
-            response.putHeader("cache-control", "no-store");
-        } else {
+        // A browser would keep the content of documents after a logout, and return it without a token.
+        response.putHeader("cache-control", "no-store");
+        if (answer.tag() != null) {
             String tag = "\"" + answer.tag() + "\"";
-            response.putHeader("cache-control", "private, max-age=31536000, immutable").putHeader("etag", tag);
+            response.putHeader("etag", tag);
             if (has(tag)) {
                 end(304, null);
                 return;

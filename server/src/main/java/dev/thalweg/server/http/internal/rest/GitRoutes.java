@@ -11,8 +11,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.http.internal.rest.RestRoutes.Handler;
+import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -68,6 +70,8 @@ final class GitRoutes {
     private static final int LARGE = 128 * 1024;
     /* The memory that an object needs per byte: itself, its base64, the JSON around it, and the bytes of that. */
     private static final int FACTOR = 5;
+    /* The same while a blob is read to be sent as bytes: itself, and the hexadecimal text that a database may send. */
+    private static final int BINARY_FACTOR = 3;
     /* The maximum length of the messages that are sent with a summary, in characters. */
     private static final int FIRST_MESSAGES = 1024 * 1024;
 
@@ -76,8 +80,10 @@ final class GitRoutes {
     private final SummaryRoutes summaries;
     private final DocumentStorage documents;
     private final Openings openings;
+    private final int maxAttachment;
 
-    GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents) {
+    GitRoutes(DocumentStore store, Writes writes, DocumentStorage documents, int maxAttachment) {
+        this.maxAttachment = maxAttachment;
         this.store = store;
         this.writes = writes;
         this.summaries = new SummaryRoutes(store, documents);
@@ -85,16 +91,23 @@ final class GitRoutes {
         openings = new Openings(documents.loads());
     }
 
+    static boolean storesBlob(String method, List<String> path) {
+        Match<?> match = TABLE.find(method, path);
+        return match != null && match.permission() == BLOB_WRITER;
+    }
+
     private RestResponse readBlob(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         DocumentKey key = document(call);
-        String id = requested(call, key);
-        return RestResponse.immutable(id,
-                GitJson.blob(found(objects(key), id, GitBlob.class)).with("url", url(key, "blobs", id)));
+        boolean binary = call.request().namesBytes("accept");
+        String id = requested(call, key, binary ? BINARY_FACTOR : FACTOR);
+        GitBlob blob = found(objects(key), id, GitBlob.class);
+        return binary ? RestResponse.binary(blob.body())
+                : RestResponse.immutable(id, GitJson.blob(blob).with("url", url(key, "blobs", id)));
     }
 
     private RestResponse readTree(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         DocumentKey key = document(call);
-        String id = requested(call, key);
+        String id = requested(call, key, FACTOR);
         SummaryStore objects = objects(key);
         found(objects, id, GitTree.class);
         boolean recursive = "1".equals(call.request().query().get("recursive"));
@@ -107,17 +120,17 @@ final class GitRoutes {
 
     private RestResponse readCommit(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         DocumentKey key = document(call);
-        String id = requested(call, key);
+        String id = requested(call, key, FACTOR);
         return RestResponse.immutable(id, commit(key, id, found(objects(key), id, GitCommit.class)));
     }
 
     /* Returns the id of the requested object, if the token may read it and there is memory for it. */
-    private String requested(RestCall call, DocumentKey key)
+    private String requested(RestCall call, DocumentKey key, int factor)
             throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         String id = call.parameter("sha");
         documents.limits().require(key, call.claims().scopes(), id);
         ObjectInfo info = store.objectInfo(key, id);
-        requireMemory(info == null ? 0 : info.size(), call.reserved());
+        requireMemory(info == null ? 0 : info.size(), factor, call.reserved());
         return id;
     }
 
@@ -131,8 +144,12 @@ final class GitRoutes {
 
     /** Requires that memory for a response with large objects is reserved. */
     static void requireMemory(int size, long reserved) throws MemoryNeeded {
-        if (size > LARGE && (long) size * FACTOR > reserved) {
-            throw new MemoryNeeded((long) size * FACTOR);
+        requireMemory(size, FACTOR, reserved);
+    }
+
+    private static void requireMemory(int size, int factor, long reserved) throws MemoryNeeded {
+        if (size > LARGE && (long) size * factor > reserved) {
+            throw new MemoryNeeded((long) size * factor);
         }
     }
 
@@ -187,7 +204,9 @@ final class GitRoutes {
                 break;
             }
             GitCommit commit = object instanceof GitCommit read ? read : found(objects, id, GitCommit.class);
-            versions.add(GitJson.commit(id, commit));
+            JsonObject version = GitJson.commit(id, commit);
+            versions.add("1".equals(call.request().query().get("limits"))
+                    ? version.with("maxAttachment", JsonValue.of(maxAttachment)) : version);
             if (commit.parents().isEmpty()) {
                 break;
             }
@@ -232,10 +251,19 @@ final class GitRoutes {
 
     private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {
         DocumentKey key = document(call);
-        GitBlob blob = new GitBlob(GitJson.readBlob(call.request().json()));
-        writes.make(new StoreWrite.Put(key, List.of(blob)));
-        return RestResponse
-                .created(JsonObject.of("sha", JsonValue.of(blob.id()), "url", url(key, "blobs", blob.id())));
+        byte[] bytes = call.request().bytes();
+        String id = documents.keep(key, bytes == null ? decoded(call, key) : new GitBlob(bytes));
+        return RestResponse.created(JsonObject.of("sha", JsonValue.of(id), "url", url(key, "blobs", id)));
+    }
+
+    private GitBlob decoded(RestCall call, DocumentKey key) throws Refusal, ProtocolException, StoreException {
+        JsonObject json = call.request().json();
+        GitBlob blob = new GitBlob(GitJson.readBlob(json));
+        // The route also takes the texts of summaries. Clients send attachments in Base64.
+        if ("base64".equals(json.optionalString("encoding")) || !call.claims().allows(Scopes.SUMMARY_WRITE)) {
+            documents.requireSize(key, blob);
+        }
+        return blob;
     }
 
     private RestResponse keepTree(RestCall call) throws Refusal, ProtocolException, StoreException {

@@ -24,7 +24,7 @@ final class Openings {
      */
     record Beginning(@Nullable Deflated compressed, String text, int sequenceNumber) {
         RestResponse followedBy(String rest) {
-            return new RestResponse(200, text + rest, null, 0, compressed);
+            return new RestResponse(200, text + rest, null, 0, compressed, null);
         }
     }
 

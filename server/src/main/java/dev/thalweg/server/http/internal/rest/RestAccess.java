@@ -106,6 +106,11 @@ public final class RestAccess {
         return granted(tokens.forDocument(requiredToken(request), tenantId, documentId));
     }
 
+    /** Returns the claims of a token in a body, with the checks of a request that reads an object. */
+    TokenClaims forObjects(String token, String tenantId) throws Refusal {
+        return granted(tokens.forTenant(token, tenantId));
+    }
+
     /** Returns a token that proves to other services who has created a document. */
     String creationToken(TokenClaims creator, String documentId) {
         return tokens.creationToken(creator, documentId);

@@ -6,6 +6,8 @@ import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.internal.BinaryHttp;
+import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,9 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param query parameters, decoded; of several with the same name the first
  * @param headers by name in lower case; of several with the same name the first
  * @param body text, empty when there is none
+ * @param bytes replace the text if it {@linkplain #isBinaryUpload is an upload of bytes}
  */
+@SuppressWarnings("ArrayRecordComponent")
 public record RestRequest(String method, List<String> path, Map<String, String> query, Map<String, String> headers,
-        String body) {
+        String body, byte @Nullable [] bytes) {
     private static final String FORM = "application/x-www-form-urlencoded";
     private static final JsonLimits BODY = new JsonLimits(256, 128 * 1024 * 1024);
 
@@ -32,7 +36,7 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
         int question = uri.indexOf('?');
         String path = question < 0 ? uri : uri.substring(0, question);
         return new RestRequest(method, segments(path),
-                question < 0 ? Map.of() : firsts(form(uri.substring(question + 1))), headers, "");
+                question < 0 ? Map.of() : firsts(form(uri.substring(question + 1))), headers, "", null);
     }
 
     /** Reads a request with its body. */
@@ -47,7 +51,7 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
      * content type is that of a form with the token {@code restless}.
      */
     public RestRequest withBody(String text) throws ProtocolException {
-        RestRequest plain = new RestRequest(method, path, query, headers, text);
+        RestRequest plain = new RestRequest(method, path, query, headers, text, null);
         return plain.restless() ? plain.unwrapped() : plain;
     }
 
@@ -59,6 +63,22 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
         int content = part.startsWith("body=") ? 0 : part.indexOf("&body=");
         int end = content < 0 ? part.lastIndexOf('&') : content;
         return end > 0 ? withBody(part.substring(0, end)) : this;
+    }
+
+    /** Returns the request with its body, which is text unless it is an attachment. */
+    public RestRequest withBody(Buffer content) throws ProtocolException {
+        return isBinaryUpload() ? new RestRequest(method, path, query, headers, "", content.getBytes())
+                : withBody(content.toString());
+    }
+
+    /** Returns whether the body is an attachment. Other routes read JSON, whatever the media type is. */
+    boolean isBinaryUpload() {
+        return namesBytes("content-type") && GitRoutes.storesBlob(method, path);
+    }
+
+    /** Returns whether a header begins with the media type of bytes. */
+    boolean namesBytes(String header) {
+        return headers.getOrDefault(header, "").toLowerCase(Locale.ROOT).startsWith(BinaryHttp.TYPE);
     }
 
     /** Returns whether method, headers and body are in a form, see {@link #withBody}. */
@@ -95,7 +115,7 @@ public record RestRequest(String method, List<String> path, Map<String, String> 
                 }
             }
         }
-        return new RestRequest(inner, path, query, all, text);
+        return new RestRequest(inner, path, query, all, text, null);
     }
 
     /** Returns the body as a JSON object. */

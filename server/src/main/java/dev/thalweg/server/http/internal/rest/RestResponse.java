@@ -6,18 +6,20 @@ import dev.thalweg.server.auth.Access;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON response.
+ * A response in JSON, or with the bytes of a blob.
  *
  * @param status for example 200
  * @param body JSON text
- * @param tag identifies content that never changes and may be cached forever, or null for content that must not be
- *            cached
+ * @param tag identifies content that never changes, for conditional requests, or null
  * @param retry seconds after which the client can retry, or 0
  * @param beginning text that precedes {@code body}, or null
+ * @param bytes replace the text, or null
  */
-public record RestResponse(int status, String body, @Nullable String tag, int retry, @Nullable Deflated beginning) {
+@SuppressWarnings("ArrayRecordComponent")
+public record RestResponse(int status, String body, @Nullable String tag, int retry, @Nullable Deflated beginning,
+        byte @Nullable [] bytes) {
     public RestResponse(int status, String body, @Nullable String tag, int retry) {
-        this(status, body, tag, retry, null);
+        this(status, body, tag, retry, null, null);
     }
 
     public RestResponse(int status, String body, @Nullable String tag) {
@@ -30,6 +32,10 @@ public record RestResponse(int status, String body, @Nullable String tag, int re
 
     public static RestResponse ok(JsonValue json) {
         return ok(json.toJson());
+    }
+
+    static RestResponse binary(byte[] bytes) {
+        return new RestResponse(200, "", null, 0, null, bytes);
     }
 
     static RestResponse created(JsonValue json) {

@@ -27,6 +27,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.WholeSummary;
+import dev.thalweg.storage.internal.CopiedSummary;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
@@ -63,16 +64,19 @@ public final class RestRoutes {
     private final @Nullable Authority authority;
     private volatile @Nullable Management management;
 
-    /** @param leveeResponses whether scripts with a {@code Bearer} token receive messages as from Levee */
+    /**
+     * @param leveeResponses whether scripts with a {@code Bearer} token receive messages as from Levee
+     * @param maxAttachment bytes of the largest attachment in a request
+     */
     public RestRoutes(DocumentStore store, Committer committer, RestAccess access, DocumentStorage documents,
-            boolean leveeResponses, @Nullable Authority authority) {
+            boolean leveeResponses, @Nullable Authority authority, int maxAttachment) {
         this.authority = authority;
         this.leveeResponses = leveeResponses;
         this.store = store;
         Writes writes = new Writes(committer);
         this.documents = documents;
         this.access = access;
-        this.git = new GitRoutes(store, writes, documents);
+        this.git = new GitRoutes(store, writes, documents, maxAttachment);
     }
 
     /** Returns the routes, including those of Git objects. */
@@ -178,19 +182,31 @@ public final class RestRoutes {
                     "DocumentId and/or TenantId in token claims do not match requested resource");
         }
         body.optionalInteger("sequenceNumber", 0, 0, 0);
-        JsonObject summary = LeveeDialect.of(request) ? body.optionalObject("summary") : body.object("summary");
-        SummaryTreeJson.Parts parts = summary == null
-                ? new SummaryTreeJson.Parts(SummaryNode.Tree.EMPTY, ProtocolState.initial())
-                : SummaryTreeJson.is(summary) ? SummaryTreeJson.read(summary)
-                        : new SummaryTreeJson.Parts(WholeSummary.read(summary), body.has("values")
-                                ? ProtocolState.initial(ProtocolState.readValues(body.array("values")))
-                                : ProtocolState.initial());
-        documents.create(new DocumentKey(tenantId, id), parts.content(), parts.state(),
-                new EditAuthor(claims.user(), claims.scopes()));
+        DocumentKey key = new DocumentKey(tenantId, id);
+        EditAuthor author = new EditAuthor(claims.user(), claims.scopes());
+        String sourceToken = body.optionalString("sourceToken");
+        if (sourceToken == null) {
+            JsonObject summary = LeveeDialect.of(request) ? body.optionalObject("summary") : body.object("summary");
+            SummaryTreeJson.Parts parts = summary == null
+                    ? new SummaryTreeJson.Parts(SummaryNode.Tree.EMPTY, ProtocolState.initial())
+                    : SummaryTreeJson.is(summary) ? SummaryTreeJson.read(summary)
+                            : new SummaryTreeJson.Parts(WholeSummary.read(summary), initialState(body));
+            documents.create(key, parts.content(), parts.state(), author);
+        } else {
+            TokenClaims source = access.forObjects(sourceToken, tenantId);
+            documents.createCopy(key,
+                    new CopiedSummary(source.documentId(), WholeSummary.readUpload(body.object("summary")).tree()),
+                    source.scopes(), initialState(body), author);
+        }
         if (authority != null) {
-            authority.created(new DocumentKey(tenantId, id), Credential.user(claims));
+            authority.created(key, Credential.user(claims));
         }
         return RestResponse.created(created(request, body, claims, id));
+    }
+
+    private static ProtocolState initialState(JsonObject body) throws ProtocolException {
+        return body.has("values") ? ProtocolState.initial(ProtocolState.readValues(body.array("values")))
+                : ProtocolState.initial();
     }
 
     /* Returns the id of a new document, and in an object the details that some drivers ask for. */
