@@ -705,6 +705,10 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * @returns a handle to store in the document. It rejects with the reason if the service refuses the attachment
      */
     uploadBlob(bytes: Uint8Array, options?: WaitOptions): Promise<Handle>;
+    /** Whether a call of {@link uploadBlob} has not ended. Neither {@link dirty} nor {@link synced} covers its bytes. */
+    readonly uploading: boolean;
+    /** Adds a listener for changes of {@link uploading}, and returns a function that removes it. */
+    onUploadingChanged(listener: (uploading: boolean) => void): () => void;
     readBlob(handle: Handle, options?: WaitOptions): Promise<Bytes>;
     readonly connectionState: ConnectionState;
     /** The id of the current connection, or undefined while there is none. */

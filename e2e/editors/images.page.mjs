@@ -11,6 +11,7 @@ import { showImages } from "thalweg/images";
 import { attachedImages } from "thalweg/images/prosemirror";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { collaboration, redo, undo } from "thalweg/prosemirror";
+import { statusStore } from "thalweg/stores";
 import { Suggestions } from "thalweg/suggestions";
 import { Collaboration } from "thalweg/tiptap";
 import { Collaboration as ReleasedCollaboration } from "./target/ff267fd4/tiptap/index.js";
@@ -43,6 +44,8 @@ window.start = async ({ url, id, token, name, offline, released, plain, image })
     });
     add("input", { type: "file", multiple: true, onchange: ({ target }) => editor.chain().focus().insertImages(target.files).run() });
     container.onRejectedEdit(({ reason }) => errors.push(reason));
+    const status = statusStore(container);
+    status.subscribe(() => (window.saved = !status.get().unsaved && status.get().stored));
     Object.assign(window, { client, container, suggestions, editor, errors, showImages });
 };
 

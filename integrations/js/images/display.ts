@@ -2,6 +2,7 @@
 
 import { loadBlob } from "../stores/handles.js";
 import type { Container, Handle } from "../thalweg.js";
+import { downloadsOf } from "./downloads.js";
 
 const PLACEHOLDER = "data:image/svg+xml,"
     + encodeURIComponent('<svg xmlns="http://www.w3.org/2000/svg" width="96" height="64"><rect width="96" height="64" fill="#8884"/></svg>');
@@ -98,7 +99,7 @@ export class Display {
             this.update();
             Object.assign(picture, { url, bytes, failed: !url });
             picture.elements.forEach((element) => show(element, picture));
-        });
+        }, (signal) => downloadsOf(this.container).add(picture.elements, signal, () => this.container.readBlob(handleOf(path))));
         return picture;
     }
 }

@@ -10,6 +10,7 @@ import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { uploadsOf, type Uploads } from "../internal/uploads.js";
 import { key as collaborationKey } from "../prosemirror/connection.js";
 import { isRemote } from "../prosemirror/index.js";
+import { waitingImagesOf } from "../stores/uploads.js";
 import type { Container } from "../thalweg.js";
 import { Display, handleOf, isAttachment } from "./display.js";
 import { fromDataUrl, imageType, toDataUrl } from "./files.js";
@@ -57,6 +58,8 @@ const key = new PluginKey<readonly Waiting[]>("thalwegImages");
 const PATH = "data-thalweg-attachment";
 /* A file without a type may be an image, too. */
 const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif))?$/;
+/* Addresses that mean something only on the author's device, or inside the program that has copied them. */
+const LOCAL = /^\s*($|(file|blob|cid|webkit-fake-url|ms-clipboard-file|x-apple-[\w-]+|content|imap|mailbox):|[a-z]:[\\/]|\\\\)/i;
 /* The attachments that each document is known to name, although their bytes may not have arrived. */
 const named = new WeakMap<Container, Set<string>>();
 
@@ -154,6 +157,8 @@ export function attachedImages(options: ImageOptions): Plugin {
     const copied = new Map<string, Container["clientId"]>();
     const started = new WeakSet<Upload>();
     const undone = new WeakSet<Action>();
+    /* The number of images in the HTML that is being pasted whose bytes it lacks. */
+    let lacking = 0;
     let queue = Promise.resolve();
     let current: { readonly view: EditorView; readonly display: Display } | undefined;
 
@@ -228,7 +233,7 @@ export function attachedImages(options: ImageOptions): Plugin {
             && container.connectionState === "connected" && copied.get(path) !== container.clientId;
         if (isAttachment(path) && !doubtful && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
             image.setAttribute("src", path);
-        } else if (isAttachment(source) || /^data:/i.test(source)) {
+        } else if (isAttachment(source) || /^data:/i.test(source) || image.hasAttribute("src") && LOCAL.test(source)) {
             const file = fromDataUrl(source);
             if (file) {
                 const address = `#thalweg-upload-${pasted.size}`;
@@ -237,9 +242,20 @@ export function attachedImages(options: ImageOptions): Plugin {
                 queueMicrotask(() => pasted.clear());
             } else {
                 image.remove();
-                report(file, new Error("the clipboard does not have its bytes"));
+                lacking++;
+                queueMicrotask(() => {
+                    for (; lacking > 0; lacking--) {
+                        report(undefined, new Error("the clipboard does not have its bytes"));
+                    }
+                });
             }
         }
+    }
+
+    /* If only a picture is copied, the clipboard has its file beside the HTML with its local path. */
+    function insertFiles(view: EditorView, files: File[], position?: number): boolean {
+        lacking = Math.max(0, lacking - files.length);
+        return insertImages(files, position)(view.state, view.dispatch, view);
     }
 
     /* Other documents and programs cannot read a path, so copies have the bytes, too. */
@@ -310,9 +326,9 @@ export function attachedImages(options: ImageOptions): Plugin {
                 }
                 return template.innerHTML;
             },
-            handlePaste: (view, { clipboardData }, slice) => insertImages(imageFiles(clipboardData, slice))(view.state, view.dispatch, view),
+            handlePaste: (view, { clipboardData }, slice) => insertFiles(view, imageFiles(clipboardData, slice)),
             handleDrop: (view, { dataTransfer, clientX, clientY }, slice) =>
-                insertImages(imageFiles(dataTransfer, slice), view.posAtCoords({ left: clientX, top: clientY })?.pos)(view.state, view.dispatch, view),
+                insertFiles(view, imageFiles(dataTransfer, slice), view.posAtCoords({ left: clientX, top: clientY })?.pos),
         },
         view(view) {
             imageNode(view.state.schema);
@@ -327,6 +343,7 @@ export function attachedImages(options: ImageOptions): Plugin {
                     } else {
                         page?.removeEventListener("beforeunload", warn);
                     }
+                    waitingImagesOf(container).set(own.display, Boolean(key.getState(view.state)?.length));
                     own.display.update();
                     for (const each of key.getState(view.state) ?? []) {
                         if (!started.has(each.upload)) {
@@ -344,6 +361,7 @@ export function attachedImages(options: ImageOptions): Plugin {
                         current = undefined;
                     }
                     if (current?.display !== own.display) {
+                        waitingImagesOf(container).set(own.display, false);
                         own.display.destroy();
                     }
                 }),

@@ -1,6 +1,9 @@
 import type { Container, Handle, Structure } from "../thalweg.js";
 import { storeOf, type Store } from "./store.js";
 
+const FIRST_RETRY_MILLIS = 1000;
+const MAX_RETRY_MILLIS = 30_000;
+
 /**
  * Returns the store of the data structure of a handle. It is undefined while the document has none of this type there.
  *
@@ -21,8 +24,9 @@ export interface BlobUrl {
 }
 
 /**
- * Returns the store of an object URL for a blob, which is loaded for the first listener. After an error, it tries again when
- * the document connects, or when the blob arrives after its handle. The URL is revoked when the last listener is removed.
+ * Returns the store of an object URL for a blob, which is loaded for the first listener. It repeats a temporary failure with
+ * growing delays. After any error, it tries again when the document connects, or when the blob arrives after its handle. The URL
+ * is revoked when the last listener is removed.
  *
  * @param type the media type. The default lets browsers show raster images, but not run what another user has uploaded
  */
@@ -46,18 +50,50 @@ export function blobUrlStore(document: Container, handle: Handle, type = "applic
     }, () => result);
 }
 
-/** Loads a blob as {@link blobUrlStore} describes, until the returned function is called. */
-export function loadBlob(document: Container, handle: Handle, type: string, report: (result: BlobUrl, bytes?: Uint8Array) => void): () => void {
+/**
+ * Loads a blob as {@link blobUrlStore} describes, until the returned function is called.
+ *
+ * @param read makes one attempt
+ */
+export function loadBlob(
+    document: Container, handle: Handle, type: string, report: (result: BlobUrl, bytes?: Uint8Array) => void,
+    read = (signal: AbortSignal) => document.readBlob(handle, { signal }),
+): () => void {
     const stopped = new AbortController();
     let url: string | undefined;
-    const load = () => document.readBlob(handle, stopped).then((bytes) => {
-        if (!url && !stopped.signal.aborted) {
-            url = URL.createObjectURL(new Blob([bytes], { type }));
-            report({ url }, bytes);
+    let reading = false;
+    /* Whether there was a reason to load while reading: a read that began before the connection may fail after it. */
+    let again = false;
+    let failures = 0;
+    let retry: ReturnType<typeof setTimeout> | undefined;
+    const load = () => {
+        again = reading;
+        if (reading || url) {
+            return;
         }
-    }, (error: Error) => url || stopped.signal.aborted || report({ error }));
-    // A read that began before the connection may fail after it.
-    const unsubscribe = document.on("connected", () => url || load());
+        clearTimeout(retry);
+        reading = true;
+        read(stopped.signal).then((bytes) => {
+            if (!stopped.signal.aborted) {
+                url = URL.createObjectURL(new Blob([bytes], { type }));
+                report({ url }, bytes);
+            }
+        }, (error: Error & { retryable?: boolean }) => {
+            reading = false;
+            if (stopped.signal.aborted) {
+                return;
+            }
+            if (again) {
+                load();
+                return;
+            }
+            if (error.retryable && !document.disposed) {
+                retry = setTimeout(load, Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS * 2 ** failures++) * (1 + Math.random()) / 2);
+            }
+            report({ error });
+        });
+    };
+    const unsubscribe = document.on("connected", load);
     // A blob that the service has refused at first is added later than its handle.
     const exists = () => {
         try {
@@ -70,12 +106,13 @@ export function loadBlob(document: Container, handle: Handle, type: string, repo
     const stopWaiting: (() => void) | undefined = exists() ? undefined : document.on("op", () => {
         if (exists()) {
             stopWaiting?.();
-            void load();
+            load();
         }
     });
-    void load();
+    load();
     return () => {
         stopped.abort();
+        clearTimeout(retry);
         unsubscribe();
         stopWaiting?.();
         if (url) {

@@ -2,6 +2,7 @@ import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import { all, storeOf, type Store } from "./store.js";
 import { typedValuesOf, type ReturnedValue } from "./typed.js";
+import { waitingImagesOf } from "./uploads.js";
 import { watch, type ValueSource } from "./values.js";
 
 /** The state of a document's connection and edits. */
@@ -9,11 +10,14 @@ export interface Status {
     readonly connectionState: ConnectionState;
     /** Whether there are edits that the service has not acknowledged. */
     readonly dirty: boolean;
-    /** Whether it is `dirty`, or a bound control has a value that the document lacks. Say "Saved" only if this is false. */
+    /**
+     * Whether it is `dirty`, an attachment is being uploaded, or a bound control has a value that the document lacks. Say "Saved"
+     * only if this is false.
+     */
     readonly unsaved?: boolean;
     /**
      * Whether all edits would survive a reload: the service has them, or the store while there is no connection. It is false
-     * while a bound control has a value that the document lacks.
+     * during an upload, and while a bound control has a value that the document lacks.
      */
     readonly stored: boolean;
     readonly readOnly: boolean;
@@ -74,6 +78,8 @@ export function linkAndContents(document: Container | LocalFirst): readonly [Lin
 export function statusStore(document: Container | LocalFirst): Store<Status> {
     const [link, contents] = linkAndContents(document);
     const typed = typedValuesOf(link);
+    const images = waitingImagesOf(link);
+    const lacksInput = () => typed.unsaved || images.any || "uploading" in link && link.uploading;
     let edits = 0;
     let storedEdits = -1;
     let deferred: DeferredEdit | undefined;
@@ -118,12 +124,14 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             deferred = edit;
             changed();
         }) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
+        const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
+        return all(recordClosing(link), stopRejections, stopDeferrals, stopUploads, images.subscribe(changed),
+            typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
         dirty: link.dirty,
-        unsaved: link.dirty || typed.unsaved,
-        stored: !typed.unsaved && (!link.dirty || storedEdits === edits),
+        unsaved: link.dirty || lacksInput(),
+        stored: !lacksInput() && (!link.dirty || storedEdits === edits),
         readOnly: link.readOnly,
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),

@@ -52,6 +52,7 @@ public class JsContainer {
     private final JsListeners listeners = new JsListeners();
     private final PendingPromises pending = new PendingPromises();
     private final DocumentChanges changes;
+    private final RunningUploads uploads = new RunningUploads();
     private @Nullable UndoRedoStackManager undo;
     private JsUnsentEdits unsent = new JsUnsentEdits();
     /* Whether the application has closed the container, or has received one that replaces it. */
@@ -179,11 +180,23 @@ public class JsContainer {
 
     @JSExport
     public JSPromise<Object> uploadBlob(JSObject bytes, JSObject options) {
-        return this.<Handle>start(options,
-                writes.whilePermitted(
-                        outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), unsent.rejections.awaiting(outcome)),
-                        late -> {}),
+        Consumer<Outcome<Handle>> upload = pending.untilClosed(writes.<Handle>whilePermitted(
+                outcome -> container.uploadBlob(Bytes.in(bytes, "bytes"), unsent.rejections.awaiting(outcome)),
+                late -> {}));
+        return JsPromises.<Handle>start(options, outcome -> uploads.run(upload, outcome),
                 handle -> Js.out(handle.toJson()));
+    }
+
+    @JSExport
+    @JSProperty
+    public boolean isUploading() {
+        return uploads.any();
+    }
+
+    /** Adds a listener, and returns a function that removes it. */
+    @JSExport
+    public JSObject onUploadingChanged(JSObject listener) {
+        return JsListeners.unsubscribe(uploads.listeners.add(JsListeners.ofFlag(listener)));
     }
 
     /** For Java programs: calls it without options. */

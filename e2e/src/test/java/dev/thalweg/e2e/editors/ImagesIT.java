@@ -23,6 +23,7 @@ import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.storage.GitBlob;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -300,6 +301,79 @@ class ImagesIT {
         assertThat(errors(ada)).hasSize(2).first().asString().startsWith("plan.pdf");
         await("One", ada);
         assertThat(attachments(ada, "notes")).isEmpty();
+    }
+
+    @Test
+    void visibleImagesComeFirstAndATemporaryFailureIsRepeated() throws IOException {
+        List<String> ids = new ArrayList<>();
+        try (SharedDocument<SharedString> survey = backend.open("survey", TYPE).join()) {
+            StringBuilder html = new StringBuilder();
+            for (int width = 1; width <= 12; width++) {
+                ids.add(new GitBlob(png(width).buffer).id());
+                html.append("<img src='").append(survey.uploadBlob(png(width).buffer).join().path()).append("'>");
+            }
+            survey.edit(text -> RichTexts.setHtml(text.collaborative(), html.toString()));
+            survey.synced().join();
+        }
+        Page bob = visit();
+        bob.addStyleTag(new Page.AddStyleTagOptions().setContent("img[src] { display: block; height: 2000px }"));
+        List<Route> held = new ArrayList<>();
+        bob.route("**/git/blobs/*", held::add);
+        open(bob, "survey", "Bob", Map.of("image", Map.of("inline", true)));
+        bob.waitForCondition(() -> !held.isEmpty());
+        assertThat(held.getFirst().request().url()).endsWith(ids.getFirst());
+        held.removeFirst().resume();
+        bob.waitForCondition(() -> held.size() >= 2);
+        bob.evaluate("() => document.querySelectorAll('img[src]')[9].scrollIntoView({ block: 'center' })");
+        bob.waitForCondition(() -> held.size() >= 3);
+        assertThat(held.get(2).request().url()).endsWith(ids.get(9));
+
+        browser.expect("502");
+        held.remove(2).fulfill(
+                new Route.FulfillOptions().setStatus(502).setHeaders(Map.of("Access-Control-Allow-Origin", "*")));
+        bob.route("**/git/blobs/*", Route::resume);
+        held.forEach(Route::resume);
+        bob.waitForFunction("document.querySelectorAll('[data-attachment=loaded]').length === 12");
+    }
+
+    @Test
+    void uploadsAreUnsaved() throws IOException {
+        Page ada = visit();
+        open(ada, "answer", "Ada", Map.of());
+        List<Route> held = new ArrayList<>();
+        ada.route("**/git/blobs", held::add);
+        ada.evaluate("() => void container.uploadBlob(new Uint8Array(5))");
+        ada.waitForCondition(() -> !held.isEmpty());
+        assertThat(ada.evaluate("saved")).isEqualTo(false);
+        assertThat(held.getFirst().request().postDataBuffer()).hasSize(5);
+        held.getFirst().resume();
+        ada.waitForFunction("saved");
+
+        ada.evaluate("() => holdUploads()");
+        choose(ada, png(71));
+        await("...", ada);
+        assertThat(ada.evaluate("saved")).isEqualTo(false);
+        ada.evaluate("() => editor.destroy()");
+        ada.waitForFunction("saved");
+    }
+
+    @Test
+    void aPictureWithALocalPathIsReportedUnlessTheClipboardHasItsFile() {
+        Page ada = visit();
+        open(ada, "offer", "Ada", Map.of());
+        String paste = """
+                async html => {
+                    const clipboardData = new DataTransfer();
+                    clipboardData.setData("text/html", html);
+                    clipboardData.items.add(new File([await picture(81)], "image.png", { type: "image/png" }));
+                    editor.view.dom.dispatchEvent(new ClipboardEvent("paste", { clipboardData, cancelable: true }));
+                }""";
+        ada.evaluate(paste, "<p>Plan<img src='file:///C:/Temp/a.png'><img src='C:\\Temp\\b.png'><img src='cid:c'></p>");
+        await("Plan", ada);
+        ada.evaluate(paste, "<img src='file:///C:/Temp/a.png'>");
+        await("Plan|[81]", ada);
+        assertThat(errors(ada)).hasSize(3).containsOnly("An image was not added: the clipboard does not have its bytes");
+        assertThat(ada.locator(".tiptap img:not(.ProseMirror-separator)").count()).isOne();
     }
 
     private Page visit() {

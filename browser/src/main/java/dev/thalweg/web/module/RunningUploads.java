@@ -1,0 +1,56 @@
+package dev.thalweg.web.module;
+
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.Listeners;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Counts the uploads of a document that have not ended. */
+final class RunningUploads {
+    /** Receive each new result of {@link #any}. */
+    final Listeners<Boolean> listeners = new Listeners<>();
+    private final Set<Outcome<Handle>> running = new HashSet<>();
+    private boolean reported;
+
+    boolean any() {
+        return !running.isEmpty();
+    }
+
+    void run(Consumer<Outcome<Handle>> upload, Outcome<Handle> outcome) {
+        running.add(outcome);
+        try {
+            upload.accept(new Outcome<>() {
+                @Override
+                public void succeeded(Handle handle) {
+                    outcome.succeeded(handle);
+                    ended(outcome);
+                }
+
+                @Override
+                public void failed(Failure failure) {
+                    outcome.failed(failure);
+                    ended(outcome);
+                }
+            });
+        } catch (RuntimeException e) {
+            ended(outcome);
+            throw e;
+        }
+        report();
+    }
+
+    private void ended(Outcome<Handle> outcome) {
+        running.remove(outcome);
+        report();
+    }
+
+    private void report() {
+        if (any() != reported) {
+            reported = any();
+            listeners.tell(reported);
+        }
+    }
+}
