@@ -22,6 +22,9 @@ const { values } = parseArgs({
     cards: { type: "string", default: "1000,10000" },
     edits: { type: "string", default: "1000,4000" },
     rounds: { type: "string", default: "3" },
+    // For attachments.ts.
+    photos: { type: "string", default: "100" },
+    database: { type: "string" },
   },
 });
 
@@ -41,6 +44,8 @@ export const settings = {
   cards: values.cards.split(",").filter(Boolean).map(Number),
   edits: values.edits.split(",").filter(Boolean).map(Number),
   rounds: Number(values.rounds),
+  photos: Number(values.photos),
+  database: values.database,
 };
 
 /** Returns the absolute path of a file of the repository. */
