@@ -14,6 +14,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Decides about one edit for {@link Comments#rule}. It reads the document only for a new comment or a lone anchor. */
@@ -24,6 +25,8 @@ final class AuthorCheck {
     private final String part;
     private @Nullable Set<Handle> editedTexts;
     private @Nullable Map<String, List<StoredComment>> threads;
+    /* It is filled together with the threads. */
+    private final Set<String> changedKeys = new HashSet<>();
 
     AuthorCheck(Edit<Comments> edit, String part) {
         this.edit = edit;
@@ -34,7 +37,11 @@ final class AuthorCheck {
     @Nullable
     String reason() {
         for (Change change : edit.changes()) {
-            String reason = change.part().equals(part) ? check(change) : null;
+            if (!change.part().equals(part)) {
+                continue;
+            }
+            String reason = check(change);
+            reason = reason == null ? excess(change) : reason;
             if (reason != null) {
                 return reason;
             }
@@ -51,6 +58,34 @@ final class AuthorCheck {
             case INTERVAL -> anchor(change);
             case INSERT, MOVE, FORMAT, OTHER -> MALFORMED;
         };
+    }
+
+    /* A thread that exceeds the limits can be continued, because a moderator or an earlier release has accepted it. */
+    private @Nullable String excess(Change change) {
+        if (change.kind() == Change.Kind.SCHEMA || !(change.after() instanceof JsonObject after)
+                || change.kind() == Change.Kind.INTERVAL && change.listsContent() && !edit.creates()) {
+            return null;
+        }
+        String key = change.path().getLast();
+        JsonObject before = object(change.before());
+        StoredComment comment = StoredComment.read(key, after);
+        if (comment != null) {
+            String reason = CommentLimits.thread(comment);
+            return reason != null && Stream.concat(Stream.ofNullable(StoredComment.read(key, before)),
+                    unchanged(comment.thread())).noneMatch(other -> isSame(other.quotation(), comment.quotation()))
+                            ? reason : CommentLimits.comment(comment.comment().id(), before, after);
+        }
+        String reason = CommentLimits.threadId(key);
+        if (reason != null && before.size() == 0 && thread(key).isEmpty()) {
+            return reason;
+        }
+        return change.kind() == Change.Kind.INTERVAL
+                ? CommentLimits.anchor(object(before.get("properties")), object(after.get("properties")))
+                : CommentLimits.resolution(after);
+    }
+
+    private static JsonObject object(@Nullable JsonValue value) {
+        return value instanceof JsonObject json ? json : JsonObject.EMPTY;
     }
 
     private @Nullable String resolution(@Nullable JsonValue value) {
@@ -78,10 +113,13 @@ final class AuthorCheck {
         }
         // Readers take the quotation from the first comment, which this one can become.
         Quotation others = quotationOfOthers(after.thread());
-        // The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them.
-        return others == null || others.text().equals(after.quotation().text())
-                && others.quote().equals(after.quotation().quote()) ? null
-                        : "A reply must have the quotation of its thread";
+        return others == null || isSame(others, after.quotation()) ? null
+                : "A reply must have the quotation of its thread";
+    }
+
+    /* The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them. */
+    private static boolean isSame(Quotation one, Quotation other) {
+        return one.text().equals(other.text()) && one.quote().equals(other.quote());
     }
 
     private @Nullable String anchor(Change change) {
@@ -126,18 +164,29 @@ final class AuthorCheck {
 
     /** Returns the quotation of the first comment that another user has in a thread after the edit, or null. */
     private @Nullable Quotation quotationOfOthers(String threadId) {
+        return thread(threadId).stream().filter(each -> !isOwn(each.comment().author())).findFirst()
+                .map(StoredComment::quotation).orElse(null);
+    }
+
+    /** Returns the comments of a thread that the edit has not written. */
+    private Stream<StoredComment> unchanged(String threadId) {
+        return thread(threadId).stream().filter(each -> !changedKeys.contains(each.key()));
+    }
+
+    /** Returns the comments that a changed thread has after the edit. */
+    private List<StoredComment> thread(String threadId) {
         if (threads == null) {
             Set<String> changed = new HashSet<>();
             for (Change change : edit.changes()) {
                 if (change.part().equals(part) && !change.path().isEmpty()) {
                     String last = change.path().getLast();
+                    changedKeys.add(last);
                     changed.add(last.contains("/") ? last.substring(0, last.indexOf('/')) : last);
                 }
             }
             threads = edit.after().stored(changed::contains);
         }
-        return threads.getOrDefault(threadId, List.of()).stream().filter(each -> !isOwn(each.comment().author()))
-                .findFirst().map(StoredComment::quotation).orElse(null);
+        return threads.getOrDefault(threadId, List.of());
     }
 
     /** Returns the strings in which the edit inserts or removes text. */

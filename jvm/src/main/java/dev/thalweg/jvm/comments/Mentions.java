@@ -15,11 +15,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The member {@code mentions} of a comment. */
 final class Mentions {
-    private static final int MAX = 50;
+    static final int MAX = 50;
+    /* Up to so many characters after the scheme of a URL, an at sign belongs to that URL. */
+    private static final int MAX_URL = 200;
     /* Other scripts have no space after a name. */
     private static final String WORD = "[\\p{IsLatin}\\p{IsGreek}\\p{IsCyrillic}0-9]";
     private static final Pattern CONTINUES = Pattern.compile("[-_.@]?" + WORD);
-    private static final Pattern AT = Pattern.compile("(?=@)(?<!" + WORD + "|://\\S{0,200})@");
+    private static final Pattern TOKEN = Pattern.compile("(?=@)(?<!" + WORD + ")@|://|\\s");
 
     private Mentions() {}
 
@@ -39,12 +41,21 @@ final class Mentions {
     /** Returns the users whose names a body has after an at sign, each once. At each sign, the longest name counts. */
     static List<Author> in(String body, List<Author> users) {
         Set<String> names = new HashSet<>();
-        for (Matcher at = AT.matcher(body); !users.isEmpty() && at.find();) {
+        Matcher continues = CONTINUES.matcher(body);
+        int urlEnd = -1;
+        for (Matcher at = TOKEN.matcher(body); !users.isEmpty() && at.find();) {
+            char token = body.charAt(at.start());
+            if (token != '@') {
+                urlEnd = token == ':' ? at.end() + MAX_URL : -1;
+            }
+            if (token != '@' || at.start() <= urlEnd) {
+                continue;
+            }
             String longest = "";
             for (Author user : users) {
                 int end = at.end() + user.name().length();
                 if (user.name().length() > longest.length() && body.startsWith(user.name(), at.end())
-                        && !CONTINUES.matcher(body).region(end, body.length()).lookingAt()) {
+                        && !continues.region(end, body.length()).lookingAt()) {
                     longest = user.name();
                 }
             }

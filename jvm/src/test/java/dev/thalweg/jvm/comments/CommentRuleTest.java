@@ -10,6 +10,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.dds.string.WriteOption;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -20,6 +21,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -244,6 +246,73 @@ class CommentRuleTest {
         assertThat(settled()).isEmpty();
         assertThat(ada.read(Page::shown)).containsExactly("the tent: [Ada Why?]");
         assertThat(old.read(Page::shown)).containsExactly("Pegs: [Bob Ten]");
+    }
+
+    @Test
+    void everyMemberOfAThreadHasALimit() {
+        JsonObject valid = onDocument(BOB);
+        JsonValue large = JsonValue.of("x".repeat(5000));
+        JsonObject user = JsonObject.builder().put("id", "Ada").put("name", "Ada").build();
+        assertThat(raw(map -> map.set("a/a", valid.with("mentions", JsonArray.of(user))))).isEmpty();
+        List<JsonObject> excessive = List.of(valid.with("quote", large), valid.with("around", large),
+                valid.with("text", JsonValue.of("/" + "x".repeat(4000))), valid.with("other", large),
+                valid.with("x".repeat(5000), JsonValue.of(1)), valid.with("before", large).with("after", large),
+                valid.with("created", JsonValue.of(1e30)), valid.with("edited", JsonValue.of(-1e30)),
+                valid.with("mentions", JsonArray.of(user.with("id", large))),
+                valid.with("mentions", JsonArray.of(user.with("name", large))),
+                valid.with("mentions", JsonArray.of(user.with("other", large))),
+                valid.with("mentions", new JsonArray(Collections.<JsonValue>nCopies(51, user))));
+        for (JsonObject value : excessive) {
+            exceeds(map -> map.set("a/a", value));
+            exceeds(map -> List.of("b/a", "b/b").forEach(key -> map.set(key, value)));
+        }
+        for (JsonValue mentions : List.of(large, JsonArray.of(large))) {
+            assertThat(raw(map -> map.set("b/a", valid.with("mentions", mentions)))).singleElement().asString()
+                    .contains("must be an array of users");
+        }
+        JsonObject resolution = StoredComment.signed(BOB).put("time", 1).build();
+        exceeds(map -> map.set("x".repeat(1001) + "/a", valid));
+        exceeds(map -> map.set("a/" + "x".repeat(257), valid));
+        exceeds(map -> map.set("x".repeat(1001), resolution));
+        exceeds(map -> map.set("a", resolution.with("other", large)));
+        for (String property : List.of("intervalId", "other")) {
+            bob.edit(page -> {
+                page.body().enable(WriteOption.INTERVAL_STICKINESS);
+                page.anchors().add(1, Side.BEFORE, 3, Side.AFTER, JsonObject.of(property, large));
+            });
+            assertThat(settled()).singleElement().asString().contains("the limit is 1000");
+        }
+    }
+
+    @Test
+    void aLongSelectionAndAStoredThreadAboveTheLimitsCanBeDiscussed() {
+        accepted(page -> {
+            page.body().insertText(1, "long ".repeat(1000));
+            page.comments().reply(page.comments().add(page.body(), 1, 5000, BOB, "All this"), BOB, "And more");
+        });
+        String id = "t".repeat(2000);
+        JsonValue large = JsonValue.of("x".repeat(5000));
+        JsonObject stored = onDocument(BOB).with("quote", large).with("other", large).with("mentions",
+                JsonArray.of(JsonObject.of("id", large, "name", JsonValue.of("Ada"))));
+        get(service.client("moderator").open("page",
+                DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE))))
+                .edit(map -> map.set(id + "/a", stored));
+        assertThat(settled()).isEmpty();
+        accepted(page -> page.comments().edit(id, "a", "@Ada Still?"));
+        accepted(page -> page.comments().reply(id, BOB, "Anybody?"));
+        ada.edit(page -> page.comments().reply(id, ADA, "Yes"));
+        accepted(page -> page.comments().resolve(id, BOB));
+        accepted(page -> page.comments().delete(id, "a"));
+        assertThat(ada.read(page -> page.comments().thread(id)).orElseThrow().comments()).hasSize(2);
+    }
+
+    private static JsonObject onDocument(Author author) {
+        return StoredComment.signed(author).put("body", "@Ada Ready?").put("created", 1).put("order", 0)
+                .put("text", "/_target///").put("quote", "Page").build();
+    }
+
+    private void exceeds(Consumer<SharedMap> edit) {
+        assertThat(raw(edit)).singleElement().asString().contains("the limit");
     }
 
     private void move(Page page, int from, int to) {

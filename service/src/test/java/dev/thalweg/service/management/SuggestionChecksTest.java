@@ -264,6 +264,10 @@ class SuggestionChecksTest {
                 new Forbidden(NAME, lease -> lease.body().insertText(0, "x",
                         inserted(OWN).with("$deletion:otto", OTHER))),
                 new Forbidden("id of another", lease -> lease.card().insertText(0, "x", inserted(tag("rita", "o1")))),
+                new Forbidden("the id of a suggestion has 257 characters, the limit is 256",
+                        lease -> lease.set(0, "$deletion:rita", tag("rita", "x".repeat(257)))),
+                new Forbidden("the further data of a suggestion has 1007 characters, the limit is 1000", lease -> lease
+                        .body().insertText(0, "x", inserted(OWN.with("after", JsonValue.of("x".repeat(1000)))))),
                 new Forbidden(MALFORMED, lease -> lease.body().insertText(0, "x", inserted(YES))),
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$deletion:rita", OTHER)),
                 new Forbidden(MALFORMED, lease -> lease.set(0, "$deletion:rita", OWN.with("time", JsonValue.of(1e30)))),

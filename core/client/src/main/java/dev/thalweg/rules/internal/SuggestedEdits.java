@@ -33,6 +33,9 @@ final class SuggestedEdits implements Inspector {
     private static final String MARKER_ID = "markerId";
     /* The latest time that JavaScript's Date can have. */
     private static final double MAX_TIME = 8.64e15;
+    private static final int MAX_ID = 256;
+    private static final int MAX_OTHER = 1000;
+    private static final List<String> MEMBERS = List.of("id", "author", "name", "time");
 
     private final String user;
     private final String name;
@@ -157,7 +160,27 @@ final class SuggestedEdits implements Inspector {
                     require(false, "a suggestion must have the author '" + user + "' and the name '" + name + "'");
                 }
                 ids.add(SuggestionKeys.id(tag));
+                requireLength("the id", SuggestionKeys.id(tag).length(), MAX_ID);
+                requireLength("the further data", otherLength(tag, key.startsWith(FORMAT)), MAX_OTHER);
             }
+        }
+    }
+
+    /* The two values of a format must equal those of its attribute, so they are content like inserted text. */
+    private static int otherLength(JsonObject tag, boolean format) {
+        int length = 0;
+        for (int i = 0; i < tag.size(); i++) {
+            String member = tag.name(i);
+            if (!MEMBERS.contains(member) && !(format && (member.equals("before") || member.equals("after")))) {
+                length += member.length() + tag.value(i).toJson().length();
+            }
+        }
+        return length;
+    }
+
+    private void requireLength(String what, int length, int limit) {
+        if (length > limit) {
+            require(false, what + " of a suggestion has " + length + " characters, the limit is " + limit);
         }
     }
 
