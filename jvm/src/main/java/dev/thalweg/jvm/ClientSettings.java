@@ -9,6 +9,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
@@ -34,6 +35,11 @@ record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTyp
             @Nullable SummaryPolicy summaries) {
         return new ClientSettings(NO_ENDPOINT, (request, outcome) -> outcome.failed(
                 Failure.permanent(0, "this client has no tokens")), types, client, summaries, service);
+    }
+
+    /** Returns the id of the tenant, or an empty text if that is unknown. */
+    String tenantId() {
+        return service == null ? endpoint.tenant() : service instanceof LocalFirstService own ? own.tenantId() : "";
     }
 
     /** Returns a copy whose provider can deliver tokens on any thread. */

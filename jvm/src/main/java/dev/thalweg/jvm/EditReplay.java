@@ -14,6 +14,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.RawJson;
 import dev.thalweg.jvm.internal.EditFollower;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.MessageType;
@@ -31,10 +32,10 @@ import org.jspecify.annotations.Nullable;
 /** One call of a projection with an {@link EditFollower}. It blocks the thread of that call. */
 /*
  * The service would load the whole document for each request for changes. So the log is applied to a replica here, which
- * is kept between calls if it is large.
+ * is kept between calls if it is large, or if some of its edits have not been delivered.
  */
 final class EditReplay {
-    private static final System.Logger LOG = System.getLogger(Projection.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Projection.class);
     private static final ContainerSchema NO_SCHEMA = ContainerSchema.builder().build();
     private static final int GONE = 410;
     /* After more new summaries than this, a kept replica is loaded again. */
@@ -48,6 +49,8 @@ final class EditReplay {
         /* The messages after the summary that may name a user. The replacement of a user changes them. */
         final List<SequencedMessage> naming;
         SummaryVersion summary;
+        /* The point after which edits have not been delivered completely, or -1 if all have. */
+        int undelivered = -1;
 
         Followed(Replica replica, EditFollower.Document document, double created, List<SequencedMessage> naming,
                 SummaryVersion summary) {
@@ -56,6 +59,11 @@ final class EditReplay {
             this.created = created;
             this.naming = naming;
             this.summary = summary;
+        }
+
+        boolean continues(int from, int to) {
+            return undelivered < 0 ? replica.sequenceNumber() <= from
+                    : undelivered == from && replica.sequenceNumber() <= to;
         }
     }
 
@@ -83,21 +91,29 @@ final class EditReplay {
     }
 
     /**
-     * Passes on the edits between two points.
+     * Passes on the edits between two points, and returns whether all have been delivered.
      *
      * @param created of the document, in milliseconds since 1970
      */
-    void follow(double created, int from, int to) throws Exception {
+    boolean follow(double created, int from, int to, EditFollower.Portion portion) throws Exception {
         Followed followed = platform.<@Nullable Object>runAndWait(() -> states.remove(key)) instanceof Followed kept
-                && kept.created == created && kept.replica.sequenceNumber() <= from && hasSameHistory(kept) ? kept
+                && kept.created == created && kept.continues(from, to) && hasSameHistory(kept) ? kept
                         : start(created, from == 0 ? Math.min(to, pointBeforeSince(created)) : from, to);
         if (followed == null) {
-            return;
+            return true;
         }
         int start = followed.replica.sequenceNumber();
         read(start, to, message -> apply(followed, message));
-        followed.document.finish(() -> firstState(created, start));
-        platform.execute(() -> states.keep(key, followed, followed.replica.container(), followed.replica.bytes()));
+        followed.document.prepare(() -> firstState(created, start));
+        boolean complete = false;
+        try {
+            complete = followed.document.deliver(portion);
+            return complete;
+        } finally {
+            followed.undelivered = complete ? -1 : from;
+            long bytes = Math.max(followed.replica.bytes(), complete ? 0 : KeptStates.MIN_BYTES);
+            platform.execute(() -> states.keep(key, followed, followed.replica.container(), bytes));
+        }
     }
 
     /* Returns null if there is nothing to pass on. */
@@ -141,7 +157,7 @@ final class EditReplay {
             throw gone(point);
         }
         return new Followed(replica, follower.start(key.documentId(), Instant.ofEpochMilli((long) created),
-                replica.container(), gap), created, naming, latest);
+                replica.container(), point, gap), created, naming, latest);
     }
 
     private Replica replicaAt(int point, List<SequencedMessage> naming) throws Exception {

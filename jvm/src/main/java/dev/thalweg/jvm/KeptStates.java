@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KeptStates {
     /* A smaller document is loaded about as quickly as it is brought up to date. */
-    private static final long MIN_BYTES = 256 * 1024;
+    static final long MIN_BYTES = 256 * 1024;
     /* For all clients of the process together. */
     private static final long MAX_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final AtomicLong BYTES = new AtomicLong();

@@ -4,10 +4,12 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.internal.EditFollower;
 import dev.thalweg.schema.DocumentType;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,7 @@ public final class Projection<T> {
     private final Duration pause;
     private final Duration timeLimit;
     private final @Nullable EditFollower follower;
+    private final List<CallObserver> observers;
 
     /**
      * Writes the state of a document to its destination.
@@ -99,7 +102,7 @@ public final class Projection<T> {
     }
 
     private Projection(String name, DocumentType<T> type, Predicate<String> documents, Handler<T> handler,
-            Duration pause, Duration timeLimit, @Nullable EditFollower follower) {
+            Duration pause, Duration timeLimit, @Nullable EditFollower follower, List<CallObserver> observers) {
         this.name = name;
         this.type = Objects.requireNonNull(type, "type");
         this.documents = Objects.requireNonNull(documents, "documents");
@@ -107,6 +110,7 @@ public final class Projection<T> {
         this.pause = pause;
         this.timeLimit = timeLimit;
         this.follower = follower;
+        this.observers = observers;
     }
 
     /**
@@ -120,13 +124,13 @@ public final class Projection<T> {
     public static <T> Projection<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             Handler<T> handler) {
         return new Projection<>(Feed.checkedName("projection", name), type, documents, handler, PAUSE, TIME_LIMIT,
-                null);
+                null, List.of());
     }
 
     /** Returns a projection that passes on each edit instead of states. Not API. */
     public static Projection<?> ofEdits(String name, Predicate<String> documents, EditFollower follower) {
         return new Projection<>(Feed.checkedName("projection", name), DocumentOpener.ROOT, documents, state -> {},
-                PAUSE, TIME_LIMIT, follower);
+                PAUSE, TIME_LIMIT, follower, List.of());
     }
 
     /**
@@ -139,7 +143,7 @@ public final class Projection<T> {
         if (other.isNegative() || other.compareTo(MAX_PAUSE) > 0) {
             throw new IllegalArgumentException("the pause must be from 0 to 10 seconds, was " + other);
         }
-        return new Projection<>(name, type, documents, handler, other, timeLimit, follower);
+        return new Projection<>(name, type, documents, handler, other, timeLimit, follower, observers);
     }
 
     /**
@@ -152,7 +156,16 @@ public final class Projection<T> {
         if (!other.isPositive()) {
             throw new IllegalArgumentException("the time limit must be positive, was " + other);
         }
-        return new Projection<>(name, type, documents, handler, pause, other, follower);
+        return new Projection<>(name, type, documents, handler, pause, other, follower, observers);
+    }
+
+    /**
+     * Returns a projection with a further observer of its handler's calls. An embedded service and the Spring Boot starter
+     * add theirs to the projections that they start.
+     */
+    public Projection<T> withObserver(CallObserver observer) {
+        return new Projection<>(name, type, documents, handler, pause, timeLimit, follower,
+                Stream.concat(observers.stream(), Stream.of(Objects.requireNonNull(observer, "observer"))).toList());
     }
 
     /** Returns the name under which the progress is stored. */
@@ -175,6 +188,10 @@ public final class Projection<T> {
     @Nullable
     EditFollower follower() {
         return follower;
+    }
+
+    List<CallObserver> observers() {
+        return observers;
     }
 
     Duration timeLimit() {

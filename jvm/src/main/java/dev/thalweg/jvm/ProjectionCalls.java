@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -15,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  */
 /* An interrupt does not end every call, for example not one that reads from a socket. So its thread is replaced. */
 final class ProjectionCalls {
-    private static final System.Logger LOG = System.getLogger(Projection.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Projection.class);
     private static final int THREADS = 4;
     /* If even more calls are slow, the destination has failed, and further calls would only use up memory. */
     private static final int MAX_SLOW = 60;

@@ -5,7 +5,10 @@ import dev.thalweg.jvm.Feed.Entry;
 import dev.thalweg.jvm.Feed.Page;
 import dev.thalweg.jvm.internal.EditFollower;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.ObservedCall;
+import dev.thalweg.jvm.internal.SafeLog;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -30,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * A document stays in the feed until a later poll reports it as handled, so nothing here has to survive a crash.
  */
 public final class RunningProjection implements AutoCloseable {
-    private static final System.Logger LOG = System.getLogger(Projection.class.getName());
+    private static final System.Logger LOG = SafeLog.of(Projection.class);
     /* No further page is started while so many documents wait for a worker. */
     private static final int MAX_BUSY = 500;
     private static final long MIN_POLL_MILLIS = 25;
@@ -39,15 +42,10 @@ public final class RunningProjection implements AutoCloseable {
     private static final long STANDBY_MILLIS = 1000;
     /* No call is started later than this after a poll. The service keeps other processes away for longer. */
     private static final long ACTIVE_NANOS = TimeUnit.SECONDS.toNanos(3);
-    private static final long FIRST_RETRY_MILLIS = 500;
-    private static final long LAST_RETRY_MILLIS = 300_000;
+    private static final long PORTION_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final long CLOSE_SECONDS = 10;
     /* A failure is a problem once its repetitions have failed, too. */
     private static final int FAILED_POLLS = 3;
-    private static final long FAILING_DELAY_MILLIS = 4 * FIRST_RETRY_MILLIS;
-
-    /** @param due a time of the clock */
-    private record Retry(double mark, long delayMillis, long due) {}
 
     private final Projection<?> projection;
     private final DocumentManager manager;
@@ -63,7 +61,9 @@ public final class RunningProjection implements AutoCloseable {
     /* From when a document is given to the workers until the service knows the result. */
     private final Set<String> busy = ConcurrentHashMap.newKeySet();
     private final Queue<Entry> handled = new ConcurrentLinkedQueue<>();
-    private final Map<String, Retry> retries = new ConcurrentHashMap<>();
+    private final ProjectionFailures retries;
+    /* For the documents whose edits are partly delivered, the keys of the calls that have returned. */
+    private final Map<String, Set<String>> delivered = new ConcurrentHashMap<>();
     private final LongAdder failures = new LongAdder();
     private volatile long activeUntil;
     private volatile long backlog = -1;
@@ -83,6 +83,8 @@ public final class RunningProjection implements AutoCloseable {
         this.documents = documents;
         this.clock = clock;
         activeUntil = clock.getAsLong();
+        retries = new ProjectionFailures(projection.name(), clock,
+                (message, failure) -> LOG.log(System.Logger.Level.WARNING, message, failure));
         replicas = new KeptStates(manager.platform().platform().timers());
         feed = new Feed(manager, projection.name(), projection.pause().toMillis());
         String name = "thalweg-projection-" + projection.name();
@@ -136,9 +138,7 @@ public final class RunningProjection implements AutoCloseable {
     public @Nullable String problem() {
         String feedError = unreadable;
         List<String> slow = workers.slow();
-        List<String> failing = retries.entrySet().stream()
-                .filter(retry -> retry.getValue().delayMillis() >= FAILING_DELAY_MILLIS).map(Map.Entry::getKey).sorted()
-                .toList();
+        List<String> failing = retries.failing();
         String problem = feedError != null ? "cannot read its feed: " + feedError
                 : !slow.isEmpty() ? "makes no progress with " + some(slow)
                         : !failing.isEmpty() ? "keeps failing for " + some(failing) : null;
@@ -153,6 +153,7 @@ public final class RunningProjection implements AutoCloseable {
         long delay = 0;
         while (!closed.await(delay, TimeUnit.MILLISECONDS)) {
             workers.check();
+            retries.summarize();
             delay = readPage(workers::execute);
         }
     }
@@ -170,7 +171,8 @@ public final class RunningProjection implements AutoCloseable {
             unreadable = null;
             activeUntil = page.active() ? started + ACTIVE_NANOS : started;
             if (!page.active()) {
-                retries.clear();
+                retries.forgetAll();
+                delivered.clear();
                 cursor = "";
                 return STANDBY_MILLIS;
             }
@@ -223,10 +225,8 @@ public final class RunningProjection implements AutoCloseable {
     }
 
     private void schedule(Entry entry, BiConsumer<String, Runnable> calls) {
-        Retry retry = retries.get(entry.id());
-        // A new edit may have corrected what the handler could not read.
-        boolean waits = retry != null && retry.mark() == entry.mark() && clock.getAsLong() - retry.due() < 0;
-        if (!waits && busy.add(entry.id())) {
+        if (!busy.contains(entry.id()) && retries.admit(entry)) {
+            busy.add(entry.id());
             calls.accept(entry.id(), () -> attempt(entry));
         }
     }
@@ -238,28 +238,33 @@ public final class RunningProjection implements AutoCloseable {
         }
         try {
             Entry done = projection.includes(entry.id()) ? project(projection, entry) : entry;
-            retries.remove(entry.id());
-            handled.add(done);
+            retries.forget(entry.id());
+            if (done == null) {
+                // The feed lists it again, and it then waits behind the other documents.
+                busy.remove(entry.id());
+            } else {
+                delivered.remove(entry.id());
+                handled.add(done);
+            }
         } catch (Exception | Error e) {
-            Retry last = retries.get(entry.id());
-            long delay = last == null ? FIRST_RETRY_MILLIS : Math.min(LAST_RETRY_MILLIS, 2 * last.delayMillis());
-            retries.put(entry.id(),
-                    new Retry(entry.mark(), delay, clock.getAsLong() + TimeUnit.MILLISECONDS.toNanos(delay)));
+            retries.failed(entry, e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e);
             busy.remove(entry.id());
             failures.increment();
-            LOG.log(System.Logger.Level.WARNING, "The projection " + name() + " failed for the document " + entry.id()
-                    + ", and is called again in " + delay + " ms",
-                    e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e);
         }
     }
 
-    /* The state is read last, so it has at least the edits up to the position that is stored. */
-    private <T> Entry project(Projection<T> typed, Entry entry) throws Exception {
+    /*
+     * Returns the position to store, or null if only a portion has been delivered. The state is read last, so it has at
+     * least the edits up to that position.
+     */
+    private <T> @Nullable Entry project(Projection<T> typed, Entry entry) throws Exception {
         String id = entry.id();
         JsonObject edits = await(manager.ofTenant(ManagementRequest.EDITS, id, JsonObject.builder()
                 .put("created", entry.created()).put("from", entry.sequenceNumber()).build(), json -> json), true);
         if (!edits.optionalBool("exists", true)) {
-            typed.handler().project(new ProjectedState<>(id, 0, Set.of(), null));
+            if (typed.follower() == null) {
+                call(id, "", () -> typed.handler().project(new ProjectedState<>(id, 0, Set.of(), null)));
+            }
             return new Entry(id, entry.mark(), 0, 0);
         }
         double created = edits.number("created");
@@ -268,15 +273,55 @@ public final class RunningProjection implements AutoCloseable {
         EditFollower follower = typed.follower();
         if (edited && follower != null) {
             int from = entry.created() == created && entry.sequenceNumber() <= head ? entry.sequenceNumber() : 0;
-            new EditReplay(manager.platform(), manager.settings(), replicas, name(), follower, id)
-                    .follow(created, from, head);
+            if (!new EditReplay(manager.platform(), manager.settings(), replicas, name(), follower, id)
+                    .follow(created, from, head, new Portion(id))) {
+                return null;
+            }
         } else if (edited) {
             Set<String> users = Collections.unmodifiableSet(new TreeSet<>(edits.array("users").strings()));
             try (BorrowedState<T> document = await(documents.borrow(id, typed.type(), name()), true)) {
-                typed.handler().project(new ProjectedState<>(id, document.sequenceNumber(), users, document));
+                call(id, ObservedCall.onlyUser(users), () -> typed.handler()
+                        .project(new ProjectedState<>(id, document.sequenceNumber(), users, document)));
             }
         }
         return new Entry(id, entry.mark(), created, head);
+    }
+
+    private void call(String documentId, String userId, ObservedCall.Code<Exception> handler) throws Exception {
+        new ObservedCall("projection", name(), manager.settings().tenantId(), documentId, userId)
+                .run(projection.observers(), handler);
+        retries.succeeded(documentId);
+    }
+
+    /** It lasts a second from its first call, or as long as it took to get there, so that loading never dominates. */
+    private final class Portion implements EditFollower.Portion {
+        private final String documentId;
+        private final long started = clock.getAsLong();
+        private @Nullable Long end;
+
+        Portion(String documentId) {
+            this.documentId = documentId;
+        }
+
+        /* The next process would repeat the events of an incomplete delivery, so one that stops tries to complete it. */
+        @Override
+        public boolean isOver() {
+            return end != null && clock.getAsLong() - end >= 0 && !(isClosed() && poller.isAlive());
+        }
+
+        @Override
+        public void callOnce(String key, String userId, ObservedCall.Code<Exception> handler) throws Exception {
+            Set<String> keys = delivered.computeIfAbsent(documentId, id -> new HashSet<>());
+            if (keys.contains(key)) {
+                return;
+            }
+            if (end == null) {
+                long now = clock.getAsLong();
+                end = now + Math.max(PORTION_NANOS, now - started);
+            }
+            call(documentId, userId, handler);
+            keys.add(key);
+        }
     }
 
     private void finish() throws InterruptedException {

@@ -49,12 +49,14 @@ public abstract class ReviewEvent {
     /** A thread was started, or has got a reply. */
     public static final class Commented extends ReviewEvent {
         private final CommentThread thread;
-        private final StoredComment comment;
+        private final Comment comment;
+        private final List<Author> mentions;
 
-        Commented(Origin origin, CommentThread thread, StoredComment comment) {
+        Commented(Origin origin, CommentThread thread, Comment comment, List<Author> mentions) {
             super(origin);
             this.thread = thread;
             this.comment = comment;
+            this.mentions = mentions;
         }
 
         /** Returns the thread with all its comments, also later ones. */
@@ -64,12 +66,73 @@ public abstract class ReviewEvent {
 
         /** Returns the new comment. */
         public Comment comment() {
-            return comment.comment();
+            return comment;
         }
 
         /** Returns the users whom it mentions. Each also has a {@link Mentioned}. */
         public List<Author> mentions() {
-            return comment.mentions();
+            return mentions;
+        }
+    }
+
+    /** A comment has a new body or other mentions, also by an undo. Each such edit has another id. */
+    public static final class Edited extends ReviewEvent {
+        private final CommentThread thread;
+        private final Comment comment;
+        private final List<Author> mentions;
+
+        Edited(Origin origin, CommentThread thread, Comment comment, List<Author> mentions) {
+            super(origin);
+            this.thread = thread;
+            this.comment = comment;
+            this.mentions = mentions;
+        }
+
+        /** Returns the thread with all its comments. */
+        public CommentThread thread() {
+            return thread;
+        }
+
+        /** Returns the comment with its latest body. */
+        public Comment comment() {
+            return comment;
+        }
+
+        /** Returns all users whom it mentions now. Those who were added also have a {@link Mentioned}. */
+        public List<Author> mentions() {
+            return mentions;
+        }
+    }
+
+    /**
+     * A comment was deleted, of which the handlers may never have heard. If an undo brings it back, its {@link Commented}
+     * and {@link Mentioned} arrive again, with the ids that they had.
+     */
+    public static final class Deleted extends ReviewEvent {
+        private final String threadId;
+        private final String commentId;
+        private final @Nullable CommentThread thread;
+
+        Deleted(Origin origin, String threadId, String commentId, @Nullable CommentThread thread) {
+            super(origin);
+            this.threadId = threadId;
+            this.commentId = commentId;
+            this.thread = thread;
+        }
+
+        /** Returns the id of its thread. */
+        public String threadId() {
+            return threadId;
+        }
+
+        /** Returns the id of the comment. */
+        public String commentId() {
+            return commentId;
+        }
+
+        /** Returns the thread with its remaining comments, or null if there are none. */
+        public @Nullable CommentThread thread() {
+            return thread;
         }
     }
 
@@ -79,14 +142,27 @@ public abstract class ReviewEvent {
         private final Handle text;
         private final @Nullable CommentThread thread;
         private final @Nullable Comment comment;
+        private final TextReviews.Place place;
+        private final String excerpt;
 
-        Mentioned(Origin origin, Author mentioned, Handle text, @Nullable CommentThread thread,
-                @Nullable Comment comment) {
+        Mentioned(Origin origin, Author mentioned, CommentThread thread, Comment comment) {
+            super(origin);
+            this.mentioned = mentioned;
+            this.thread = thread;
+            this.comment = comment;
+            text = thread.text();
+            place = TextReviews.Place.NONE;
+            excerpt = comment.body();
+        }
+
+        Mentioned(Origin origin, Author mentioned, Handle text, TextReviews.Place place, String excerpt) {
             super(origin);
             this.mentioned = mentioned;
             this.text = text;
-            this.thread = thread;
-            this.comment = comment;
+            this.place = place;
+            this.excerpt = excerpt;
+            thread = null;
+            comment = null;
         }
 
         /** Returns the user. Authors can name any id, so check that this one may read the document. */
@@ -97,6 +173,32 @@ public abstract class ReviewEvent {
         /** Returns the handle of the string with the mention, or else {@link CommentThread#text}. */
         public Handle text() {
             return text;
+        }
+
+        /**
+         * Returns the mention as {@code @label} with up to 100 characters of its block on each side, as plain text without
+         * pending suggestions. An ellipsis stands for further words. For a mention in a comment, it is the whole body.
+         */
+        public String excerpt() {
+            return excerpt;
+        }
+
+        /** Returns the key of the part that is the text or has its handle; empty for a mention in a comment. */
+        public String part() {
+            return place.part();
+        }
+
+        /**
+         * Returns the keys and indexes that led from the part to the text when that was edited, such as
+         * {@code ["cards", "3", "description"]}; empty for a mention in a comment.
+         */
+        public List<String> path() {
+            return place.path();
+        }
+
+        /** Returns the identifiers of the tree nodes on that path, the outermost first. They stay when rows move. */
+        public List<String> identifiers() {
+            return place.identifiers();
         }
 
         /** Returns the thread, or null for a mention in a text. */
@@ -115,6 +217,21 @@ public abstract class ReviewEvent {
         private final CommentThread thread;
 
         Resolved(Origin origin, CommentThread thread) {
+            super(origin);
+            this.thread = thread;
+        }
+
+        /** Returns the thread. */
+        public CommentThread thread() {
+            return thread;
+        }
+    }
+
+    /** A thread is no longer resolved. If that is undone, its {@link Resolved} arrives again, with the id that it had. */
+    public static final class Reopened extends ReviewEvent {
+        private final CommentThread thread;
+
+        Reopened(Origin origin, CommentThread thread) {
             super(origin);
             this.thread = thread;
         }

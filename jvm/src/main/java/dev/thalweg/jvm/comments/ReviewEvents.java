@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Reports new comments, mentions, resolved threads, suggestions and decisions to a backend. Immutable.
+ * Reports comments, mentions, suggestions and what happens to them to a backend. Immutable.
  *
  * <pre>{@code
  * Projection<?> notifications = ReviewEvents.of("notifications", "comments", id -> id.startsWith("request-"))
@@ -35,19 +35,29 @@ public final class ReviewEvents {
         /**
          * Handles an event, on a thread of the {@linkplain Projection.Handler projection}. It may block.
          *
-         * @throws Exception to get the event again later. The following events of its document wait for that
+         * @throws Exception to get the event again later. The following events of its document wait for that, and
+         *                   the earlier ones are not repeated while this process runs the projection
          */
         void handle(E event) throws Exception;
+    }
+
+    /** A handler with the kind of its events. */
+    record Registration(Class<? extends ReviewEvent> kind, Handler<ReviewEvent> handler) {
+        /** Returns whether its events make earlier ones outdated. */
+        boolean corrects() {
+            return kind == ReviewEvent.Edited.class || kind == ReviewEvent.Deleted.class
+                    || kind == ReviewEvent.Reopened.class;
+        }
     }
 
     private final String name;
     private final String part;
     private final Predicate<String> documents;
     private final Instant since;
-    private final List<Handler<ReviewEvent>> handlers;
+    private final List<Registration> handlers;
 
     private ReviewEvents(String name, String part, Predicate<String> documents, Instant since,
-            List<Handler<ReviewEvent>> handlers) {
+            List<Registration> handlers) {
         this.name = Objects.requireNonNull(name, "name");
         this.part = Objects.requireNonNull(part, "part");
         this.documents = Objects.requireNonNull(documents, "documents");
@@ -76,6 +86,16 @@ public final class ReviewEvents {
         return on(ReviewEvent.Commented.class, handler);
     }
 
+    /** Returns a copy that also handles comments with a new body or other mentions. */
+    public ReviewEvents onEdited(Handler<? super ReviewEvent.Edited> handler) {
+        return on(ReviewEvent.Edited.class, handler);
+    }
+
+    /** Returns a copy that also handles deleted comments. A deleted thread has one event for each of its comments. */
+    public ReviewEvents onDeleted(Handler<? super ReviewEvent.Deleted> handler) {
+        return on(ReviewEvent.Deleted.class, handler);
+    }
+
     /** Returns a copy that also handles mentions in comments and texts. A suggested one counts when it is accepted. */
     public ReviewEvents onMention(Handler<? super ReviewEvent.Mentioned> handler) {
         return on(ReviewEvent.Mentioned.class, handler);
@@ -84,6 +104,11 @@ public final class ReviewEvents {
     /** Returns a copy that also handles resolved threads. */
     public ReviewEvents onResolved(Handler<? super ReviewEvent.Resolved> handler) {
         return on(ReviewEvent.Resolved.class, handler);
+    }
+
+    /** Returns a copy that also handles threads that are no longer resolved. */
+    public ReviewEvents onReopened(Handler<? super ReviewEvent.Reopened> handler) {
+        return on(ReviewEvent.Reopened.class, handler);
     }
 
     /** Returns a copy that also handles new suggestions. */
@@ -98,12 +123,8 @@ public final class ReviewEvents {
 
     private <E extends ReviewEvent> ReviewEvents on(Class<E> kind, Handler<? super E> handler) {
         Objects.requireNonNull(handler, "handler");
-        List<Handler<ReviewEvent>> more = new ArrayList<>(handlers);
-        more.add(event -> {
-            if (kind.isInstance(event)) {
-                handler.handle(kind.cast(event));
-            }
-        });
+        List<Registration> more = new ArrayList<>(handlers);
+        more.add(new Registration(kind, event -> handler.handle(kind.cast(event))));
         return new ReviewEvents(name, part, documents, since, more);
     }
 
@@ -113,6 +134,8 @@ public final class ReviewEvents {
      * @throws IllegalArgumentException if the name is invalid
      */
     public Projection<?> projection() {
+        boolean corrects = handlers.stream().anyMatch(Registration::corrects);
+        KnownMentions mentions = new KnownMentions();
         return Projection.ofEdits(name, documents, new EditFollower() {
             @Override
             public Instant since() {
@@ -121,12 +144,14 @@ public final class ReviewEvents {
 
             @Override
             public boolean mayConcern(String operation) {
-                return Stream.of("author", "mention", "$.id", "$decided", "$insertion").anyMatch(operation::contains);
+                return Stream.of("author", "mention", "$.id", "$decided", "$insertion").anyMatch(operation::contains)
+                        || corrects && (operation.contains("delete") || operation.contains("clear"));
             }
 
             @Override
-            public Document start(String documentId, Instant created, Container container, boolean gap) {
-                DocumentReviews reviews = new DocumentReviews(documentId, created, part, container, handlers);
+            public Document start(String documentId, Instant created, Container container, int point, boolean gap) {
+                DocumentReviews reviews = new DocumentReviews(documentId, created, part, container, handlers,
+                        mentions.at(documentId, created, point));
                 reviews.start(!gap ? Instant.MAX : since.isAfter(created) ? since : created);
                 return reviews;
             }

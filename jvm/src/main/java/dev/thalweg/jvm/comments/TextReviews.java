@@ -26,20 +26,32 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the events of the mentions and suggestions in the strings of a document. */
 final class TextReviews {
-    private static final JsonValue MENTION = JsonValue.of("mention");
-    private static final JsonValue AT = JsonValue.of("@");
-
     /** What a character says about a suggestion. */
     record Tag(Handle text, String id, Author author) {}
 
     /** A change of some characters. Attributes are empty where the characters do not exist. */
-    private record Step(int length, JsonObject before, JsonObject after, boolean removes) {}
+    private record Step(Change.Kind kind, int position, int length, JsonObject before, JsonObject after) {
+        boolean removes() {
+            return kind == Change.Kind.REMOVE;
+        }
 
-    /** What tells a mention from others. Without a key, which is then empty, those of a user can only be counted. */
-    private record Mention(String userId, String key) {}
+        int growth() {
+            return kind == Change.Kind.INSERT ? length : removes() ? -length : 0;
+        }
+
+        boolean addsMention() {
+            TextMention mention = TextMention.read(after);
+            return mention != null && !mention.equals(TextMention.read(before));
+        }
+    }
+
+    /** Where a string is in the document, as in a {@link Change}. */
+    record Place(String part, List<String> path, List<String> identifiers) {
+        static final Place NONE = new Place("", List.of(), List.of());
+    }
 
     /** The numbers of equal mentions, and of tagged characters by suggestion. */
-    private record Counts(Map<Mention, Integer> mentions, Map<String, Integer> tags) {}
+    private record Counts(Map<TextMention, Integer> mentions, Map<String, Integer> tags) {}
 
     private final DocumentReviews events;
     private final Container container;
@@ -48,11 +60,20 @@ final class TextReviews {
     private final Map<Handle, Counts> counts = new HashMap<>();
     /* The suggestions that have been decided since the last delivery. */
     private final Set<String> decided = new HashSet<>();
+    /* These two have the strings that have been edited since then. */
+    private final Map<Handle, Place> places = new HashMap<>();
+    private final Map<Handle, MentionExcerpts> excerpts = new HashMap<>();
+    /* The numbers of the mentions with a key in all strings together. */
+    private final Map<TextMention, Integer> copies = new HashMap<>();
+    private final KnownMentions.InDocument known;
+    /* The sequence number of the edit that is being read. */
+    private int point;
 
-    TextReviews(DocumentReviews events, Container container, Instant created) {
+    TextReviews(DocumentReviews events, Container container, Instant created, KnownMentions.InDocument known) {
         this.events = events;
         this.container = container;
         this.created = created.toString();
+        this.known = known;
     }
 
     void start() {
@@ -61,13 +82,17 @@ final class TextReviews {
                 readContent(string);
             }
         }).cancel();
+        copies.forEach(known::existed);
     }
 
     void delivered() {
         decided.clear();
+        places.clear();
+        excerpts.clear();
     }
 
-    void edited(List<Change> changes) {
+    void edited(int sequenceNumber, List<Change> changes) {
+        point = sequenceNumber;
         Map<Handle, List<Change>> byText = new LinkedHashMap<>();
         for (Change change : changes) {
             Handle text = change.structure();
@@ -85,10 +110,14 @@ final class TextReviews {
             List<Step> steps = own.stream().filter(change -> !change.listsContent()
                     && change.part().equals(first.part()) && change.path().equals(first.path()))
                     .map(TextReviews::step).toList();
+            places.put(text, new Place(first.part(), List.copyOf(first.path()), List.copyOf(first.identifiers())));
             readDecisions(text, steps);
             if (own.stream().anyMatch(Change::listsContent)) {
+                excerpts.put(text, new MentionExcerpts(string));
                 readContent(string);
             } else {
+                MentionExcerpts words = excerpts.computeIfAbsent(text, handle -> new MentionExcerpts(string));
+                steps.forEach(step -> words.changed(step.position(), step.growth(), step.addsMention()));
                 read(text, steps, counts.getOrDefault(text, new Counts(new HashMap<>(), new HashMap<>())));
             }
         });
@@ -96,9 +125,10 @@ final class TextReviews {
 
     private static Step step(Change change) {
         JsonValue content = change.after() == null ? change.before() : change.after();
-        return new Step(content instanceof JsonObject json && json.get("text") instanceof JsonString text
-                ? text.value().length() : 1, attributes(change.before()), attributes(change.after()),
-                change.kind() == Change.Kind.REMOVE);
+        int length = content instanceof JsonObject json && json.get("text") instanceof JsonString text
+                ? text.value().length() : 1;
+        return new Step(change.kind(), change.position(), length, attributes(change.before()),
+                attributes(change.after()));
     }
 
     private static JsonObject attributes(@Nullable JsonValue content) {
@@ -108,28 +138,33 @@ final class TextReviews {
 
     private void readContent(SharedString string) {
         List<Step> steps = new ArrayList<>();
+        int position = 0;
         for (Segment segment : string.getSegments(0, string.getLength())) {
-            steps.add(new Step(segment.length(), JsonObject.EMPTY, segment.properties(), false));
+            steps.add(new Step(Change.Kind.INSERT, position, segment.length(), JsonObject.EMPTY, segment.properties()));
+            position += segment.length();
+        }
+        Counts earlier = counts.get(container.handle(string));
+        if (earlier != null) {
+            earlier.mentions().forEach((mention, number) -> countCopies(mention, -number));
         }
         read(container.handle(string), steps, new Counts(new HashMap<>(), new HashMap<>()));
     }
 
     /* Only what the steps add in sum is new. So moving a mention or typing in a suggestion is no event. */
     private void read(Handle text, List<Step> steps, Counts now) {
-        Map<Mention, Integer> mentions = new LinkedHashMap<>();
-        Map<Mention, Author> users = new HashMap<>();
+        Map<TextMention, Integer> mentions = new LinkedHashMap<>();
+        Map<TextMention, Author> users = new HashMap<>();
         Map<String, Integer> tags = new LinkedHashMap<>();
         Map<String, JsonObject> added = new HashMap<>();
         for (Step step : steps) {
-            Author gone = mentioned(step.before());
-            Author user = mentioned(step.after());
+            TextMention gone = TextMention.read(step.before());
+            TextMention mention = TextMention.read(step.after());
             if (gone != null) {
-                mentions.merge(new Mention(gone.id(), key(step.before())), -1, Integer::sum);
+                mentions.merge(gone, -1, Integer::sum);
             }
-            if (user != null) {
-                Mention mention = new Mention(user.id(), key(step.after()));
+            if (mention != null) {
                 mentions.merge(mention, 1, Integer::sum);
-                users.put(mention, user);
+                users.put(mention, new Author(mention.userId(), TextMention.label(step.after())));
             }
             tags(step.before()).values()
                     .forEach(tag -> tags.merge(SuggestionKeys.id(tag), -step.length(), Integer::sum));
@@ -139,6 +174,7 @@ final class TextReviews {
             }
         }
         mentions.forEach((mention, more) -> {
+            countCopies(mention, more);
             int total = now.mentions().merge(mention, more, Integer::sum);
             for (int number = total - more + 1; number <= total; number++) {
                 mention(text, mention, Objects.requireNonNull(users.get(mention)), number);
@@ -158,10 +194,26 @@ final class TextReviews {
         counts.put(text, now);
     }
 
-    private void mention(Handle text, Mention mention, Author user, int number) {
+    private void countCopies(TextMention mention, int more) {
+        if (mention.hasKey()) {
+            copies.merge(mention, more, Integer::sum);
+        }
+    }
+
+    private void mention(Handle text, TextMention mention, Author user, int number) {
+        int added = point;
+        DocumentReviews.Event event = origin -> {
+            boolean moved = mention.hasKey() && copies.getOrDefault(mention, 0) <= known.count(mention);
+            return moved || Objects.requireNonNull(counts.get(text)).mentions().getOrDefault(mention, 0) < number ? null
+                    : new ReviewEvent.Mentioned(origin, user, text, Objects.requireNonNull(places.get(text)),
+                            Objects.requireNonNull(excerpts.get(text)).of(mention, number));
+        };
         events.found(List.of("mention", created, text.path(), user.id(), mention.key(), Integer.toString(number)), null,
-                origin -> Objects.requireNonNull(counts.get(text)).mentions().getOrDefault(mention, 0) < number ? null
-                        : new ReviewEvent.Mentioned(origin, user, text, null, null));
+                event, () -> {
+                    if (mention.hasKey()) {
+                        known.add(mention, added);
+                    }
+                });
     }
 
     private void suggestion(Handle text, JsonObject stored) {
@@ -231,21 +283,6 @@ final class TextReviews {
     private static Tag tag(Handle text, JsonObject tag) {
         return new Tag(text, SuggestionKeys.id(tag),
                 new Author(SuggestionKeys.author(tag), tag.get("name") instanceof JsonString name ? name.value() : ""));
-    }
-
-    /* Returns the user whom a character mentions in the text without pending suggestions, or null. */
-    private static @Nullable Author mentioned(JsonObject attributes) {
-        JsonObject base = SuggestionKeys.baseAttributes(attributes);
-        // Tiptap uses the same node for other things, such as #tags.
-        boolean ofUser = !(base.get("$.mentionSuggestionChar") instanceof JsonString sign) || sign.equals(AT);
-        return MENTION.equals(base.get("$embed")) && ofUser && !SuggestionKeys.isInserted(attributes)
-                && base.get("$.id") instanceof JsonString id && !id.value().isEmpty()
-                        ? new Author(id.value(), base.get("$.label") instanceof JsonString label ? label.value() : "")
-                        : null;
-    }
-
-    private static String key(JsonObject attributes) {
-        return SuggestionKeys.baseAttributes(attributes).get("$.key") instanceof JsonString key ? key.value() : "";
     }
 
     private static JsonValue orNull(@Nullable JsonValue value) {

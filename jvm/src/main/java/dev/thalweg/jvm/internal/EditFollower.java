@@ -16,9 +16,10 @@ public interface EditFollower {
      * Starts to follow a document from the present state of a container.
      *
      * @param created when the document was created
+     * @param point   the sequence number of that state
      * @param gap     whether edits before this state were deleted before they were followed
      */
-    Document start(String documentId, Instant created, Container container, boolean gap);
+    Document start(String documentId, Instant created, Container container, int point, boolean gap);
 
     /** Loads the state of a document before the first edit that counts, or else the oldest one. Blocks. */
     @FunctionalInterface
@@ -27,7 +28,19 @@ public interface EditFollower {
         Container load() throws Exception;
     }
 
-    /** Follows one document, on one thread at a time. It is dropped after an exception. */
+    /** The turn of one document to call the application. */
+    interface Portion {
+        /** Returns whether the remaining calls should be left to a later turn. */
+        boolean isOver();
+
+        /**
+         * Calls the application, unless a call with the same key has returned since the position of the document was
+         * last stored.
+         */
+        void callOnce(String key, String userId, ObservedCall.Code<Exception> call) throws Exception;
+    }
+
+    /** Follows one document, on one thread at a time. It can be dropped between any two calls. */
     interface Document {
         /**
          * Called when an edit has been applied to the container. The values of its changes are valid during the call.
@@ -37,6 +50,12 @@ public interface EditFollower {
         void edited(StoredEdit edit, boolean counts);
 
         /** Called after the last edit of one call of the projection. May block. */
-        void finish(FirstState first) throws Exception;
+        void prepare(FirstState first) throws Exception;
+
+        /**
+         * Calls the application for the edits so far, and returns whether that is complete. Otherwise, and after an
+         * exception, the next call continues.
+         */
+        boolean deliver(Portion portion) throws Exception;
     }
 }

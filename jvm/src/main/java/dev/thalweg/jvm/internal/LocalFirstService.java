@@ -33,6 +33,11 @@ public interface LocalFirstService extends ServiceFactory {
     /** Returns the name that other clients see in the presence of a document, or an empty text. */
     String userName();
 
+    /** Returns the id of the tenant, or an empty text if that is unknown. */
+    default String tenantId() {
+        return "";
+    }
+
     /** Returns whether the client joins a service document only with its first edit. */
     default boolean joinsOnEdit() {
         return false;

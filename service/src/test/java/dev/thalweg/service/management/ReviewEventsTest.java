@@ -26,18 +26,26 @@ import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -146,6 +154,9 @@ class ReviewEventsTest {
                     case ReviewEvent.Resolved it -> " resolves " + it.thread().quote();
                     case ReviewEvent.Suggested it -> " suggests as " + it.author().id();
                     case ReviewEvent.Decided it -> (it.accepted() ? " accepts " : " declines ") + it.author().id();
+                    case ReviewEvent.Edited it -> " edits to " + it.comment().body();
+                    case ReviewEvent.Deleted it -> " deletes " + (it.thread() == null ? "a thread" : "a comment");
+                    case ReviewEvent.Reopened it -> " reopens " + it.thread().quote();
                     default -> throw new AssertionError(event);
                 });
             }
@@ -336,5 +347,172 @@ class ReviewEventsTest {
         assertThat(get(backend.<SharedMap, String>read("page", raw,
                 map -> map.keys().stream().map(key -> map.get(key).toJson()).toList().toString())))
                 .contains("\"mentions\":[{\"id\":\"gone\",\"name\":\"Gone\"}]").doesNotContain("\"bob\"");
+    }
+
+    @Test
+    void editsDeletionsAndReopeningsAreReportedEachTime() {
+        events = events.onEdited(this::receive).onDeleted(this::receive).onReopened(this::receive);
+        edit(ada, page -> page.comments().resolve(page.comment(ADA, "First"), ADA));
+        edit(bob, page -> page.comments().reply(page.first().id(), BOB, "No"));
+        assertThat(news()).hasSize(3);
+        CommentThread thread = bob.read(Page::first);
+        String reply = thread.comments().getLast().id();
+        edit(bob, page -> page.comments().edit(thread.id(), reply, "Yes"));
+        assertThat(news()).containsExactly("bob edits to Yes");
+        undo(bob);
+        assertThat(news()).containsExactly("bob edits to No");
+        bob.redo();
+        settle(bob);
+        assertThat(news()).containsExactly("bob edits to Yes");
+        edit(bob, page -> page.comments().reopen(thread.id()));
+        assertThat(news()).containsExactly("bob reopens Price");
+        edit(bob, page -> page.comments().delete(thread.id(), reply));
+        edit(ada, page -> page.comments().resolve(thread.id(), ADA));
+        assertThat(news()).containsExactly("bob deletes a comment", "ada resolves Price");
+        edit(ada, page -> page.comments().delete(thread.id()));
+        assertThat(news()).containsExactly("ada deletes a thread");
+
+        get(backend.deleteProjection("reviews"));
+        assertThat(news()).as("ids are stable").isEmpty();
+    }
+
+    @Test
+    void anInboxFollowsADeletionAndItsUndoWhileALaterEventKeepsFailing() {
+        Map<String, String> inbox = new ConcurrentHashMap<>();
+        AtomicInteger blocked = new AtomicInteger();
+        events = ReviewEvents.of("reviews", "comments", id -> true)
+                .onMention(event -> inbox.put(event.comment().id(), event.excerpt()))
+                .onDeleted(event -> inbox.remove(event.commentId())).onComment(event -> {
+                    if (event.comment().body().equals("Blocks")) {
+                        blocked.incrementAndGet();
+                        throw new IllegalStateException("the handler of the test fails");
+                    }
+                });
+        List<String> threads = new CopyOnWriteArrayList<>();
+        edit(ada, page -> threads.add(page.comment(ADA, "@bob Look")));
+        edit(bob, page -> threads.add(page.comment(BOB, "Blocks")));
+        try (RunningProjection running = project()) {
+            until(() -> inbox.size() == 1 && blocked.get() > 0);
+            edit(ada, page -> page.comments().delete(threads.getFirst()));
+            edit(bob, page -> threads.add(page.comment(BOB, "Blocks")));
+            edit(bob, page -> page.comments().delete(threads.get(1)));
+            until(inbox::isEmpty);
+            undo(ada);
+            edit(bob, page -> page.comments().delete(threads.get(2)));
+            until(() -> inbox.containsValue("@bob Look") && running.backlog() == 0);
+        }
+    }
+
+    @Test
+    void onlyTheFailedCallIsRepeatedEvenIfTheDocumentIsLoadedAgain() {
+        List<String> mails = new CopyOnWriteArrayList<>();
+        AtomicBoolean down = new AtomicBoolean(true);
+        events = events.onMention(event -> {
+            if (event.mentioned().equals(BOB) && down.get()) {
+                throw new IllegalStateException("the handler of the test fails");
+            }
+            mails.add(event.mentioned().id());
+        });
+        edit(ada, page -> page.comment(ADA, "@ada @bob Ready?"));
+        edit(ada, page -> page.comment(ADA, "Later"));
+        try (RunningProjection running = project()) {
+            until(() -> running.failures() >= 2);
+            assertThat(received).as("later events wait").hasSize(3);
+            get(backend.eraseHistory("page"));
+            down.set(false);
+            until(() -> running.backlog() == 0);
+        }
+        assertThat(mails).containsExactly("ada", "bob");
+        assertThat(received).hasSize(4);
+    }
+
+    @Test
+    @Tag("slow")
+    void thousandsOfEventsArriveOnceAndLetOtherDocumentsPass() {
+        Set<String> begun = ConcurrentHashMap.newKeySet();
+        List<String> mentions = Collections.synchronizedList(new ArrayList<>());
+        AtomicInteger beforeOther = new AtomicInteger();
+        events = ReviewEvents.of("reviews", "comments", id -> true).onMention(event -> {
+            begun.add(event.documentId());
+            mentions.add(event.id());
+            if (event.documentId().equals("page")) {
+                beforeOther.set(mentions.size());
+            } else if (beforeOther.get() == 0) {
+                Thread.sleep(50);
+            }
+        });
+        for (int i = 0; i < 4; i++) {
+            edit(get(backend.open("busy-" + i, Page.TYPE)), page -> {
+                for (int k = 0; k < 75; k++) {
+                    mentionFifty(page, "");
+                }
+            });
+        }
+        try (RunningProjection running = project()) {
+            until(() -> begun.size() == 4);
+            edit(ada, page -> page.comment(ADA, "@bob Urgent"));
+            until(() -> mentions.size() > 15_000 && running.backlog() == 0);
+        }
+        assertThat(mentions).hasSize(15_001).hasSameSizeAs(Set.copyOf(mentions));
+        // Without portions, a thread would be free after ten seconds, and so after 800 events.
+        assertThat(beforeOther.get()).isLessThan(600);
+    }
+
+    @Test
+    void aBodyIsNotSearchedAgainForEachMention() {
+        List<Long> cpuNanos = new CopyOnWriteArrayList<>();
+        events = events.onMention(event -> cpuNanos.add(ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime()));
+        edit(ada, page -> mentionFifty(page, " @".repeat(4750)));
+        assertThat(news()).hasSize(51);
+        assertThat(Duration.ofNanos(cpuNanos.get(10) - cpuNanos.getFirst())).isLessThan(Duration.ofMillis(100));
+    }
+
+    private static void mentionFifty(Page page, String rest) {
+        List<Author> users = IntStream.range(0, 50).mapToObj(i -> new Author("user" + i, "User" + i)).toList();
+        page.comments().add(Target.DOCUMENT, "Page", ADA,
+                users.stream().map(user -> "@" + user.name()).collect(Collectors.joining(" ")) + rest, users);
+    }
+
+    @Test
+    void aMentionThatMovesToAnotherTextIsNotNewButACopyIs() {
+        JsonObject mention = MENTION.with("$.key", JsonValue.of("first"));
+        edit(ada, page -> page.body().insertMarker(1, 1, mention));
+        try (RunningProjection running = project()) {
+            until(() -> received.size() == 1 && running.backlog() == 0);
+            edit(bob, page -> page.body().removeText(1, 2));
+            edit(bob, page -> page.comment(BOB, "Cut"));
+            until(() -> received.size() == 2 && running.backlog() == 0);
+            edit(bob, page -> addCard(page, "moved", mention));
+            edit(bob, page -> page.comment(BOB, "Pasted"));
+            until(() -> received.size() >= 3 && running.backlog() == 0);
+            edit(bob, page -> addCard(page, "copied", mention));
+            until(() -> received.size() >= 4 && running.backlog() == 0);
+        }
+        assertThat((ReviewEvent.Mentioned) received.getLast()).returns("fields", ReviewEvent.Mentioned::part)
+                .returns(List.of("copied"), ReviewEvent.Mentioned::path)
+                .returns("Ask @Cem", ReviewEvent.Mentioned::excerpt);
+        assertThat(take()).containsExactly("ada mentions cem in a text", "bob writes Cut", "bob writes Pasted",
+                "bob mentions cem in a text");
+    }
+
+    private static void addCard(Page page, String key, JsonObject mention) {
+        SharedString card = page.objects().create(SharedString.TYPE);
+        card.insertText(0, "Ask ");
+        card.insertMarker(4, 1, mention);
+        page.fields().set(key, page.objects().handle(card).toJson());
+    }
+
+    @Test
+    void eachOfTwoEqualMentionsHasTheWordsOfItsOwnBlock() {
+        List<String> excerpts = new CopyOnWriteArrayList<>();
+        events = events.onMention(event -> excerpts.add(event.part() + ": " + event.excerpt()));
+        edit(ada, page -> RichTexts.setMarkdown(page.body().collaborative(), "Ask , please\n\n" + "words ".repeat(60)));
+        edit(bob, page -> page.suggest("Ask , pretty please\n\n" + "words ".repeat(60)));
+        edit(ada, page -> page.body().insertMarker(page.body().getLength() - 180, 1, MENTION));
+        edit(ada, page -> page.body().insertMarker(5, 1, MENTION));
+        edit(ada, page -> page.body().insertText(1, "Now: "));
+        assertThat(news()).hasSize(3);
+        assertThat(excerpts).containsExactly("body: …" + "words ".repeat(16) + "@Cem" + "words ".repeat(15) + "words…",
+                "body: Now: Ask @Cem, please");
     }
 }

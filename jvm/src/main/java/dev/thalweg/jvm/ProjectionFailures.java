@@ -1,0 +1,126 @@
+package dev.thalweg.jvm;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+
+/** Decides when the failed calls of a projection are repeated, and what is logged about them. Thread-safe. */
+final class ProjectionFailures {
+    private static final long FIRST_RETRY_MILLIS = 500;
+    private static final long LAST_RETRY_MILLIS = 300_000;
+    /* A failure is a problem once its repetitions have failed, too. */
+    private static final long FAILING_DELAY_MILLIS = 4 * FIRST_RETRY_MILLIS;
+    /* After so many failures in a row, the destination is probably down. A few repetitions suffice to notice its return. */
+    private static final int OUTAGE_FAILURES = 20;
+    private static final long OUTAGE_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+    private static final long SUMMARY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /* The causes of an exception can form a cycle. */
+    private static final int MAX_DEPTH = 20;
+
+    /** Writes a warning. */
+    interface Log {
+        void warn(String message, @Nullable Throwable failure);
+    }
+
+    /** @param due a time of the clock */
+    private record Retry(double mark, long delayMillis, long due) {}
+
+    /** The failures with one cause that have not been logged since a time of the clock. */
+    private record Repetitions(long since, long count, String last) {}
+
+    private final String name;
+    private final LongSupplier clock;
+    private final Log log;
+    private final Map<String, Retry> retries = new HashMap<>();
+    /* By the class of the root cause and the place where it was thrown. Its message often names the document. */
+    private final Map<String, Repetitions> causes = new HashMap<>();
+    private long failuresInARow;
+    private long lastRepetition;
+
+    /** @param clock returns nanoseconds */
+    ProjectionFailures(String name, LongSupplier clock, Log log) {
+        this.name = name;
+        this.clock = clock;
+        this.log = log;
+        lastRepetition = clock.getAsLong();
+    }
+
+    /** Returns whether the call for an entry may be made now. The caller must make it then. */
+    synchronized boolean admit(Feed.Entry entry) {
+        Retry retry = retries.get(entry.id());
+        // A new edit may have corrected what the handler could not read.
+        if (retry == null || retry.mark() != entry.mark()) {
+            return true;
+        }
+        long now = clock.getAsLong();
+        if (now - retry.due() < 0
+                || failuresInARow >= OUTAGE_FAILURES && now - lastRepetition < OUTAGE_INTERVAL_NANOS) {
+            return false;
+        }
+        lastRepetition = now;
+        return true;
+    }
+
+    /** Notes that a handler has returned for a document. */
+    synchronized void succeeded(String documentId) {
+        failuresInARow = 0;
+        retries.remove(documentId);
+    }
+
+    /** Notes that a document needs no repetition, which says nothing about the destination. */
+    synchronized void forget(String documentId) {
+        retries.remove(documentId);
+    }
+
+    synchronized void forgetAll() {
+        retries.clear();
+    }
+
+    synchronized void failed(Feed.Entry entry, Throwable failure) {
+        long now = clock.getAsLong();
+        Retry last = retries.get(entry.id());
+        long delay = last == null ? FIRST_RETRY_MILLIS : Math.min(LAST_RETRY_MILLIS, 2 * last.delayMillis());
+        retries.put(entry.id(), new Retry(entry.mark(), delay, now + TimeUnit.MILLISECONDS.toNanos(delay)));
+        failuresInARow++;
+
+        Throwable root = failure;
+        for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
+            root = root.getCause();
+        }
+        StackTraceElement[] trace = root.getStackTrace();
+        String cause = root.getClass().getName() + (trace.length == 0 ? "" : " at " + trace[0]);
+        Repetitions known = causes.get(cause);
+        if (known == null) {
+            causes.put(cause, new Repetitions(now, 0, ""));
+            log.warn("The projection " + name + " failed for the document " + entry.id() + ", and is called again in "
+                    + delay + " ms", failure);
+        } else {
+            causes.put(cause, new Repetitions(known.since(), known.count() + 1, entry.id() + ": " + root));
+        }
+    }
+
+    /** Logs one line for each cause that has been repeated for a minute. Called regularly. */
+    synchronized void summarize() {
+        long now = clock.getAsLong();
+        // The repetitions for a single document are up to five minutes apart.
+        causes.values().removeIf(each -> each.count() == 0
+                && now - each.since() >= TimeUnit.MILLISECONDS.toNanos(2 * LAST_RETRY_MILLIS));
+        causes.replaceAll((cause, each) -> {
+            if (each.count() == 0 || now - each.since() < SUMMARY_NANOS) {
+                return each;
+            }
+            log.warn("Further failures of the projection " + name + " in the last minute: " + each.count()
+                    + ". The last one was for the document " + each.last(), null);
+            return new Repetitions(now, 0, "");
+        });
+    }
+
+    /** Returns the ids of the documents whose calls have failed three times in a row, in alphabetical order. */
+    synchronized List<String> failing() {
+        return retries.entrySet().stream().filter(retry -> retry.getValue().delayMillis() >= FAILING_DELAY_MILLIS)
+                .map(Map.Entry::getKey).sorted().toList();
+    }
+}
