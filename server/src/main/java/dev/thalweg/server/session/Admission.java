@@ -16,6 +16,7 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import dev.thalweg.server.session.internal.RejectionLog;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
@@ -138,9 +139,12 @@ final class Admission {
     }
 
     /** Counts the refusal of a batch that has a message with a client sequence number, and returns its nack. */
-    Nack refuse(Decision decision, int number) {
+    Nack refuse(Member member, Decision decision, int number) {
         switch (decision) {
-            case Decision.Reject reject -> context.monitor().rejected(key, reject.reason());
+            case Decision.Reject reject -> {
+                RejectionLog.edit(key, Credential.user(member.client().user()), reject.rejection().code());
+                context.monitor().rejected(key, reject.reason());
+            }
             case Decision.Duplicate duplicate -> context.monitor().rejected(key, duplicate.reason());
             case Decision.Defer defer -> context.monitor().deferred(key, defer.reason());
             case Decision.Accept accept -> throw new IllegalArgumentException("the batch is accepted");

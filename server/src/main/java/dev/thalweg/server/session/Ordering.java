@@ -458,7 +458,7 @@ final class Ordering {
     private void refuse(Round round, Sender sender, Decision decision, int clientSequenceNumber) {
         sender.ignored = true;
         sender.incomplete.drop();
-        Nack nack = admission.refuse(decision, clientSequenceNumber);
+        Nack nack = admission.refuse(sender.member, decision, clientSequenceNumber);
         round.refusals.add(new Refusal(sender.member, sender.resumeAt == 0 ? nack
                 : Rejections.resumable(nack, sequencer.minimumSequenceNumber(), admission.delay(sender.member))));
         // The nack does not wait until a later step has loaded the replica again.

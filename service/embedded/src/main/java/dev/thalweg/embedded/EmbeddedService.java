@@ -11,6 +11,7 @@ import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
 import dev.thalweg.embedded.internal.Shutdown.Part;
 import dev.thalweg.embedded.internal.Storage;
+import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
 import dev.thalweg.jvm.ThalwegClient;
@@ -132,7 +133,7 @@ public final class EmbeddedService implements AutoCloseable {
         if (!access.tenantId().equals(tenant)) {
             throw new IllegalArgumentException("the tenant must be '" + tenant + "', was '" + access.tenantId() + "'");
         }
-        return clients.open(server.access(access));
+        return clients.open(tenant, server.access(access));
     }
 
     /**
@@ -209,10 +210,16 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /* They have a client of their own, so that loading documents delays no client of the application. */
-    private void project(Collection<Projection<?>> all) {
+    private void project(Collection<Projection<?>> all, List<CallObserver> calls) {
         if (!all.isEmpty()) {
             ThalwegClient client = client("thalweg-projections");
-            all.forEach(projection -> projections.add(client.project(projection)));
+            for (Projection<?> projection : all) {
+                Projection<?> observed = projection;
+                for (CallObserver observer : calls) {
+                    observed = observed.withObserver(observer);
+                }
+                projections.add(client.project(observed));
+            }
         }
     }
 
@@ -303,7 +310,8 @@ public final class EmbeddedService implements AutoCloseable {
         private final List<Consumer<? super DocumentEdited>> listeners = new ArrayList<>();
         private final Map<String, Projection<?>> projections = new LinkedHashMap<>();
         private ServerSettings base = ServerSettings.of(ServerOptions.DEFAULT.withEntries(ServiceParts.ENTRIES));
-        private final List<EditRule<?>> rules = new ArrayList<>();
+        private final List<NamedRule<?>> rules = new ArrayList<>();
+        private final List<CallObserver> callObservers = new ArrayList<>();
         private Function<ServerSettings, ServerSettings> changes = Function.identity();
         private @Nullable Data data;
         private @Nullable ClusterAddress cluster;
@@ -545,7 +553,18 @@ public final class EmbeddedService implements AutoCloseable {
          * the application's own clients. Rules are called in the order in which they were added.
          */
         public Builder rule(EditRule<?> rule) {
-            rules.add(Objects.requireNonNull(rule, "rule"));
+            return rule("rule-" + (rules.size() + 1), rule);
+        }
+
+        /** Like {@link #rule(EditRule)}, with a name for observers and the log in place of {@code rule-1} and so on. */
+        public Builder rule(String name, EditRule<?> rule) {
+            rules.add(new NamedRule<>(Objects.requireNonNull(name, "name"), Objects.requireNonNull(rule, "rule")));
+            return this;
+        }
+
+        /** Adds an observer of the rules and projections of this builder, and of all listeners of the service. */
+        public Builder observer(CallObserver observer) {
+            callObservers.add(Objects.requireNonNull(observer, "observer"));
             return this;
         }
 
@@ -593,12 +612,13 @@ public final class EmbeddedService implements AutoCloseable {
             List<String> keys = previousKey == null ? List.of(key) : List.of(key, previousKey);
             ServerSettings settings = changes.apply(base.withBriefHealth()
                     .withOptions(base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
-            Observers observers = new Observers(listenerTime);
+            List<CallObserver> calls = List.copyOf(callObservers);
+            Observers observers = new Observers(listenerTime, calls);
             Consumer<Throwable> crashed = observers::crashed;
             // The summaries log errors, which the default monitor would repeat.
             // Afterwards, so that a function that returns other settings cannot drop them.
-            for (EditRule<?> rule : rules) {
-                settings = settings.withRule(rule);
+            for (NamedRule<?> rule : rules) {
+                settings = settings.withRule(rule.observed(tenant, calls));
             }
             settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
                     .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers
@@ -625,7 +645,7 @@ public final class EmbeddedService implements AutoCloseable {
                 }
                 started = new EmbeddedService(tenant, server, parts.summaries(), observers, new OwnClients(closeTime),
                         node, shutdown);
-                started.project(projections.values());
+                started.project(projections.values(), calls);
                 return started;
             } catch (StoreException | IOException e) {
                 throw new ServerException(String.valueOf(e.getMessage()), e);

@@ -1,6 +1,8 @@
 package dev.thalweg.embedded;
 
+import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.ObservedCall;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.server.ServerMonitor;
@@ -19,6 +21,7 @@ final class Observers implements ServerMonitor {
 
     private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
     private final Duration time;
+    private final List<CallObserver> calls;
     private volatile ServerMonitor metrics = ServerMonitor.of(List.of());
     private volatile Consumer<Deleted> deletions = data -> {};
     private volatile @Nullable Throwable fatal;
@@ -26,15 +29,16 @@ final class Observers implements ServerMonitor {
     private boolean stopped;
 
     /** @param time how long listeners may take to catch up */
-    Observers(Duration time) {
+    Observers(Duration time, List<CallObserver> calls) {
         this.time = time;
+        this.calls = calls;
     }
 
     synchronized Subscription add(Consumer<? super DocumentEdited> listener) {
         if (stopped) {
             throw new IllegalStateException("the service is closed");
         }
-        EditQueue queue = EditQueue.start(listener);
+        EditQueue queue = EditQueue.start(event -> ObservedCall.of(event).run(calls, () -> listener.accept(event)));
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

@@ -27,7 +27,7 @@ final class OwnClients implements AutoCloseable {
     private boolean closed;
 
     /** The access of one client. It usually has no store, so edits are lost if closing does not wait for them. */
-    private record Access(LocalFirstService service, Duration closeTime) implements LocalFirstService {
+    private record Access(String tenantId, LocalFirstService service, Duration closeTime) implements LocalFirstService {
         @Override
         public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
             service.create(documentId, summary, outcome);
@@ -70,7 +70,7 @@ final class OwnClients implements AutoCloseable {
         this.closeTime = closeTime;
     }
 
-    synchronized ThalwegClient open(Function<Platform, ServiceFactory> access) {
+    synchronized ThalwegClient open(String tenantId, Function<Platform, ServiceFactory> access) {
         if (closed) {
             throw new IllegalStateException("the service is closed");
         }
@@ -82,7 +82,7 @@ final class OwnClients implements AutoCloseable {
         ThalwegClient client = ThalwegClient.at(platform -> {
             // This is the first task of the client's thread.
             platform.timers().schedule(0, () -> threads.add(Thread.currentThread()));
-            return new Access((LocalFirstService) access.apply(platform), closeTime);
+            return new Access(tenantId, (LocalFirstService) access.apply(platform), closeTime);
         });
         clients.add(client);
         return client;

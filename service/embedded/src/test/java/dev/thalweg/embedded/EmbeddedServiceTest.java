@@ -245,7 +245,7 @@ class EmbeddedServiceTest {
     void forgetsClientsThatWereClosed() throws Exception {
         try (EmbeddedService service = builder().inMemory().start(); OwnClients clients = new OwnClients(MINUTE)) {
             for (int i = 0; i < 20; i++) {
-                clients.open(service.server().access(DocumentAccess.reader("acme", "audit"))).close();
+                clients.open("acme", service.server().access(DocumentAccess.reader("acme", "audit"))).close();
             }
             assertThat(clients.count()).isLessThan(16);
         }

@@ -67,6 +67,10 @@ final class RuleCall<T> implements Edit<T> {
         return rejection;
     }
 
+    boolean isRejected() {
+        return rejection != null;
+    }
+
     private @Nullable UnreadableValue unreadable(RuntimeException thrown) {
         Throwable cause = thrown;
         for (int i = 0; cause != null && i < MAX_CAUSES; i++, cause = cause.getCause()) {

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.rules.Change;
+import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.TypeCheck;
@@ -42,6 +43,11 @@ public final class Rules {
         List<Typed<?>> more = new ArrayList<>(rules);
         more.add(new Typed<>(rule, Declarations.get().check(rule.type()), new DeclaredTypes(rule.type())));
         return new Rules(more);
+    }
+
+    /** Returns whether the rule to which a service has passed an edit has rejected it. */
+    public static boolean isRejected(Edit<?> edit) {
+        return edit instanceof RuleCall<?> call && call.isRejected();
     }
 
     /** Returns whether there are no rules. */

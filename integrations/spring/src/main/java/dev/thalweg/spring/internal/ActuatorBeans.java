@@ -4,6 +4,7 @@ import dev.thalweg.embedded.EmbeddedMetrics;
 import dev.thalweg.embedded.internal.ProjectionMeters;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -87,12 +88,13 @@ public final class ActuatorBeans {
         /* Not a MeterBinder: the registry would depend on the authorizer, which may depend on the registry. */
         @Bean
         SmartInitializingSingleton thalwegMetrics(ObjectProvider<MeterRegistry> registries, Service service,
-                DocumentTokens tokens, EditEvents events, Projections projections) {
+                DocumentTokens tokens, EditEvents events, Projections projections, CallObservations calls) {
             return () -> registries.ifUnique(registry -> {
                 count(registry, "thalweg.token.requests", "issued", tokens.issued);
                 count(registry, "thalweg.token.requests", "refused", tokens.refused);
                 count(registry, "thalweg.events", "delivered", events.delivered);
                 count(registry, "thalweg.events", "failed", events.failed);
+                calls.timeWith((meter, nanos, tags) -> registry.timer(meter, tags).record(nanos, TimeUnit.NANOSECONDS));
                 projections.observe(projection -> ProjectionMeters.bind(projection, registry));
                 if (service instanceof LocalService local) {
                     new EmbeddedMetrics(local.embedded()).bindTo(registry);

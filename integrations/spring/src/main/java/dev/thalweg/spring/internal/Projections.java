@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
 import dev.thalweg.jvm.ThalwegClient;
@@ -17,13 +18,15 @@ final class Projections implements SmartLifecycle {
     private final ThalwegClient client;
     /* They are looked up late, because they may depend on the client. */
     private final ObjectProvider<Projection<?>> beans;
+    private final CallObserver calls;
     private final List<RunningProjection> running = new CopyOnWriteArrayList<>();
     private Consumer<RunningProjection> observer = projection -> {};
     private boolean started;
 
-    Projections(ThalwegClient client, ObjectProvider<Projection<?>> beans) {
+    Projections(ThalwegClient client, ObjectProvider<Projection<?>> beans, CallObserver calls) {
         this.client = client;
         this.beans = beans;
+        this.calls = calls;
     }
 
     /** Sets what is called for each projection that starts later. */
@@ -47,7 +50,7 @@ final class Projections implements SmartLifecycle {
             }
         }
         started = true;
-        all.forEach(projection -> running.add(client.project(projection)));
+        all.forEach(projection -> running.add(client.project(projection.withObserver(calls))));
         running.forEach(observer);
     }
 

@@ -8,7 +8,9 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
+import java.util.IdentityHashMap;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -78,8 +80,14 @@ public final class ServiceBeans {
     }
 
     @Bean
-    EditEvents thalwegEvents(ConfigurableApplicationContext context) {
-        return new EditEvents(context);
+    @Lazy(false)
+    CallObservations thalwegCalls(ThalwegProperties properties, ObjectProvider<ObservationRegistry> registries) {
+        return new CallObservations(registries, properties.embedded().traceRules());
+    }
+
+    @Bean
+    EditEvents thalwegEvents(ConfigurableApplicationContext context, CallObservations calls) {
+        return new EditEvents(context, calls);
     }
 
     /* Closed as a bean only if the application fails to start, and otherwise by ServiceLifecycle. */
@@ -120,8 +128,8 @@ public final class ServiceBeans {
     }
 
     @Bean
-    Projections thalwegProjections(Service service, ObjectProvider<Projection<?>> projections) {
-        return new Projections(service.client(), projections);
+    Projections thalwegProjections(Service service, ObjectProvider<Projection<?>> projections, CallObservations calls) {
+        return new Projections(service.client(), projections, calls);
     }
 
     @Bean(destroyMethod = "")
@@ -140,12 +148,19 @@ public final class ServiceBeans {
     @Bean
     @Lazy(false)
     EmbeddedServiceCustomizer thalwegRules(ConfigurableApplicationContext context, ThalwegProperties properties,
-            ObjectProvider<EditRule<?>> rules) {
+            ObjectProvider<EditRule<?>> rules, CallObservations calls) {
         String[] names = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, EditRule.class);
         if (names.length > 0 && !properties.url().isEmpty()) {
             throw ignoredRules(String.join(", ", names));
         }
-        return builder -> rules.orderedStream().forEach(builder::rule);
+        return builder -> {
+            IdentityHashMap<Object, String> beanNames = new IdentityHashMap<>();
+            for (String name : names) {
+                beanNames.put(context.getBean(name), name);
+            }
+            builder.observer(calls);
+            rules.orderedStream().forEach(rule -> builder.rule(beanNames.getOrDefault(rule, "rule"), rule));
+        };
     }
 
     @Bean

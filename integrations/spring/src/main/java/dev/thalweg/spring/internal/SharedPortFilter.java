@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.springframework.core.Ordered;
 import org.springframework.web.filter.OncePerRequestFilter;
+import org.springframework.web.filter.ServerHttpObservationFilter;
 
 /**
  * Passes the requests and WebSockets below {@code thalweg.path} to the embedded service. That checks their tokens and
@@ -21,6 +22,9 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
     /* After the filters for forwarded headers and metrics. */
     private static final int ORDER = HIGHEST_PRECEDENCE + 10;
     private static final Set<String> ROUTES_OF_STARTER = Set.of("/token", "/service", "/webhook");
+    /* Any other segment of a path can be an id, which must not become the tag of a metric. */
+    private static final Set<String> FIRST_SEGMENTS = Set.of("documents", "deltas", "repos", "socket.io", "ws",
+            "api", "health");
 
     private final String path;
     private final Supplier<ThalwegServer> server;
@@ -40,6 +44,9 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
             chain.doFilter(request, response);
             return;
         }
+        String first = uri.substring(prefix.length() + 1).split("/", 2)[0];
+        ServerHttpObservationFilter.findObservationContext(request).ifPresent(
+                context -> context.setPathPattern(path + (FIRST_SEGMENTS.contains(first) ? "/" + first : "") + "/**"));
         String query = request.getQueryString();
         String target = uri.substring(prefix.length()) + (query == null ? "" : "?" + query);
         boolean upgrade = request.getMethod().equals("GET")

@@ -7,6 +7,7 @@ import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.HashMap;
 import java.util.concurrent.ExecutionException;
@@ -97,6 +98,7 @@ public final class RuleCheck implements BatchCheck {
             if (reason == null) {
                 return Decision.ACCEPT;
             }
+            RejectionLog.creation(document, Credential.user(author.user()));
             monitor.rejected(document, reason);
             return new Decision.Reject(reason);
         } catch (ExecutionException e) {

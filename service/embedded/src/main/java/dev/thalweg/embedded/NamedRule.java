@@ -1,0 +1,28 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.jvm.CallObserver;
+import dev.thalweg.jvm.internal.ObservedCall;
+import dev.thalweg.rules.Edit;
+import dev.thalweg.rules.EditRule;
+import dev.thalweg.rules.internal.Rules;
+import dev.thalweg.server.session.internal.RejectionLog;
+import dev.thalweg.server.storage.DocumentKey;
+import java.util.List;
+
+/** A rule with the name that observers and the log get. */
+record NamedRule<T>(String name, EditRule<T> rule) {
+    /** Returns a rule that decides in the same way, inside the scopes of some observers. */
+    EditRule<T> observed(String tenant, List<CallObserver> observers) {
+        EditRule<T> observed = EditRule.of(rule.type(), rule::appliesTo,
+                edit -> new ObservedCall(ObservedCall.RULE, name, tenant, edit.documentId(), edit.userId())
+                        .run(observers, () -> check(tenant, edit), () -> Rules.isRejected(edit)));
+        return rule.acceptsUpgrades() ? observed.acceptUpgrades() : observed;
+    }
+
+    private void check(String tenant, Edit<T> edit) {
+        rule.check(edit);
+        if (Rules.isRejected(edit)) {
+            RejectionLog.rule(name, new DocumentKey(tenant, edit.documentId()), edit.userId());
+        }
+    }
+}
