@@ -1,32 +1,34 @@
-// Measures the time from a navigation until a page shows its document and accepts edits, and prints a table in Markdown.
+// Measures the times from a navigation until a page shows its document, accepts an edit and has stored it, and prints a table in Markdown.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { createServer, request as forward } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
-import { brotliCompressSync } from "node:zlib";
+import { brotliCompressSync, constants } from "node:zlib";
 import type { TiptapEditorHTMLElement } from "@tiptap/core";
 import { buildSync } from "esbuild";
 import { chromium } from "playwright-core";
+import { type Content, thalwegBackend, yjsBackend } from "./backends.ts";
 import { hocuspocusService, thalwegService } from "./columns.ts";
 import { startLink } from "./link.ts";
+import { type Times, user } from "./pages/user.ts";
 import { initialContent } from "./prose.ts";
 import { startService } from "./service.ts";
 import { repository, settings } from "./settings.ts";
 import { TENANT, token } from "./tokens.ts";
 
-/** The variables of each page. `editable` has the time, and the text that the page showed then. */
-declare const editable: Promise<[number, string]>;
-declare const shown: () => string;
-
 const NETWORKS = [{ megabits: 1.6, roundTrip: 150, slowdown: 4 }, { megabits: 20, roundTrip: 40, slowdown: 1 }];
-const PAGES = [
+const PAGES: { title: string; id: string; product: "yjs" | "thalweg"; webjar?: boolean; rendered?: boolean }[] = [
   { title: "Tiptap, Yjs", id: "tiptap", product: "yjs" },
   { title: "Tiptap, Thalweg", id: "tiptap", product: "thalweg" },
   { title: "form, Yjs", id: "form", product: "yjs" },
   { title: "form, Thalweg", id: "form", product: "thalweg" },
   { title: "form, Thalweg's WebJar", id: "form", product: "thalweg", webjar: true },
+  { title: "rendered Tiptap, Yjs", id: "tiptap", product: "yjs", rendered: true },
+  { title: "rendered Tiptap, Thalweg", id: "tiptap", product: "thalweg", rendered: true },
+  { title: "rendered form, Yjs", id: "form", product: "yjs", rendered: true },
+  { title: "rendered form, Thalweg", id: "form", product: "thalweg", rendered: true },
 ];
 const CONTENT = initialContent(5000);
 const HEADING = CONTENT.content![0].content![0].text!.trim();
@@ -40,35 +42,43 @@ for (const file of readdirSync(WEBJAR, { recursive: true, encoding: "utf8" })) {
   if (file.endsWith(".br")) files.set(`/${file.slice(0, -".br".length)}`, readFileSync(join(WEBJAR, file)));
 }
 files.set("/importmap.js", brotliCompressSync(readFileSync(join(WEBJAR, "importmap.js"))));
-for (const [index, { id, product, webjar }] of PAGES.entries()) {
+const scripts = PAGES.map(({ id, product, webjar }, index) => {
   const [{ text }] = buildSync({
     entryPoints: [join(import.meta.dirname, `pages/${id}-${product}.ts`)], format: "esm", minify: true, write: false,
     bundle: !webjar, alias: webjar ? {} : { thalweg: MODULE, "thalweg/app": join(MODULE, "thalweg-app.js") },
     nodePaths: [join(import.meta.dirname, "node_modules")], tsconfigRaw: {}, logLevel: "error",
   }).outputFiles!;
-  const routes = [...product === "yjs" ? [] : ["service"], `token?document=${id}`];
   files.set(`/${index}.js`, brotliCompressSync(text));
-  files.set(`/${index}.html`, brotliCompressSync(`<!doctype html><link rel="icon" href="data:,">
+  return webjar ? `<script src="importmap.js"></script><script type="module">${text}</script>` : `<script type="module" src="${index}.js"></script>`;
+});
+
+const [thalweg, hocuspocus] = [await startService(thalwegService), await startService(hocuspocusService(true))];
+const backends = { thalweg: await thalwegBackend(thalweg.port), yjs: yjsBackend(hocuspocus.port) };
+
+async function render(index: number, entry: string | null): Promise<Buffer> {
+  const { id, product, rendered } = PAGES[index];
+  const { article = "", amount = "", html = "" }: Content = rendered ? await backends[product](id) : {};
+  const routes = [...product === "yjs" ? [] : ["service"], `token?document=${id}`];
+  const form = `<form autocomplete="off"><input name="article" value="${article}"><input name="amount" type="number" value="${amount}"></form>`;
+  return brotliCompressSync(`<!doctype html><link rel="icon" href="data:,">
     ${routes.map((route) => `<link rel="preload" as="fetch" crossorigin href="/thalweg/${route}">`).join("")}
-    <form><input name="article"><input name="amount" type="number"></form><main></main>
-    <script>
-      shown = () => document.forms[0].article.value + document.querySelector("main").textContent;
-      editable = new Promise((resolve) => addEventListener("editable", () => resolve([performance.now(), shown()])));
-    </script>
-    ${webjar ? `<script src="importmap.js"></script><script type="module">${text}` : `<script type="module" src="${index}.js">`}</script>`));
+    ${id === "form" ? form : `<main>${html}</main>`}
+    <script>(${user})(${JSON.stringify(entry)})</script>${scripts[index]}`, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
 }
 
 // One origin has the pages, the two routes of the Spring Boot starter, and both services.
-const [thalweg, hocuspocus] = [await startService(thalwegService), await startService(hocuspocusService(true))];
-const origin = createServer({ keepAliveTimeout: 60_000 }, (request, response) => {
+const origin = createServer({ keepAliveTimeout: 60_000 }, async (request, response) => {
   const { pathname, searchParams } = new URL(request.url!, "http://127.0.0.1");
   const json = (value: object) =>
     response.writeHead(200, { "Content-Type": "application/json", "Cache-Control": "no-store" }).end(JSON.stringify(value));
-  if (files.has(pathname)) {
+  if (pathname.endsWith(".html")) {
+    response.writeHead(200, { "Content-Type": "text/html", "Content-Encoding": "br", "Cache-Control": "no-store" })
+      .end(await render(Number.parseInt(pathname.slice(1)), searchParams.get("entry")));
+  } else if (files.has(pathname)) {
     response.writeHead(200, {
-      "Content-Type": pathname.endsWith(".js") ? "text/javascript" : "text/html",
+      "Content-Type": "text/javascript",
       "Content-Encoding": "br",
-      "Cache-Control": /html|importmap/.test(pathname) ? "no-cache" : "max-age=31536000, immutable",
+      "Cache-Control": pathname === "/importmap.js" ? "no-cache" : "max-age=31536000, immutable",
     }).end(files.get(pathname));
   } else if (pathname === "/thalweg/service") {
     json({ url: "/", tenant: TENANT });
@@ -101,11 +111,16 @@ async function newPage() {
 }
 
 // This fills the documents, and shows that the edits of the pages reach other users.
-for (const [index, { id }] of PAGES.entries()) {
+for (const [index, { id, product, rendered }] of PAGES.entries()) {
+  if (rendered) {
+    // A backend that serves users has loaded its classes.
+    for (let i = 0; i < 20; i++) await backends[product](id);
+    continue;
+  }
   const [author, reader] = [await newPage(), await newPage()];
   for (const page of [author, reader]) {
     await page.goto(`http://127.0.0.1:${port}/${index}.html`);
-    await page.evaluate(() => editable);
+    await page.evaluate(() => visit);
   }
   if (id === "form") {
     await author.fill("[name=article]", HEADING);
@@ -120,10 +135,12 @@ for (const [index, { id }] of PAGES.entries()) {
 const median = (values: number[]) => values.toSorted((a, b) => a - b)[values.length >> 1];
 const seconds = (millis: number) => (millis / 1000).toFixed(2);
 
+const MOMENTS = ["visible", "typing", "stored"] as const;
 const tables: string[] = [];
+let entry = 1000;
 for (const { megabits, roundTrip, slowdown } of NETWORKS) {
   const link = await startLink(port, megabits, roundTrip);
-  const results = PAGES.map(() => ({ first: [] as number[], again: [] as number[], bytes: [] as number[] }));
+  const results = PAGES.map(() => ({ first: [] as Times[], again: [] as Times[], bytes: [] as number[] }));
   for (let round = 1; round <= settings.rounds; round++) {
     console.error(`${megabits} Mbit/s, round ${round} …`);
     for (const [index, { first, again, bytes }] of results.entries()) {
@@ -132,22 +149,25 @@ for (const { megabits, roundTrip, slowdown } of NETWORKS) {
       for (const times of [first, again]) {
         await session.send("Emulation.setCPUThrottlingRate", { rate: slowdown });
         link.bytes = 0;
-        await page.goto(`http://127.0.0.1:${link.port}/${index}.html`);
-        const [time, text] = await page.evaluate(() => editable);
-        if (!text.includes(HEADING)) throw new Error(`this page lacks its content: ${PAGES[index].title}`);
-        times.push(time);
+        const { title, id, product } = PAGES[index];
+        await page.goto(`http://127.0.0.1:${link.port}/${index}.html?entry=${++entry}`);
+        const visited = await page.evaluate(() => visit);
         if (times === first) bytes.push(link.bytes);
+        if (!visited.text.includes(HEADING)) throw new Error(`this page lacks its content: ${title}`);
+        if (JSON.stringify(await backends[product](id)).split(`${entry}`).length !== 2) {
+          throw new Error(`the backend does not have the edit exactly once: ${title}`);
+        }
+        times.push(visited);
       }
       await page.close();
     }
   }
-  const rows = results.map(({ first, again, bytes }, index) => {
-    const yjs = results[PAGES.findIndex(({ id }) => id === PAGES[index].id)];
-    return `| ${PAGES[index].title} | ${Math.round(median(bytes) / 1000)} | ${seconds(median(first))} `
-      + `(${seconds(Math.min(...first))}–${seconds(Math.max(...first))}) | ${(median(first) / median(yjs.first)).toFixed(2)} | ${seconds(median(again))} |`;
-  });
-  tables.push([`| ${megabits} Mbit/s, ${roundTrip} ms, ${100 / slowdown} % of the CPU | received, kB | first visit, s | times Yjs | next visit, s |`,
-    "| --- | --: | --: | --: | --: |", ...rows].join("\n"));
+  const cells = (visits: Times[]) => MOMENTS.map((moment) => seconds(median(visits.map((times) => times[moment])))).join(" | ");
+  const rows = results.map(({ first, again, bytes }, index) =>
+    `| ${PAGES[index].title} | ${Math.round(median(bytes) / 1000)} | ${cells(first)} | ${cells(again)} |`);
+  tables.push([`| ${megabits} Mbit/s, ${roundTrip} ms, ${100 / slowdown} % of the CPU | received, kB `
+    + "| first visit: visible, s | accepts typing, s | stored, s | next visit: visible, s | accepts typing, s | stored, s |",
+  `| --- |${" --: |".repeat(7)}`, ...rows].join("\n"));
 }
 console.log(tables.join("\n\n"));
 await browser.close();

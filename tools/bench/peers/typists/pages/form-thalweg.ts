@@ -10,4 +10,4 @@ const container = await new ThalwegClient(await backendOptions()).open("form", {
   initialize: ({ order }) => order.viewWith(configuration).initialize({ article: "", amount: 1 }),
 });
 bindForm(document.forms[0], { container, value: container.initialObjects.order.viewWith(configuration).root });
-dispatchEvent(new Event("editable"));
+bound(() => container.synced());

@@ -1,10 +1,13 @@
-import { open } from "./provider.ts";
+import { open, synced } from "./provider.ts";
 
-const order = (await open("form")).document.getMap<string>("order");
+const provider = await open("form");
+const order = provider.document.getMap<string>("order");
 document.querySelectorAll("input").forEach((input) => {
   const show = () => (input.value = order.get(input.name) ?? "");
+  const write = () => order.set(input.name, input.value);
+  if (input.value !== input.defaultValue) write();
   order.observe(show);
   show();
-  input.addEventListener("change", () => order.set(input.name, input.value));
+  input.addEventListener("change", write);
 });
-dispatchEvent(new Event("editable"));
+bound(() => synced(provider));

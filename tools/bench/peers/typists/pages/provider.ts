@@ -6,3 +6,7 @@ export async function open(name: string): Promise<HocuspocusProvider> {
   await new Promise((synced) => provider.on("synced", synced));
   return provider;
 }
+
+export async function synced(provider: HocuspocusProvider): Promise<void> {
+  while (provider.hasUnsyncedChanges) await new Promise((changed) => provider.on("unsyncedChanges", changed));
+}

@@ -5,11 +5,13 @@ import { backendOptions } from "thalweg/backend";
 import { Collaboration } from "thalweg/tiptap";
 
 const container = await new ThalwegClient(await backendOptions()).open("tiptap", { initialObjects: { text: SharedString } });
+const element = document.querySelector("main")!;
+element.replaceChildren();
 export const editor = new Editor({
-  element: document.querySelector("main"),
+  element,
   extensions: [
     StarterKit.configure({ undoRedo: false }),
     Collaboration.configure({ text: container.initialObjects.text, container, user: { name: "Ada" } }),
   ],
 });
-dispatchEvent(new Event("editable"));
+bound(() => container.synced());

@@ -12,7 +12,7 @@ import picocli.CommandLine.Unmatched;
 
 /** {@code ./dev bench first-edit}: measures how soon pages with Thalweg and Yjs accept edits. */
 @Command(name = "first-edit", mixinStandardHelpOptions = true, description = {
-    "The time until Tiptap and a form accept edits, with Yjs and Thalweg. Needs Linux and Chromium; takes about three minutes.",
+    "The times until Tiptap and a form are visible, accept an edit and have stored it, with Yjs and Thalweg. Needs Linux and Chromium; takes about five minutes.",
     "", "  --rounds N          measurements of each figure (default 3)", ""})
 public final class FirstEditBenchmark implements Callable<Integer> {
     @Unmatched

@@ -1,0 +1,41 @@
+// The inline script of each page. It edits as soon as the page accepts that, and notes the times.
+import type { TiptapEditorHTMLElement } from "@tiptap/core";
+
+/** Milliseconds since the navigation. */
+export interface Times {
+  readonly visible: number;
+  readonly typing: number;
+  readonly stored: number;
+}
+
+declare global {
+  /** Called when the document is bound, with a function that waits until the service has confirmed all edits. */
+  var bound: (synced: () => Promise<unknown>) => void;
+  var shown: () => string;
+  /** Also has the text that was visible first. */
+  var visit: Promise<Times & { text: string }>;
+}
+
+/** Edits nothing without an `entry`. This function is copied into the page, so it uses nothing else of this module. */
+export function user(entry: string | null): void {
+  const form = document.querySelector("form");
+  const binding = new Promise<() => Promise<unknown>>((resolve) => (globalThis.bound = resolve));
+  const frame = () => new Promise<number>((resolve) => requestAnimationFrame(() => resolve(performance.now())));
+  globalThis.shown = () => form ? form.article.value : document.querySelector("main")!.textContent;
+  globalThis.visit = (async () => {
+    if (!shown()) await binding;
+    const [visible, text] = [frame(), shown()];
+    if (!form) await binding;
+    const typing = frame();
+    if (entry && form) {
+      form.amount.select();
+      document.execCommand("insertText", false, entry);
+      form.amount.blur();
+    } else if (entry) {
+      const { view } = document.querySelector<TiptapEditorHTMLElement>(".tiptap")!.editor!;
+      view.dispatch(view.state.tr.insertText(` ${entry}`, view.state.doc.content.size - 1));
+    }
+    await (await binding)();
+    return { stored: performance.now(), visible: await visible, typing: await typing, text };
+  })();
+}
