@@ -103,9 +103,6 @@ final class Shrink {
         Locals.rewrite(compiler.getRoot());
         // The first child has the externs.
         GlobalNames.rewrite(Trees.last(compiler.getRoot()));
-        Increments.rewrite(compiler.getRoot());
-        Choices.rewrite(compiler.getRoot());
-        Booleans.rewrite(compiler.getRoot());
         Statements.rewrite(compiler.getRoot());
         return exported(compiler.toSource(), outside);
     }
@@ -162,7 +159,6 @@ final class Shrink {
         Constructors.rewrite(classes);
         MemberNames.rename(program, classes, methods);
         Declarations.rewrite(program);
-        StringPool.rewrite(program);
     }
 
     private static String exported(String script, List<String> names) {

@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** Tests the passes with small programs in TeaVM's output format. The browser tests of e2e cover complete programs. */
+/** Tests the passes with small programs in TeaVM's output format. {@link ProgramsTest} runs their results. */
 class ShrinkTest {
     private static final String RUNTIME = """
             "use strict";
@@ -64,18 +64,6 @@ class ShrinkTest {
     }
 
     @Test
-    void numbersStringsInTheOrderOfTheirUses() {
-        String small = Shrink.shrink(RUNTIME + """
-                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
-                $rt_stringPool(["unused", "ebb", "flood"]);
-                let a_all = () => [$rt_s(2), $rt_s(1), $rt_s(2)];
-                export { a_all as all };
-                """);
-
-        assertThat(small).contains("[\"flood\",\"ebb\"]", "[$rt_s(0),$rt_s(1),$rt_s(0)]");
-    }
-
-    @Test
     void splitsOneStringForALongArrayUnlessAnElementHasTheSeparator() {
         String program = RUNTIME + """
                 $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
@@ -108,44 +96,6 @@ class ShrinkTest {
                 """);
 
         assertThat(small).contains("if(a.lock(),a.open(),a.empty())throw a;a.close()");
-    }
-
-    @Test
-    void shortensOnlyIncrementsThatCannotOverflow() {
-        String small = Shrink.shrink(RUNTIME + """
-                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
-                let a_all = (i, x) => { while (i < x.size()) { x.read(i); i = i + 1 | 0; } };
-                let a_even = (i, x) => { while (i < x.size()) { i = i + 1 | 0; x.read(i); i = i + 1 | 0; } };
-                let a_last = (i, x) => { while (i <= x.size()) { x.read(i); i = i + 1 | 0; } };
-                export { a_all as all, a_even as even, a_last as last };
-                """);
-
-        assertThat(small).containsOnlyOnce("a++");
-    }
-
-    @Test
-    void convertsOnlyComparisonsToNumbersWithoutABranch() {
-        String small = Shrink.shrink(RUNTIME + """
-                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
-                let a_all = (x, y) => x.put(x.size() < y ? 1 : 0, x.size() ? 1 : 0);
-                export { a_all as all };
-                """);
-
-        assertThat(small).containsPattern("\\.size\\(\\)<\\w\\|0,\\w\\.size\\(\\)\\?1:0");
-    }
-
-    @Test
-    void turnsALabelledChoiceIntoAnExpression() {
-        String small = Shrink.shrink(RUNTIME + """
-                $rt_metadata([jl_Object, "Object", 0, 0, [], 1, 0, 0, 0]);
-                let a_all = (x, y) => {
-                    a: { x.open(); if (x.size()) { if (x.more()) { y = 3; break a; } } y = 4; }
-                    x.put(y, y);
-                };
-                export { a_all as all };
-                """);
-
-        assertThat(small).contains("a.open(),b=a.size()&&a.more()?3:4").doesNotContain("break a");
     }
 
     @Test
