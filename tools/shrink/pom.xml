@@ -18,6 +18,7 @@
     <thalweg.module>dev.thalweg.shrink</thalweg.module>
     <!-- It runs inside Maven, on the JDK that runs Maven. -->
     <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.testRelease>21</maven.compiler.testRelease>
   </properties>
 
   <dependencies>
@@ -43,6 +44,11 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
       <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.teavm</groupId>
+      <artifactId>teavm-classlib</artifactId>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.junit.jupiter</groupId>

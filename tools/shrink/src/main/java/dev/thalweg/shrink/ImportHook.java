@@ -5,7 +5,8 @@ import java.util.regex.Pattern;
 
 /**
  * Replaces the export {@code onImport} of a module by a call of it. TeaVM runs no code of a program when it is
- * imported. Also replaces calls of {@code dynamicImport} by the operator {@code import}, which TeaVM cannot parse.
+ * imported. Also defines {@code dynamicImport} as the operator {@code import}, which TeaVM cannot parse. Only the end
+ * of the module changes, so its source map stays valid.
  */
 final class ImportHook {
     private static final Pattern EXPORT = Pattern
@@ -17,8 +18,9 @@ final class ImportHook {
     static String call(String compiled) {
         // Bundlers for browsers must not include the module. Vite and webpack obey the comments, but esbuild follows
         // every name that is a literal.
-        String module = compiled.replace("dynamicImport(",
-                "(name=>import(/* @vite-ignore */ /* webpackIgnore: true */ name))(");
+        String module = !compiled.contains("dynamicImport(") ? compiled
+                : compiled
+                        + "\nfunction dynamicImport(name){return import(/* @vite-ignore */ /* webpackIgnore: true */ name)}";
         Matcher export = EXPORT.matcher(module);
         return export.find()
                 ? module.substring(0, export.end(1)) + module.substring(export.end()) + "\n" + export.group(2) + "();\n"

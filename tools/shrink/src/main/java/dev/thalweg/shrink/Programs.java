@@ -22,12 +22,14 @@ import org.teavm.tooling.builder.BuildException;
  * Compiles the browser programs of a table, one per processor at a time: {@code Programs TABLE OUTPUT CLASSPATH PROJECT
  * GROUPS TARGETS}. Sources for debuggers are read from the modules below the folder {@code PROJECT}. {@code GROUPS} and
  * {@code TARGETS} are comma-separated lists that select rows; {@code all} selects everything. Programs whose classes
- * have not changed are not compiled again.
+ * have not changed are not compiled again. With the system property {@code thalweg.shrink.skip}, JavaScript stays as
+ * TeaVM writes it.
  */
 public final class Programs {
     /** The memory that TeaVM needs for the largest program, in bytes. */
     private static final long MEMORY = 1L << 30;
 
+    private final boolean shrinks = !Boolean.getBoolean("thalweg.shrink.skip");
     private final Path output;
     private final Path work;
     private final Teavm teavm;
@@ -109,15 +111,19 @@ public final class Programs {
         // Each program is compiled in a folder of its own, so that pages never load partially written files.
         Path folder = work.resolve(program.file());
         Path mark = work.resolve(program.file() + ".inputs");
-        if (inputs.made(program, file, mark)) {
+        if (shrinks && inputs.made(program, file, mark)) {
             return;
         }
+        Files.deleteIfExists(mark);
         long started = System.nanoTime();
         Path fresh = Files.createDirectories(folder).resolve(file.getFileName());
         teavm.compile(program, fresh);
         if (program.target() == BrowserProgram.Target.JS) {
-            Shrink.shrink(fresh, program.published());
-            Files.writeString(fresh, ImportHook.call(Files.readString(fresh)));
+            if (shrinks) {
+                Shrink.shrink(fresh, program.published());
+            } else {
+                Files.writeString(fresh, ImportHook.call(Files.readString(fresh)));
+            }
         }
         if (!program.runtime().isEmpty()) {
             copy("org/teavm/backend/wasm/wasm-gc-module-runtime.min.js",
@@ -127,7 +133,9 @@ public final class Programs {
             copy("org/teavm/backend/wasm/deobfuscator.wasm", folder.resolve(program.runtime() + "-deobfuscator.wasm"));
         }
         publish(folder, file.resolveSibling(""));
-        inputs.note(program, mark);
+        if (shrinks) {
+            inputs.note(program, mark);
+        }
         System.out.printf("  %s: %d kB, %.1f s%n", program.file(), Files.size(file) / 1000,
                 (System.nanoTime() - started) / 1e9);
     }

@@ -53,13 +53,11 @@ final class Shrink {
         Path map = file.resolveSibling(file.getFileName() + ".map");
         Compiler compiler = new Compiler(System.err);
         String before = Files.readString(file);
-        String program = compile(compiler, file.toString(), before, published);
+        String program = ImportHook.call(compile(compiler, file.toString(), before, published));
         if (Files.exists(map)) {
             StringBuilder out = new StringBuilder();
             compiler.getSourceMap().appendTo(out, file.getFileName().toString());
-            // TeaVM's source names are relative to the folder into which it copies the sources.
-            Files.writeString(map,
-                    out.toString().replaceFirst("\"version\":3,", "\"version\":3,\"sourceRoot\":\"src/\","));
+            Files.writeString(map, SourceMaps.portable(out.toString(), file.resolveSibling(""), !published));
             program += "\n//# sourceMappingURL=" + map.getFileName() + "\n";
         }
         Files.writeString(file, program);

@@ -56,7 +56,7 @@ final class Teavm {
         build.setAssertionsRemoved(true);
         build.setJsModuleType(JSModuleType.ES2015);
         build.setMaxTopLevelNames(80_000);
-        build.setSourceMapsFileGenerated(js && program.debug());
+        build.setSourceMapsFileGenerated(js && (program.debug() || program.published()));
         build.setDebugInformationGenerated(!js && program.debug());
         build.setWasmDebugInfoLocation(WasmDebugInfoLocation.EXTERNAL);
         build.setSourceFilePolicy(

@@ -1,0 +1,83 @@
+package dev.thalweg.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compiles {@link Tides} like a module of the npm package, and runs it in Node.js. */
+@Tag("slow")
+class ProgramsTest {
+    @TempDir
+    static Path folder;
+
+    @BeforeAll
+    static void compile() throws Exception {
+        Path file = folder.resolve("small.mjs");
+        var program = new BrowserProgram("module", Tides.class.getName(), BrowserProgram.Target.JS, "module/small.mjs",
+                false, "");
+        List<String> classPath = List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+        new Teavm(folder.resolve("cache"), classPath, List.of()).compile(program, file);
+        Files.copy(file, folder.resolve("plain.mjs"));
+        // In so small a program TeaVM inlines the methods that Builders replaces, so that pass does not apply.
+        Shrink.shrink(file, false);
+    }
+
+    @Test
+    void theResultsAreThoseOfTheJvmWithAndWithoutShrinking() throws Exception {
+        List<String> expected = new ArrayList<>();
+        StringBuilder calls = new StringBuilder();
+        for (String kind : List.of("ebb", "flood", "slack", "surge")) {
+            for (int depth : new int[] {-2, 0, 1, 6, 8, 27, 41, Integer.MAX_VALUE}) {
+                expected.add(Tides.report(kind, depth));
+                calls.append("console.log(tides.report('" + kind + "', " + depth + "));");
+            }
+        }
+        assertThat(run("plain.mjs", calls.toString()).lines()).containsExactlyElementsOf(expected);
+        assertThat(run("small.mjs", calls.toString()).lines()).containsExactlyElementsOf(expected);
+    }
+
+    /* A known failure of Initializers. This test fails once it is fixed. */
+    @Test
+    void anInitializerReadsAMutableStaticFieldTooEarly() throws Exception {
+        String calls = "tides.report('ebb', 1); console.log(tides.callsBeforeFirstUse());";
+        assertThat(run("plain.mjs", calls).lines()).containsExactly("1");
+        assertThat(run("small.mjs", calls).lines()).containsExactly("0");
+    }
+
+    @Test
+    void aStackTraceNamesTheLinesInJava() throws Exception {
+        List<String> source = Files.readAllLines(Path.of("src/test/java/dev/thalweg/shrink/Tides.java"));
+        int thrown = 1 + IntStream.range(0, source.size()).filter(i -> source.get(i).contains("unknown: ")).findFirst()
+                .orElseThrow();
+
+        assertThat(run("small.mjs", "try { tides.check('surge'); } catch (error) { console.log(error.stack); }"))
+                .contains("src/dev/thalweg/shrink/Tides.java:" + thrown + ":");
+        assertThat(folder.resolve("small.mjs.map")).content().doesNotContain(folder.getFileName().toString());
+    }
+
+    private static String run(String module, String statements) throws Exception {
+        Files.writeString(folder.resolve("main.mjs"), "import * as tides from './" + module + "';" + statements);
+        Process node;
+        try {
+            node = new ProcessBuilder("node", "--enable-source-maps", "main.mjs").directory(folder.toFile())
+                    .redirectErrorStream(true).start();
+        } catch (IOException e) {
+            return Assumptions.abort("Node.js is missing");
+        }
+        String output = new String(node.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(node.waitFor()).as(output).isZero();
+        return output;
+    }
+}

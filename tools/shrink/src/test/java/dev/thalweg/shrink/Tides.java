@@ -1,0 +1,104 @@
+package dev.thalweg.shrink;
+
+import java.util.function.IntUnaryOperator;
+import org.teavm.jso.JSExport;
+
+/** A program with the constructs that the passes rewrite, for {@link ProgramsTest}. */
+public final class Tides {
+    sealed interface Reading {}
+
+    record Ebb(int depth) implements Reading {}
+
+    record Flood(int depth, String gauge) implements Reading {}
+
+    record Slack() implements Reading {}
+
+    private static class Gauge {
+        final int zero;
+
+        Gauge(int zero) {
+            this.zero = zero;
+        }
+
+        int level(int depth) {
+            return depth - zero;
+        }
+    }
+
+    private static final class ScaledGauge extends Gauge {
+        private final int scale;
+
+        ScaledGauge(int zero, int scale) {
+            super(zero);
+            this.scale = scale;
+        }
+
+        @Override
+        int level(int depth) {
+            return super.level(depth) * scale - 5;
+        }
+    }
+
+    /** Its value shows when it was initialized. */
+    private static final class FirstUse {
+        static final int CALLS = calls;
+    }
+
+    private static final int[] MARKS = {4, 9, 16};
+    private static int calls;
+
+    private Tides() {}
+
+    @JSExport
+    public static String report(String kind, int depth) {
+        calls++;
+        try {
+            Gauge gauge = depth % 2 == 0 ? new Gauge(MARKS[depth & 2]) : new ScaledGauge(3, depth >>> 3);
+            IntUnaryOperator level = depth < 8 ? gauge::level : value -> gauge.level(value) + calls;
+            return switch (read(kind, depth)) {
+                case Ebb ebb -> "down " + level.applyAsInt(ebb.depth()) + '/' + depth * 3_000_000_000L;
+                case Flood flood when flood.depth() > 40 -> flood.gauge().replace('o', '0') + kind.indexOf('d');
+                case Flood flood -> bar(flood.depth());
+                case Slack slack -> "still";
+            };
+        } catch (IllegalArgumentException e) {
+            return e.getMessage();
+        }
+    }
+
+    @JSExport
+    public static int callsBeforeFirstUse() {
+        return FirstUse.CALLS;
+    }
+
+    @JSExport
+    public static void check(String kind) {
+        read(kind, 1);
+    }
+
+    private static Reading read(String kind, int depth) {
+        if (depth < 0) {
+            throw new IllegalArgumentException("negative: " + depth);
+        }
+        if (depth == 0) {
+            throw new IllegalArgumentException("dry");
+        }
+        return switch (kind) {
+            case "ebb" -> new Ebb(depth);
+            case "flood" -> new Flood(depth, kind);
+            case "slack" -> new Slack();
+            default -> throw new IllegalArgumentException("unknown: " + kind);
+        };
+    }
+
+    private static String bar(int depth) {
+        StringBuilder bar = new StringBuilder();
+        for (int i = 0; i < depth; i++) {
+            bar.append(i).append('~');
+            if (bar.length() > 12) {
+                bar.setLength(3);
+            }
+        }
+        return bar.toString();
+    }
+}
