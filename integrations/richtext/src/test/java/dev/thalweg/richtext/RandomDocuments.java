@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Random;
 
 /** Makes up stored contents, with everything that concurrent edits and other schemas can leave behind. */
-final class RandomDocuments {
+public final class RandomDocuments {
     private static final List<String> WORDS = List.of("oak", "elm", "ash", "the", "fir", " ", " ", " ", " ", " ", "木立",
             "🌳", "\u2028", "*", "_", "`", "#", "-", "+", "1.", "|", "\\", "<b>", "&amp;", "~~", "[", "](", "!", "\"",
             "\t", "\u00A0", ">", "=", "```");
@@ -44,7 +44,7 @@ final class RandomDocuments {
 
     private final Random random;
 
-    RandomDocuments(Random random) {
+    public RandomDocuments(Random random) {
         this.random = random;
     }
 
@@ -64,7 +64,7 @@ final class RandomDocuments {
         return values.get(random.nextInt(values.size()));
     }
 
-    List<TextEdit> contents(int blocks) {
+    public List<TextEdit> contents(int blocks) {
         List<TextEdit> contents = new ArrayList<>();
         List<JsonValue> path = new ArrayList<>();
         for (int i = 0; i < blocks; i++) {
@@ -136,7 +136,7 @@ final class RandomDocuments {
     }
 
     /** Deletes, inserts and moves some parts. */
-    List<TextEdit> changed(List<TextEdit> contents) {
+    public List<TextEdit> changed(List<TextEdit> contents) {
         List<TextEdit> changed = new ArrayList<>(contents);
         for (int count = 1 + random.nextInt(3); count > 0; count--) {
             int from = random.nextInt(changed.size() + 1);

@@ -1,0 +1,130 @@
+package dev.thalweg.richtext.word;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * An element of XML. Names have no namespace, so the strict and the transitional form of ECMA-376 read alike.
+ *
+ * @param attributes names and values in turn
+ */
+record Element(String name, List<String> attributes, List<Element> children, String text) {
+    /** Stands for a missing element. */
+    static final Element NONE = new Element("", List.of(), List.of(), "");
+
+    private static final Set<String> OFF = Set.of("0", "false", "off", "none");
+    private static final Pattern INTEGER = Pattern.compile("(-?\\d{1,9})(?:\\.\\d*)?");
+
+    boolean exists() {
+        return !name.isEmpty();
+    }
+
+    boolean is(String other) {
+        return name.equals(other);
+    }
+
+    Element or(Element other) {
+        return exists() ? this : other;
+    }
+
+    Element child(String childName) {
+        for (Element child : children) {
+            if (child.is(childName)) {
+                return child;
+            }
+        }
+        return NONE;
+    }
+
+    /** Visits this element and its descendants in their order. */
+    void visit(Consumer<Element> visitor) {
+        visitor.accept(this);
+        content().forEach(child -> child.visit(visitor));
+    }
+
+    /** Returns the children, but only one of several alternatives for the same content. */
+    List<Element> content() {
+        if (!is("AlternateContent")) {
+            return children;
+        }
+        Element choice = child("Choice");
+        return (choice.child("drawing").exists() ? choice : child("Fallback").or(choice)).children;
+    }
+
+    /** Returns the outermost descendants with a name. */
+    List<Element> all(String wanted) {
+        List<Element> found = new ArrayList<>();
+        content().forEach(child -> found.addAll(child.is(wanted) ? List.of(child) : child.all(wanted)));
+        return found;
+    }
+
+    Element first(String wanted) {
+        List<Element> found = all(wanted);
+        return found.isEmpty() ? NONE : found.getFirst();
+    }
+
+    /** Returns an attribute, or the empty string. */
+    String get(String attribute) {
+        for (int i = 0; i < attributes.size(); i += 2) {
+            if (attributes.get(i).equals(attribute)) {
+                return attributes.get(i + 1);
+            }
+        }
+        return "";
+    }
+
+    int integer(String attribute, int absent) {
+        String value = get(attribute);
+        Matcher number = value.isEmpty() ? null : INTEGER.matcher(value);
+        return number != null && number.matches() ? Integer.parseInt(number.group(1)) : absent;
+    }
+
+    /** Returns the value of the property that a child sets, or the empty string. */
+    String value(String property) {
+        return child(property).get("val");
+    }
+
+    int value(String property, int absent) {
+        return child(property).integer("val", absent);
+    }
+
+    /** Returns whether this property exists and is not switched off. */
+    boolean isOn() {
+        return exists() && !OFF.contains(get("val"));
+    }
+
+    /** Returns these properties together with those of a style that they do not override. */
+    Element over(Element inherited, Set<String> names) {
+        Map<String, Element> merged = new HashMap<>();
+        Stream.concat(inherited.children.stream(), children.stream()).filter(child -> names.contains(child.name))
+                .forEach(child -> merged.put(child.name, child));
+        return new Element(name, List.of(), List.copyOf(merged.values()), "");
+    }
+
+    /** Returns all text, also that of drawings, charts and formulas, with a line for each paragraph. */
+    String words() {
+        StringBuilder words = new StringBuilder();
+        visit(element -> words.append(element.ownWords()));
+        return words.toString().strip();
+    }
+
+    String ownWords() {
+        return switch (name) {
+            case "t", "delText" -> text;
+            case "v" -> " " + text;
+            case "textpath" -> " " + get("string");
+            case "p", "br", "cr" -> "\n";
+            case "tab" -> attributes.isEmpty() ? "\t" : "";
+            case "ptab" -> "\t";
+            case "noBreakHyphen" -> "\u2011";
+            default -> "";
+        };
+    }
+}

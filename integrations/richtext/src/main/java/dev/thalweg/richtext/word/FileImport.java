@@ -1,0 +1,73 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Diff;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+
+/** Fills a new document with a file. */
+final class FileImport {
+    private FileImport() {}
+
+    static List<Omission> run(Settings settings, ThalwegClient client, String id, byte[] bytes) {
+        FileContent content = BodyReader.read(new PackageReader(bytes), FileContent.Purpose.IMPORT);
+        FlatText text = NewText.withBlockImages(content.text);
+        Function<String, Author> authors = settings.cachedAuthors();
+        int[] positions = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(), content.text.length());
+        NewThreads threads = new NewThreads(text, at -> positions[at], authors, content.omissions);
+        Map<String, String> threadIds = new HashMap<>();
+        for (FileComment comment : FileComment.read(content)) {
+            String thread = threadIds.getOrDefault(comment.parent(), UUID.randomUUID().toString());
+            threadIds.put(comment.id(), thread);
+            if (settings.comments() == null) {
+                content.omissions.add("comment", comment.body());
+            } else {
+                threads.add(thread, UUID.randomUUID().toString(), comment, comment.done());
+            }
+        }
+        try (SharedDocument<Container> document = client.open(id, settings.type()).join()) {
+            requireEmpty(settings, document);
+            Uploads uploads = new Uploads(content.file.archive);
+            for (int at = 0; at < text.length(); at = text.runEnd(at)) {
+                uploads.upload(text.attributes(at), document);
+            }
+            document.synced().join();
+            try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
+                requireEmpty(settings, draft);
+                settings.edit(draft, NewText.edits(text, authors, uploads), threads);
+                mergeIfUnchanged(draft);
+            }
+        }
+        return content.omissions.list();
+    }
+
+    /** Merges without the condition if the service cannot check it. */
+    static void mergeIfUnchanged(Draft<?> draft) {
+        try {
+            draft.mergeIfUnchanged().join();
+        } catch (CompletionException e) {
+            if (Settings.code(e) != 501) {
+                throw e;
+            }
+            draft.merge().join();
+        }
+    }
+
+    private static void requireEmpty(Settings settings, SharedDocument<Container> document) {
+        if (!settings.contents(document).isEmpty()) {
+            throw new ServiceException(Failure.permanent(409, "the document " + document.id() + " already has a text"));
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.StyleSheet.Role;
+import dev.thalweg.richtext.word.StyleSheet.Style;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the content of paragraphs. Unknown elements are replaced by their content, so that no word is lost. */
+final class InlineReader {
+    /* The letters of the font Symbol, in the order of the Latin ones whose codes they have. */
+    private static final String GREEK = "ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_‾αβχδεφγηιϕκλμνοπθρστυϖωξψζ";
+    private static final Map<Integer, String> SYMBOLS = Map.of(0x2D, "−", 0xA3, "≤", 0xAE, "→", 0xB0, "°", 0xB1, "±",
+            0xB3, "≥", 0xB4, "×", 0xB7, "•", 0xD2, "®", 0xD3, "©");
+
+    record NoteReference(String id, String label, JsonObject tags) {}
+
+    final ObjectReader objects;
+    private final FileContent content;
+    private final Fields fields;
+    private final Map<String, List<NoteReference>> references = new HashMap<>();
+    private final Map<String, Integer> noteCounts = new HashMap<>();
+    /* The names of the last "moveFrom" and "moveTo". A paragraph mark can follow the end of its range. */
+    private final Map<String, String> moves = new HashMap<>();
+    private final StringBuilder hidden = new StringBuilder();
+    private Style style;
+    private String noteLabel = "";
+    /* The attributes of a page break, which only matters between two words. */
+    private @Nullable JsonObject pageBreak;
+
+    InlineReader(FileContent content) {
+        this.content = content;
+        fields = new Fields(content.omissions);
+        objects = new ObjectReader(content.file, content.omissions);
+        style = content.styles.paragraph("");
+    }
+
+    /** Ends the text or a note, and begins a note with a label. */
+    void enter(String part, String label) {
+        fields.endAll();
+        objects.part = part;
+        noteLabel = label;
+    }
+
+    /** Returns the references so far to the kind {@code footnote} or {@code endnote}. */
+    List<NoteReference> references(String kind) {
+        return List.copyOf(references.getOrDefault(kind + "Reference", List.of()));
+    }
+
+    void paragraph(Element paragraph, Style paragraphStyle, JsonObject tags) {
+        style = paragraphStyle;
+        pageBreak = null;
+        children(paragraph, tags);
+        content.omissions.addUnlessBlank("hidden text", hidden.toString().strip());
+        hidden.setLength(0);
+    }
+
+    /** Adds the tags of those elements that are tracked insertions or deletions. */
+    JsonObject tracked(List<Element> elements, JsonObject outer) {
+        JsonObject tags = outer;
+        for (Element element : elements) {
+            String move = moves.getOrDefault(element.name(), "");
+            tags = switch (element.name()) {
+                case "ins", "moveTo", "cellIns" -> tags.with(SuggestionKeys.INSERTION, Tags.read(element, move));
+                case "del", "moveFrom", "cellDel" ->
+                        Tags.deletion(tags) != null ? tags : Tags.withDeletion(tags, Tags.read(element, move));
+                default -> tags;
+            };
+        }
+        return tags;
+    }
+
+    /** Notes the place of an element if it begins or ends a comment, or begins a move. */
+    void range(Element element) {
+        switch (element.name()) {
+            case "commentRangeStart" -> place(content.commentStarts, element);
+            case "commentRangeEnd", "commentReference" -> place(content.commentEnds, element);
+            case "moveFromRangeStart", "moveToRangeStart" ->
+                    moves.put(element.name().replace("RangeStart", ""), Xml.printable(element.get("name")));
+            default -> {
+            }
+        }
+    }
+
+    private void place(Map<String, Integer> places, Element comment) {
+        places.putIfAbsent(Xml.printable(comment.get("id")), content.text.length());
+        Limit.COMMENTS.check(places.size());
+    }
+
+    private void children(Element parent, JsonObject attributes) {
+        parent.content().forEach(child -> read(child, attributes));
+    }
+
+    private void read(Element element, JsonObject attributes) {
+        switch (element.name()) {
+            case "r" -> run(element, attributes);
+            case "t", "delText" -> add(Xml.allowed(element.text()), attributes);
+            case "tab", "ptab" -> add("\t", attributes);
+            case "noBreakHyphen" -> add("\u2011", attributes);
+            case "softHyphen" -> add("\u00AD", attributes);
+            case "sym" -> symbol(element, attributes);
+            case "br", "cr" -> {
+                if (!element.get("type").matches("page|column")) {
+                    add(Schema.LINE_BREAK, attributes);
+                } else if (!content.text.startsBlock(content.text.length() - 1)) {
+                    pageBreak = attributes;
+                }
+            }
+            case "hyperlink" -> children(element, linked(attributes,
+                    fields.linkTo(objects.target(element.get("id")), element.get("anchor"), element.get("tooltip"))));
+            case "fldChar" -> fieldCharacter(element, attributes);
+            case "instrText", "delInstrText" -> {
+                if (!fields.addToInstruction(element.text())) {
+                    content.omissions.addUnlessBlank("field", element.text());
+                }
+            }
+            case "fldSimple" -> {
+                fields.begin();
+                fields.addToInstruction(element.get("instr"));
+                fields.beginResult();
+                children(element, attributes);
+                fields.end();
+            }
+            case "footnoteReference", "endnoteReference" -> reference(element, attributes);
+            case "footnoteRef", "endnoteRef" -> add(noteLabel, attributes.with("superscript", Attributes.TRUE));
+            case "drawing", "pict" -> drawing(element, attributes);
+            case "object", "oMath", "oMathPara", "rt", "contentPart", "subDoc" -> {
+                objects.report(element);
+                element.visit(this::range);
+            }
+            case "pPr", "rPr", "sdtPr", "sdtEndPr" -> {
+            }
+            default -> {
+                range(element);
+                children(element, tracked(List.of(element), attributes));
+            }
+        }
+    }
+
+    private static JsonObject linked(JsonObject attributes, @Nullable JsonValue link) {
+        return link == null ? attributes : attributes.with("link", link);
+    }
+
+    private void add(String text, JsonObject attributes) {
+        if (!text.isEmpty() && !fields.addToInstruction(text)) {
+            if (pageBreak != null) {
+                content.add(Schema.LINE_BREAK, pageBreak);
+                pageBreak = null;
+            }
+            content.add(text, linked(attributes, fields.link()));
+        }
+    }
+
+    private void run(Element run, JsonObject outer) {
+        Element properties = run.child("rPr");
+        Element change = properties.child("rPrChange");
+        JsonObject marks = marks(properties);
+        if (change.exists() && Tags.insertion(outer) == null) {
+            marks = Tags.reformatted(marks(change.child("rPr")), marks, change);
+        }
+        JsonObject attributes = Attributes.changed(outer, marks);
+        boolean shown = !properties.child("vanish")
+                .or(content.styles.character(properties.value("rStyle")).run().child("vanish"))
+                .or(style.run().child("vanish")).isOn();
+        int start = content.text.length();
+        for (Element child : run.children()) {
+            if (shown || child.ownWords().isEmpty()) {
+                read(child, attributes);
+            } else {
+                hidden.append(child.ownWords());
+            }
+        }
+        if (shown && !hidden.isEmpty() && hidden.charAt(hidden.length() - 1) != ' ') {
+            hidden.append(' ');
+        }
+        int source = run.integer(BodyWriter.SOURCE, FlatText.NONE);
+        int last = run.integer(BodyWriter.LAST_SOURCE, FlatText.NONE);
+        for (int at = start; source != FlatText.NONE && at < content.text.length(); at++) {
+            content.text.setSource(at, Math.min(source + at - start, last));
+        }
+    }
+
+    private JsonObject marks(Element properties) {
+        Style usual = content.usual(style);
+        if (properties.children().isEmpty() && usual.equals(style)) {
+            return JsonObject.EMPTY;
+        }
+        Style character = content.styles.character(properties.value("rStyle"));
+        boolean meaningful = character.role() == Role.LINK || character.role() == Role.CODE;
+        Element inherited = character.run().over(style.run(), StyleSheet.RUN_PROPERTIES);
+        JsonObject marks = Marks.read(properties.over(inherited, StyleSheet.RUN_PROPERTIES),
+                meaningful ? character.run().over(usual.run(), StyleSheet.RUN_PROPERTIES) : usual.run());
+        return character.role() == Role.CODE && style.role() != Role.CODE ? marks.with("code", Attributes.TRUE) : marks;
+    }
+
+    private void drawing(Element element, JsonObject attributes) {
+        JsonObject kept = linked(Attributes.filter(attributes, key -> key.equals("link") || isInsertionOrDeletion(key)),
+                fields.linkTo(objects.target(element.first("hlinkClick").get("id")), "", ""));
+        objects.images(element).forEach(image -> add(Schema.MARKER, Attributes.changed(kept, image)));
+        element.visit(this::range);
+    }
+
+    private static boolean isInsertionOrDeletion(String key) {
+        return key.equals(SuggestionKeys.INSERTION) || key.startsWith(SuggestionKeys.DELETION);
+    }
+
+    private void symbol(Element element, JsonObject attributes) {
+        int code = element.get("char").matches("\\p{XDigit}{1,4}") ? Integer.parseInt(element.get("char"), 16) : 0;
+        int low = code & 0xFF;
+        String text = code > 0xFF && code < 0xD800 ? Character.toString(code) : null;
+        if (text == null && element.get("font").equals("Symbol")) {
+            text = low >= 'A' && low <= 'z' ? GREEK.substring(low - 'A', low - 'A' + 1) : SYMBOLS.get(low);
+        }
+        if (text == null) {
+            content.omissions.add("symbol", element.get("font") + " " + element.get("char"));
+        } else {
+            add(text, attributes);
+        }
+    }
+
+    private void fieldCharacter(Element element, JsonObject attributes) {
+        switch (element.get("fldCharType")) {
+            case "begin" -> {
+                // These fields of forms have their value here, and no result.
+                Element box = element.child("ffData").child("checkBox");
+                Element list = element.child("ffData").child("ddList");
+                if (box.exists()) {
+                    add(box.child("checked").or(box.child("default")).isOn() ? Numbering.CHECKED : Numbering.UNCHECKED,
+                            attributes);
+                }
+                list.all("listEntry").stream().skip(Math.max(0, list.value("result", list.value("default", 0)))).limit(1)
+                        .forEach(entry -> add(Xml.allowed(entry.get("val")), attributes));
+                fields.begin();
+            }
+            case "separate" -> fields.beginResult();
+            default -> fields.end();
+        }
+    }
+
+    private void reference(Element element, JsonObject attributes) {
+        String label = element.get("customMarkFollows").matches("1|true|on") ? ""
+                : Numbering.format(noteCounts.merge(element.name(), 1, Integer::sum),
+                        element.is("endnoteReference") ? "lowerRoman" : "decimal");
+        List<NoteReference> ofKind = references.computeIfAbsent(element.name(), name -> new ArrayList<>());
+        InputLimits.STANDARD.checkBlocks(ofKind.size());
+        // A tracked note and its reference are one suggestion.
+        JsonObject tags = Attributes.filter(attributes, InlineReader::isInsertionOrDeletion);
+        for (String key : Attributes.names(tags)) {
+            tags = tags.with(key, Attributes.object(tags, key).with("id", JsonValue.of(element.name() + ofKind.size())));
+        }
+        ofKind.add(new NoteReference(element.get("id"), label, tags));
+        add(label, Attributes.changed(attributes, tags).with("superscript", Attributes.TRUE));
+    }
+}

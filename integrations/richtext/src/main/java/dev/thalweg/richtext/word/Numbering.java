@@ -1,0 +1,150 @@
+package dev.thalweg.richtext.word;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Counts the numbered paragraphs of a file, by section 17.9 of ECMA-376. */
+final class Numbering {
+    static final int LEVELS = 9;
+    static final String UNCHECKED = "\u2610";
+    static final String CHECKED = "\u2612";
+    /** The attribute {@code type} of an ordered list for each format of numbers. */
+    static final Map<String, String> TYPES = Map.of("lowerLetter", "a", "upperLetter", "A", "lowerRoman", "i",
+            "upperRoman", "I");
+
+    private static final int NOT_BEGUN = Integer.MIN_VALUE;
+    private static final Pattern PLACEHOLDER = Pattern.compile("%([1-9])");
+    private static final Pattern SIMPLE = Pattern.compile("\\(?%[1-9][.)]?");
+
+    /**
+     * The number or the bullet of a paragraph.
+     *
+     * @param simple whether a list can show the label, unlike "4.1" or "Article IV"
+     */
+    record Item(int level, String format, int number, String label, boolean simple) {
+        String listType() {
+            return !format.equals("bullet") ? "orderedList"
+                    : label.equals(UNCHECKED) || label.equals(CHECKED) ? "taskList" : "bulletList";
+        }
+    }
+
+    private record Level(String format, String text, int start, int restartAfter, String style, boolean legal) {
+        static final Level NONE = new Level("none", "", 0, LEVELS, "", false);
+
+        static Level of(Element level) {
+            return new Level(level.first("numFmt").get("val"), Xml.printable(level.value("lvlText")),
+                    level.value("start", 0), level.value("lvlRestart", LEVELS), level.value("pStyle"),
+                    level.child("isLgl").isOn());
+        }
+    }
+
+    /** Lists with the same abstract definition share their counters. */
+    private static final class Definition {
+        final Map<Integer, Level> levels = new HashMap<>();
+        /* The numbers with which levels begin anew when this list first uses them. */
+        final Map<Integer, Integer> restarts = new HashMap<>();
+        int[] counters = IntStream.generate(() -> NOT_BEGUN).limit(LEVELS).toArray();
+
+        Level level(int index) {
+            return levels.getOrDefault(index, Level.NONE);
+        }
+    }
+
+    private final Map<String, Definition> lists = new HashMap<>();
+
+    Numbering(Element root) {
+        Map<String, Definition> byId = new HashMap<>();
+        Map<String, Definition> byStyle = new HashMap<>();
+        Map<String, String> links = new HashMap<>();
+        List<Element> abstracts = root.all("abstractNum");
+        List<Element> instances = root.all("num");
+        Limit.LISTS.check((long) abstracts.size() + instances.size());
+        for (Element element : abstracts) {
+            Definition definition = new Definition();
+            element.all("lvl").forEach(level -> definition.levels.put(index(level), Level.of(level)));
+            byId.put(element.get("abstractNumId"), definition);
+            byStyle.put(element.value("styleLink"), definition);
+            links.put(element.get("abstractNumId"), element.value("numStyleLink"));
+        }
+        byStyle.remove("");
+        for (Element element : instances) {
+            String id = element.value("abstractNumId");
+            Definition list = new Definition();
+            Definition shared = byStyle.getOrDefault(links.getOrDefault(id, ""), byId.getOrDefault(id, list));
+            list.levels.putAll(shared.levels);
+            list.counters = shared.counters;
+            for (Element override : element.all("lvlOverride")) {
+                override.all("lvl").forEach(level -> list.levels.put(index(override), Level.of(level)));
+                override.all("startOverride").forEach(at -> list.restarts.put(index(override), at.integer("val", 0)));
+            }
+            lists.put(element.get("numId"), list);
+        }
+    }
+
+    private static int index(Element level) {
+        return Math.clamp(level.integer("ilvl", 0), 0, LEVELS - 1);
+    }
+
+    /**
+     * Returns the item that a paragraph is, or null.
+     *
+     * @param counts false for the properties that a paragraph had before a tracked change
+     */
+    @Nullable
+    Item next(Element properties, StyleSheet.Style style, boolean counts) {
+        Element own = properties.child("numPr");
+        Definition list = lists.get(own.child("numId").exists() ? own.value("numId") : style.list());
+        if (list == null) {
+            return null;
+        }
+        String styleId = properties.value("pStyle");
+        int index = Math.clamp(own.value("ilvl", IntStream.range(0, LEVELS)
+                .filter(i -> !styleId.isEmpty() && list.level(i).style.equals(styleId)).findFirst()
+                .orElse(style.listLevel())), 0, LEVELS - 1);
+        int[] counters = counts ? list.counters : list.counters.clone();
+        Level level = list.level(index);
+        Integer restart = counts ? list.restarts.remove(index) : list.restarts.get(index);
+        counters[index] = restart != null ? restart : counters[index] == NOT_BEGUN ? level.start : counters[index] + 1;
+        for (int other = 0; other < LEVELS; other++) {
+            if (other > index && index < list.level(other).restartAfter) {
+                counters[other] = NOT_BEGUN;
+            } else if (other < index && counters[other] == NOT_BEGUN) {
+                counters[other] = list.level(other).start;
+            }
+        }
+        String label = PLACEHOLDER.matcher(level.text).replaceAll(found -> {
+            int other = Integer.parseInt(found.group(1)) - 1;
+            return other > index ? "" : format(counters[other], level.legal ? "decimal" : list.level(other).format);
+        });
+        boolean bullet = level.format.equals("bullet");
+        return label.isBlank() && !bullet ? null
+                : new Item(index, level.format, counters[index], label, bullet || SIMPLE.matcher(level.text).matches());
+    }
+
+    static String format(int number, String format) {
+        String text = switch (format.equals("none") || (number > 0 && number < 4_000) ? format : "decimal") {
+            case "none", "bullet" -> "";
+            case "lowerLetter", "upperLetter" -> Character.toString('a' + (number - 1) % 26).repeat((number + 25) / 26);
+            case "lowerRoman", "upperRoman" -> roman(number);
+            case "decimalZero" -> (number < 10 ? "0" : "") + number;
+            default -> Integer.toString(number);
+        };
+        return format.startsWith("upper") ? text.toUpperCase(Locale.ROOT) : text;
+    }
+
+    private static String roman(int number) {
+        int[] values = {1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1};
+        String[] digits = {"m", "cm", "d", "cd", "c", "xc", "l", "xl", "x", "ix", "v", "iv", "i"};
+        StringBuilder text = new StringBuilder();
+        for (int i = 0, rest = number; rest > 0; i++) {
+            text.append(digits[i].repeat(rest / values[i]));
+            rest %= values[i];
+        }
+        return text.toString();
+    }
+}

@@ -1,0 +1,86 @@
+package dev.thalweg.richtext.word;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.Deflater;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
+
+/** Writes the parts of a file as they come, and their types and relationships at the end. */
+final class PackageWriter {
+    static final String WORD_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.";
+    static final String MAIN = "word/document.xml";
+
+    private final ZipOutputStream zip;
+    private final StringBuilder types = new StringBuilder();
+    private final Map<String, StringBuilder> relationships = new TreeMap<>();
+    private int ids;
+
+    PackageWriter(OutputStream out) {
+        zip = new ZipOutputStream(out);
+    }
+
+    void add(String name, String type, byte[] bytes) {
+        types.append(Xml.empty("Override", "PartName", "/" + name, "ContentType", type));
+        zip.setLevel(type.startsWith("image/") ? Deflater.NO_COMPRESSION : Deflater.BEST_SPEED);
+        write(name, bytes);
+    }
+
+    void add(String name, String type, String xml) {
+        add(name, type, bytes(xml));
+    }
+
+    /** Adds a part that belongs to the text, and returns the id of its relationship. */
+    String addRelated(String kind, String xml) {
+        add("word/" + kind + ".xml", WORD_TYPE + kind + "+xml", xml);
+        return relate(MAIN, kind, kind + ".xml");
+    }
+
+    /** @param kind the end of a type of the standard, or a whole other type */
+    String relate(String part, String kind, String target) {
+        String id = "rId" + ++ids;
+        relate(part, id, new PackageReader.Relationship(kind.contains("/") ? kind : Xml.RELATIONSHIPS + "/" + kind, target,
+                kind.equals("hyperlink")));
+        return id;
+    }
+
+    void relate(String part, String id, PackageReader.Relationship to) {
+        relationships.computeIfAbsent(part, key -> new StringBuilder()).append(to.external()
+                ? Xml.empty("Relationship", "Id", id, "Type", to.type(), "Target", to.target(), "TargetMode", "External")
+                : Xml.empty("Relationship", "Id", id, "Type", to.type(), "Target", to.target()));
+    }
+
+    /** Completes the file, and leaves the stream open. */
+    void finish() {
+        relationships.forEach((part, xml) -> write(PackageReader.relationshipsOf(part),
+                bytes(Xml.element("Relationships", xml, "xmlns", Xml.FORMATS + "package/2006/relationships"))));
+        String defaults = Xml.empty("Default", "Extension", "xml", "ContentType", "application/xml") + Xml.empty("Default",
+                "Extension", "rels", "ContentType", "application/vnd.openxmlformats-package.relationships+xml");
+        write("[Content_Types].xml",
+                bytes(Xml.element("Types", defaults + types, "xmlns", Xml.FORMATS + "package/2006/content-types")));
+        try {
+            zip.finish();
+            zip.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] bytes(String xml) {
+        return (Xml.DECLARATION + xml).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private void write(String name, byte[] bytes) {
+        try {
+            zip.putNextEntry(new ZipEntry(name));
+            zip.write(bytes);
+            zip.closeEntry();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

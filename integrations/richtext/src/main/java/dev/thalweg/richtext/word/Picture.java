@@ -1,0 +1,51 @@
+package dev.thalweg.richtext.word;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The format and the size in pixels of a picture that both browsers and word processors show. Only its header is read,
+ * and without ImageIO, which small runtimes lack.
+ */
+record Picture(String format, int width, int height) {
+    /** English Metric Units, in which drawings are measured. */
+    static final int UNITS_PER_PIXEL = 9_525;
+
+    /** Returns null for any other format. */
+    static @Nullable Picture of(byte[] bytes) {
+        String start = new String(bytes, 0, Math.min(bytes.length, 16), StandardCharsets.ISO_8859_1);
+        ByteBuffer big = ByteBuffer.wrap(bytes);
+        ByteBuffer little = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
+        try {
+            if (start.startsWith("\u0089PNG")) {
+                return new Picture("png", big.getInt(16), big.getInt(20));
+            } else if (start.startsWith("GIF8")) {
+                return new Picture("gif", little.getChar(6), little.getChar(8));
+            } else if (start.startsWith("RIFF") && start.startsWith("WEBPVP8", 8)) {
+                return webp(little);
+            }
+            return start.startsWith("\u00FF\u00D8\u00FF") ? jpeg(big) : null;
+        } catch (IndexOutOfBoundsException truncated) {
+            return null;
+        }
+    }
+
+    private static Picture webp(ByteBuffer bytes) {
+        return switch (bytes.get(15)) {
+            case 'X' -> new Picture("webp", (bytes.getInt(23) >>> 8) + 1, (bytes.getInt(26) >>> 8) + 1);
+            case 'L' -> new Picture("webp", (bytes.getInt(21) & 0x3FFF) + 1, ((bytes.getInt(21) >> 14) & 0x3FFF) + 1);
+            default -> new Picture("webp", bytes.getChar(26) & 0x3FFF, bytes.getChar(28) & 0x3FFF);
+        };
+    }
+
+    private static Picture jpeg(ByteBuffer bytes) {
+        int at = 2;
+        // The segments C0 to C2 begin a frame. FF is padding.
+        while (bytes.getChar(at) < 0xFFC0 || bytes.getChar(at) > 0xFFC2) {
+            at += bytes.get(at) != -1 || bytes.get(at + 1) == -1 ? 1 : 2 + bytes.getChar(at + 2);
+        }
+        return new Picture("jpeg", bytes.getChar(at + 7), bytes.getChar(at + 5));
+    }
+}

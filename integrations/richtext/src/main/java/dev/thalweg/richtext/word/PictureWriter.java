@@ -1,0 +1,100 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the pictures of an export, of which only one is in memory at a time. */
+final class PictureWriter {
+    /* One grey pixel. With it, the text of an export does not depend on whether an attachment could be read. */
+    private static final String PLACEHOLDER = "R0lGODlhAQABAIAAAN3d3QAAACwAAAAAAQABAAACAkQBADs=";
+    private static final Pattern INCLUDED = Pattern.compile("/_blobs/[\\w-]++$|(?i:data):");
+    private static final Pattern SIZE = Pattern.compile("(\\d{1,6}(?:\\.\\d+)?)(px|%|)");
+    private static final int TWIPS_PER_PIXEL = 15;
+    private static final int MAX_HEIGHT = 840;
+    private static final String NAMESPACES = Xml.FORMATS + "drawingml/2006/";
+
+    private record Written(String id, Picture picture) {}
+
+    private final PackageWriter out;
+    private final Function<String, byte[]> attachments;
+    private final Omissions omissions;
+    private final Map<String, Written> written = new HashMap<>();
+    private int count;
+
+    /** @param attachments returns the bytes for a path; none if they are missing */
+    PictureWriter(PackageWriter out, Function<String, byte[]> attachments, Omissions omissions) {
+        this.out = out;
+        this.attachments = attachments;
+        this.omissions = omissions;
+    }
+
+    /** Returns whether the document itself has the bytes of an image. */
+    static boolean isIncluded(String source) {
+        return INCLUDED.matcher(source).lookingAt();
+    }
+
+    /**
+     * @param link the id of a relationship, or the empty string
+     * @param room the available width, in twentieths of a point
+     */
+    String drawing(JsonObject image, String link, int room) {
+        String source = Attributes.string(image, "src", "");
+        Written part = written.computeIfAbsent(source, this::write);
+        double most = (double) room / TWIPS_PER_PIXEL;
+        double ratio = (double) Math.max(1, part.picture.width()) / Math.max(1, part.picture.height());
+        double width = pixels(image.get("width"), most,
+                pixels(image.get("height"), MAX_HEIGHT, Math.max(1, part.picture.height())) * ratio);
+        double height = pixels(image.get("height"), MAX_HEIGHT, width / ratio);
+        double scale = Picture.UNITS_PER_PIXEL * Math.min(1, Math.min(most / width, MAX_HEIGHT / height));
+        // LibreOffice renames pictures that have the same name.
+        String name = "Picture " + ++count + "-" + Origin.hashOf(source).substring(0, 8);
+        String click = link.isEmpty() ? "" : Xml.empty("a:hlinkClick", "xmlns:a", NAMESPACES + "main", "r:id", link);
+        String description = Xml.element("wp:docPr", click, "id", 1_000 + count, "name", name, "descr",
+                Attributes.string(image, "alt", ""), "title", Attributes.string(image, "title", ""));
+        return """
+                <w:drawing><wp:inline><wp:extent cx="%1$s" cy="%2$s"/>%3$s<a:graphic xmlns:a="%4$smain">\
+                <a:graphicData uri="%4$spicture"><pic:pic xmlns:pic="%4$spicture"><pic:nvPicPr>\
+                <pic:cNvPr id="0" name="%5$s"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="%6$s"/>\
+                <a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm><a:off x="0" y="0"/>\
+                <a:ext cx="%1$s" cy="%2$s"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic>\
+                </a:graphicData></a:graphic></wp:inline></w:drawing>"""
+                .formatted(Math.round(width * scale), Math.round(height * scale), description,
+                NAMESPACES, name, part.id);
+    }
+
+    private static double pixels(@Nullable JsonValue value, double whole, double absent) {
+        Matcher size = SIZE.matcher(value instanceof JsonString text ? text.value() : value == null ? "" : value.toJson());
+        return !size.matches() ? absent
+                : Math.max(1, Double.parseDouble(size.group(1)) * (size.group(2).equals("%") ? whole / 100 : 1));
+    }
+
+    private Written write(String source) {
+        byte[] bytes = source.startsWith("/") ? attachments.apply(source) : decoded(source);
+        Picture picture = Picture.of(bytes);
+        if (picture == null) {
+            omissions.add("image", Xml.printable(source));
+            bytes = decoded(PLACEHOLDER);
+            picture = new Picture("gif", 160, 120);
+        }
+        String name = "media/image" + (written.size() + 1) + "." + picture.format();
+        out.add("word/" + name, "image/" + picture.format(), bytes);
+        return new Written(out.relate(PackageWriter.MAIN, "image", name), picture);
+    }
+
+    private static byte[] decoded(String url) {
+        try {
+            return Base64.getMimeDecoder().decode(url.substring(url.indexOf(',') + 1));
+        } catch (IllegalArgumentException malformed) {
+            return new byte[0];
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Parts;
+import dev.thalweg.richtext.word.Proposal.Delete;
+import dev.thalweg.richtext.word.Proposal.Format;
+import dev.thalweg.richtext.word.Proposal.Insert;
+import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.Delta;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/**
+ * Places proposals in the present text, and finds their conflicts. It only adds tagged characters and tags, and takes the
+ * earlier values of formats from the present text, so the base stays as it is.
+ */
+final class Rebase {
+    private record Insertion(int position, Insert step, JsonObject attributes) {}
+
+    final List<WordFiles.Conflict> conflicts = new ArrayList<>();
+    /** The ids of the proposals that change something. */
+    final Set<String> stored = new HashSet<>();
+    private final Comparison comparison;
+    private final FlatText exported;
+    private final FlatText present;
+    private final int[] positions;
+    private final BitSet remaining = new BitSet();
+    private final List<Insertion> insertions = new ArrayList<>();
+    private final JsonObject[] annotations;
+    /* After the edits: the position of each present and each inserted returned character. */
+    private final int[] shifted;
+    private final int[] inserted;
+    private final Map<String, Integer> starts = new HashMap<>();
+    private final FlatText result = new FlatText();
+
+    Rebase(Comparison comparison, FlatText present, int[] positions) {
+        this.comparison = comparison;
+        this.present = present;
+        this.positions = positions;
+        exported = comparison.snapshot.stored;
+        IntStream.range(0, positions.length).filter(at -> positions[at] != Diff.NONE).forEach(remaining::set);
+        annotations = new JsonObject[present.length()];
+        Arrays.fill(annotations, JsonObject.EMPTY);
+        shifted = new int[present.length()];
+        inserted = Diff.unmatched(comparison.returned.length());
+    }
+
+    /** @param storable gives inserted characters their attachments and the tags of their deletions */
+    void add(Proposal proposal, JsonObject tag, UnaryOperator<JsonObject> storable) {
+        String id = SuggestionKeys.id(tag);
+        boolean conflict = false;
+        StringBuilder before = new StringBuilder();
+        StringBuilder after = new StringBuilder();
+        for (Proposal.Step step : proposal.steps) {
+            String words = exported.words(step.from(), step.to());
+            before.append(words);
+            conflict |= switch (step) {
+                case Insert insert -> {
+                    after.append(comparison.returned.words(insert.returnedFrom(), insert.returnedTo()));
+                    stored.add(id);
+                    yield insert(insert, storable.apply(insert.attributes()).with(SuggestionKeys.INSERTION, tag));
+                }
+                case Delete delete -> delete(delete, tag);
+                case Format format -> {
+                    after.append(words);
+                    yield format(format, tag);
+                }
+            };
+        }
+        if (conflict) {
+            conflicts.add(new WordFiles.Conflict(stored.contains(id) ? id : null,
+                    new Author(SuggestionKeys.author(tag), Tags.name(tag)), before.toString(), after.toString()));
+        }
+    }
+
+    /* Returns whether a character has been deleted since the export, or somebody has suggested that. */
+    private boolean isGone(int at) {
+        return at >= 0 && at < positions.length && Tags.deletion(exported.attributes(at)) == null
+                && (!remaining.get(at) || Tags.deletion(present.attributes(positions[at])) != null);
+    }
+
+    /* This and the next two methods return whether there is a conflict. */
+    private boolean insert(Insert step, JsonObject attributes) {
+        int previous = remaining.previousSetBit(step.from() - 1);
+        int next = remaining.nextSetBit(step.from());
+        int earliest = previous < 0 ? 0 : positions[previous] + 1;
+        int latest = next < 0 ? present.length() : positions[next];
+        Insertion last = insertions.isEmpty() ? null : insertions.getLast();
+        if (last != null && last.step.from() == step.from()) {
+            insertions.add(new Insertion(last.position, step, attributes));
+            return isGone(step.from() - 1) && isGone(step.from());
+        }
+        // What others have typed at the end of a paragraph stays in it, and a new block does not split a joined one.
+        boolean block = comparison.returned.isBoundary(step.returnedFrom());
+        int position = earliest;
+        if (comparison.returned.charAt(step.returnedFrom()) == '\n') {
+            position = Math.min(latest, present.lineEnd(earliest));
+        } else if (block && previous < step.from() - 1 && earliest > 0) {
+            position = Math.min(present.length(), present.lineEnd(earliest - 1) + 1);
+        }
+        insertions.add(new Insertion(position, step, attributes));
+        return (isGone(step.from() - 1) && isGone(step.from()))
+                || (!block && earliest < latest && !present.isBoundary(earliest));
+    }
+
+    private boolean delete(Delete step, JsonObject tag) {
+        JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
+        boolean conflict = false;
+        for (int at = step.from(); at < step.to(); at++) {
+            conflict |= isGone(at) || (at > step.from() && positions[at] != positions[at - 1] + 1);
+            if (remaining.get(at)) {
+                annotations[positions[at]] = deletion;
+                stored.add(SuggestionKeys.id(tag));
+            }
+        }
+        return conflict;
+    }
+
+    private boolean format(Format step, JsonObject tag) {
+        boolean conflict = false;
+        JsonObject last = null;
+        JsonObject annotation = JsonObject.EMPTY;
+        for (int at = step.from(); at < step.to(); at++) {
+            if (!remaining.get(at)) {
+                conflict = true;
+                continue;
+            }
+            JsonObject now = present.attributes(positions[at]);
+            if (!now.equals(last)) {
+                last = now;
+                JsonObject values = Tags.without(now);
+                JsonObject changes = Parts.changes(values, Attributes.merge(step.before(), step.after(), Parts.combine(values)));
+                JsonObject then = exported.attributes(at);
+                boolean pending = Attributes.names(changes).stream()
+                        .anyMatch(key -> SuggestionKeys.pendingTag(now, SuggestionKeys.FORMAT + key) != null);
+                conflict |= pending
+                        || Attributes.names(changes).stream().anyMatch(key -> !Objects.equals(now.get(key), then.get(key)));
+                annotation = pending ? JsonObject.EMPTY : Tags.formats(now, changes, tag);
+            }
+            if (annotation.size() > 0) {
+                annotations[positions[at]] = annotation;
+                stored.add(SuggestionKeys.id(tag));
+            }
+        }
+        return conflict;
+    }
+
+    /** Returns the edits of the present text. Call it once, after all proposals and before the methods below. */
+    List<TextEdit> edits() {
+        insertions.sort(Comparator.comparingInt(Insertion::position).thenComparingInt(each -> each.step.returnedFrom()));
+        Delta delta = new Delta();
+        int from = 0;
+        for (Insertion insertion : insertions) {
+            retain(from, insertion.position, delta);
+            from = insertion.position;
+            Insert step = insertion.step;
+            for (int at = step.returnedFrom(); at < step.returnedTo(); at++) {
+                inserted[at] = result.length() + at - step.returnedFrom();
+            }
+            String text = comparison.returned.substring(step.returnedFrom(), step.returnedTo());
+            noteStart(insertion.attributes);
+            delta.add(new TextEdit.Insert(text, insertion.attributes));
+            result.add(text, insertion.attributes);
+        }
+        retain(from, present.length(), delta);
+        return delta.build();
+    }
+
+    private void retain(int start, int end, Delta delta) {
+        for (int from = start, to = start + 1; to <= end; to++) {
+            shifted[to - 1] = result.length() + to - 1 - from;
+            if (to == end || !annotations[to].equals(annotations[from])
+                    || !present.attributes(to).equals(present.attributes(from))) {
+                noteStart(annotations[from]);
+                delta.add(new TextEdit.Retain(to - from, annotations[from]));
+                result.add(present.substring(from, to), present.attributes(from));
+                from = to;
+            }
+        }
+    }
+
+    private void noteStart(JsonObject attributes) {
+        Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
+                .forEach(key -> starts.putIfAbsent(SuggestionKeys.id(Attributes.object(attributes, key)), result.length()));
+    }
+
+    /** Returns the characters and blocks after the edits. */
+    FlatText result() {
+        return result;
+    }
+
+    int startOf(String suggestion) {
+        return starts.getOrDefault(suggestion, 0);
+    }
+
+    /** Returns the position of a returned character after the edits, or {@link Diff#NONE}. */
+    int positionOf(int returnedAt) {
+        int source = comparison.stored(comparison.returnedToSent[returnedAt]);
+        return source != FlatText.NONE && remaining.get(source) ? shifted[positions[source]] : inserted[returnedAt];
+    }
+}

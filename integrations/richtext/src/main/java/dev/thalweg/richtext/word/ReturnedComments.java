@@ -1,0 +1,74 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.jvm.comments.CommentThread;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Tells the new comments of a returned file from the exported ones, by author, words and place. */
+final class ReturnedComments {
+    /** @param first whether it begins its thread */
+    record Added(String thread, String id, FileComment comment, boolean first) {}
+
+    private record Exported(CommentThread thread, FileComment comment) {}
+
+    private ReturnedComments() {}
+
+    /** Also reports the exported comments that the reviewer has deleted, resolved or opened again. */
+    static List<Added> find(Comparison comparison, List<FileComment> sent, List<FileComment> returned,
+            Omissions omissions) {
+        List<CommentThread> numbered = comparison.snapshot.threads.stream()
+                .flatMap(thread -> thread.comments().stream().map(comment -> thread)).toList();
+        Map<String, List<Exported>> missing = new LinkedHashMap<>();
+        sent.forEach(comment -> missing.computeIfAbsent(words(comment), key -> new ArrayList<>())
+                .add(new Exported(numbered.get(Integer.parseInt(comment.id())), comment)));
+        // The place in the export for each position in the returned text.
+        int[] places = new int[comparison.returned.length() + 1];
+        for (int at = 1; at < places.length; at++) {
+            places[at] = Math.max(places[at - 1], comparison.returnedToSent[at - 1] + 1);
+        }
+        Map<String, String> threads = new HashMap<>();
+        Map<List<Integer>, String> ranges = new HashMap<>();
+        // Word can remove the names from a file, so the second pass asks for the same place instead.
+        for (boolean named : List.of(true, false)) {
+            for (FileComment comment : returned) {
+                List<Exported> candidates = missing.getOrDefault(words(comment), new ArrayList<>());
+                Exported match = threads.containsKey(comment.id()) ? null : candidates.stream()
+                        .filter(each -> named ? each.comment.name().equals(comment.name()) : each.comment.to() == places[comment.to()])
+                        .min(Comparator.comparingInt(each -> Math.abs(each.comment.to() - places[comment.to()]))).orElse(null);
+                if (match != null) {
+                    candidates.remove(match);
+                    threads.put(comment.id(), match.thread.id());
+                    ranges.put(List.of(comment.from(), comment.to()), match.thread.id());
+                    ranges.put(List.of(comment.to(), comment.to()), match.thread.id());
+                    if (match.comment.parent().isEmpty() && match.comment.done() != comment.done()) {
+                        omissions.add("decision", (comment.done() ? "resolved: " : "reopened: ") + comment.body());
+                    }
+                }
+            }
+        }
+        missing.values().forEach(each -> each
+                .forEach(gone -> omissions.add("decision", "deleted the comment: " + Snapshot.quotable(gone.comment.body()))));
+        // Earlier versions of LibreOffice do not save which comment a reply answers, but put it at the same place.
+        if (returned.stream().anyMatch(comment -> !comment.parent().isEmpty())) {
+            ranges.clear();
+        }
+        List<Added> added = new ArrayList<>();
+        Map<String, Integer> repetitions = new HashMap<>();
+        for (FileComment comment : returned.stream().filter(each -> !threads.containsKey(each.id())).toList()) {
+            String content = Origin.hashOf(comparison.snapshot.origin.hash(), comment.name(), places[comment.to()], words(comment));
+            String id = Origin.hashOf(content, repetitions.merge(content, 1, Integer::sum));
+            String thread = threads.getOrDefault(comment.parent(), ranges.getOrDefault(List.of(comment.from(), comment.to()), id));
+            threads.put(comment.id(), thread);
+            added.add(new Added(thread, id, comment, thread.equals(id)));
+        }
+        return added;
+    }
+
+    private static String words(FileComment comment) {
+        return comment.body().replaceAll("[\\s\\u00A0\\u00AD]++", "");
+    }
+}

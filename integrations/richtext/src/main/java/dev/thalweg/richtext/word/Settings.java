@@ -1,0 +1,60 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.text.TextEdit;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** What an application has chosen in {@link WordFiles}, for documents that are opened as containers. */
+record Settings(DocumentType<Container> type, Function<Container, SharedString> text,
+        @Nullable Function<Container, Comments> comments, Function<String, Author> authors, boolean suggestions,
+        Template template) {
+    /** Returns a function that asks the application once for each name. */
+    Function<String, Author> cachedAuthors() {
+        Map<String, Author> known = new HashMap<>();
+        return name -> known.computeIfAbsent(name, key -> requireId(authors.apply(name)));
+    }
+
+    static Author requireId(Author author) {
+        if (author.id().isEmpty()) {
+            throw new IllegalArgumentException("the author of a suggestion must have an id, but it was empty");
+        }
+        return author;
+    }
+
+    List<TextEdit> contents(SharedDocument<Container> document) {
+        return document.read(container -> text.apply(container).collaborative().contents());
+    }
+
+    /** Reads a document that receives no edits. */
+    Snapshot snapshot(SharedDocument<Container> document, int point, boolean withSuggestions, boolean withComments) {
+        return new Snapshot(document.id(), point, contents(document), withSuggestions, !withComments ? null
+                : document.read(container -> Objects.requireNonNull(comments).apply(container).threads(text.apply(container))));
+    }
+
+    void edit(Draft<Container> draft, List<TextEdit> edits, NewThreads threads) {
+        draft.edit(container -> {
+            text.apply(container).collaborative().apply(edits);
+            if (comments != null && threads.comments() > 0) {
+                comments.apply(container).addImported(text.apply(container), threads.toArray());
+            }
+        });
+    }
+
+    /** Returns the code with which the service has refused a request, or -1 for another failure. */
+    static int code(CompletionException failure) {
+        return failure.getCause() instanceof ServiceException refused ? refused.failure().code() : -1;
+    }
+}

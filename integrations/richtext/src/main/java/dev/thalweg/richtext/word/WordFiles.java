@@ -1,0 +1,247 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.schema.DocumentType;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Imports and exports a rich text as a Word file ({@code .docx}), and merges the changes in a returned file as suggestions
+ * and comments. Instances are immutable. This class needs {@code thalweg-jvm}.
+ *
+ * <pre>{@code
+ * var word = WordFiles.of(Contract.TYPE, Contract::text).withComments(Contract::comments);
+ * byte[] sent = word.export(client, "lease").join().bytes();
+ * WordFiles.Review review = word.review(client, "lease", returned, sender).join();
+ * }</pre>
+ *
+ * <p>Each call runs on a thread of its own. Do not change its bytes until it is done, and do not wait for it on the thread
+ * of the client. Its future fails with an {@link IllegalArgumentException} that names the cause if the file is no
+ * {@code .docx}, is damaged or encrypted, or exceeds a limit. Nothing has changed then. It fails with a
+ * {@link ServiceException} if the service refuses a request.
+ *
+ * <p>Imports and reviews write in the names of others. So the client must be allowed to edit the text, and must be a
+ * moderator if the comments have {@linkplain Comments#rule their rule}.
+ *
+ * @param <T> the data types in the document
+ */
+public final class WordFiles<T> {
+    /** The media type of the files, for the header {@code Content-Type}. */
+    public static final String MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
+
+    private static final Executor THREADS = task -> Thread.ofPlatform().name("thalweg-word").daemon().start(task);
+    /* The last review of each client and document. The next one waits for it, in case both have the same file. */
+    private static final Map<List<?>, CompletableFuture<?>> REVIEWS = new ConcurrentHashMap<>();
+
+    /** An exported file. */
+    public static final class Export {
+        private final byte[] bytes;
+        private final int point;
+        private final List<Omission> omissions;
+
+        private Export(byte[] bytes, int point, List<Omission> omissions) {
+            this.bytes = bytes;
+            this.point = point;
+            this.omissions = omissions;
+        }
+
+        /** Returns the file, without copying it. The array is empty if the file was written to a stream. */
+        public byte[] bytes() {
+            return bytes;
+        }
+
+        /** Returns the sequence number of the exported state. A review needs the history from there on. */
+        public int point() {
+            return point;
+        }
+
+        /** Returns what the file does not have, or has only in part. */
+        public List<Omission> omissions() {
+            return omissions;
+        }
+    }
+
+    /**
+     * What a returned file has added to the document.
+     *
+     * @param suggestions the number of new suggestions
+     * @param comments    the number of the file's new comments and replies
+     * @param omissions   what was not taken over. The kind {@code decision} tells what the reviewer has accepted, declined,
+     *                    resolved or deleted of the exported suggestions and comments
+     */
+    public record Review(int suggestions, int comments, List<Conflict> conflicts, List<Omission> omissions) {
+        /** Copies the lists. */
+        public Review {
+            conflicts = List.copyOf(conflicts);
+            omissions = List.copyOf(omissions);
+        }
+    }
+
+    /**
+     * A change in a returned file at a place that somebody else has changed since the export.
+     *
+     * @param suggestion its id, or null if nothing could be suggested, for example because the words are gone
+     * @param before     the exported words that it deletes or formats
+     * @param after      the words that the file has in their place
+     */
+    public record Conflict(@Nullable String suggestion, Author author, String before, String after) {}
+
+    private final DocumentType<T> type;
+    private final Settings settings;
+
+    private WordFiles(DocumentType<T> type, Settings settings) {
+        this.type = type;
+        this.settings = settings;
+    }
+
+    /**
+     * Returns the files for a text of some documents, with suggestions and without comments.
+     *
+     * @param text finds the text in a document. It runs on the client's thread
+     */
+    public static <T> WordFiles<T> of(DocumentType<T> type, Function<? super T, SharedString> text) {
+        Objects.requireNonNull(text, "text");
+        return new WordFiles<>(type, new Settings(DocumentType.of(type.schema()), container -> text.apply(type.in(container)),
+                null, name -> new Author("word:" + name, name), true, Template.STANDARD));
+    }
+
+    /**
+     * Returns these files with comments: exports have the threads of the text, and the comments of a file are stored.
+     * To keep your threads private but receive a reviewer's, export without this and review with it.
+     */
+    public WordFiles<T> withComments(Function<? super T, Comments> comments) {
+        Objects.requireNonNull(comments, "comments");
+        return with(container -> comments.apply(type.in(container)), settings.authors(), settings.suggestions(),
+                settings.template());
+    }
+
+    /**
+     * Returns these files with other users for the names in a file. Anybody can enter any name there, so by default the
+     * id is {@code word:} and the name.
+     */
+    public WordFiles<T> withAuthors(Function<String, Author> authors) {
+        return with(settings.comments(), Objects.requireNonNull(authors, "authors"), settings.suggestions(),
+                settings.template());
+    }
+
+    /** Returns these files with exports that lack the pending suggestions. Imports and reviews still make suggestions. */
+    public WordFiles<T> withoutSuggestions() {
+        return with(settings.comments(), settings.authors(), false, settings.template());
+    }
+
+    /**
+     * Returns these files with the styles, page size, margins, headers and footers of a template. Use the same one for an
+     * export and its review.
+     *
+     * @param template a {@code .docx} or {@code .dotx} that you trust. Its text is ignored
+     * @throws IllegalArgumentException if it cannot be read
+     */
+    public WordFiles<T> withStyles(byte[] template) {
+        return with(settings.comments(), settings.authors(), settings.suggestions(), new Template(template));
+    }
+
+    private WordFiles<T> with(@Nullable Function<Container, Comments> comments, Function<String, Author> authors,
+            boolean suggestions, Template template) {
+        return new WordFiles<>(type, new Settings(settings.type(), settings.text(), comments, authors, suggestions, template));
+    }
+
+    /**
+     * Creates a document from a file, or fills the empty text of an existing one. Tracked changes become suggestions, and
+     * pictures become attachments. If the service refuses the content, the document stays empty.
+     *
+     * @return what could not be kept, each thing once; fails with the code 409 if the document already has a text
+     */
+    public CompletableFuture<List<Omission>> create(ThalwegClient client, String id, byte[] file) {
+        return CompletableFuture.supplyAsync(() -> FileImport.run(settings, client, id, file), THREADS);
+    }
+
+    /** Exports the text with all edits that the service has stored. The file has the tracking of changes switched on. */
+    public CompletableFuture<Export> export(ThalwegClient client, String id) {
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        return export(client, id, file).thenApply(done -> new Export(file.toByteArray(), done.point, done.omissions));
+    }
+
+    /**
+     * Like {@link #export(ThalwegClient, String)}, but writes to a stream, so that only one picture is in memory at a time.
+     *
+     * @param out stays open. If it fails, so does the future, with an {@link UncheckedIOException}
+     */
+    public CompletableFuture<Export> export(ThalwegClient client, String id, OutputStream out) {
+        return CompletableFuture.supplyAsync(() -> {
+            try (Draft<Container> document = client.draft(id, settings.type()).join()) {
+                int point = document.sequenceNumber();
+                Snapshot snapshot = settings.snapshot(document, point, settings.suggestions(), settings.comments() != null);
+                return new Export(new byte[0], point,
+                        BodyWriter.write(snapshot, settings.template(), path -> attachment(document, path), out));
+            }
+        }, THREADS);
+    }
+
+    private static byte[] attachment(SharedDocument<?> document, String path) {
+        try {
+            return document.readBlob(new Handle(path)).join();
+        } catch (CompletionException e) {
+            if (Settings.code(e) != 404) {
+                throw e;
+            }
+            return new byte[0];
+        }
+    }
+
+    /**
+     * Adds what a reviewer has changed in an exported file, as one edit. All changes become suggestions, so the text
+     * without suggestions stays as it is. Changes and comments that an earlier upload has added are skipped.
+     *
+     * @param sender becomes the author of the changes that were not tracked
+     * @return also fails with an {@link IllegalArgumentException} if the file is no export of this document, and with the
+     *         code 410 if the history no longer has the point of the export
+     * @throws IllegalArgumentException if the id of the sender is empty
+     */
+    public CompletableFuture<Review> review(ThalwegClient client, String id, byte[] file, Author sender) {
+        return startReview(client, id, file, sender, null);
+    }
+
+    /**
+     * Like {@link #review(ThalwegClient, String, byte[], Author)}, for a file whose properties were removed.
+     *
+     * @param point the {@link Export#point} that you have stored. Never take it from a user: the result can quote the text
+     *              at that point
+     */
+    public CompletableFuture<Review> review(ThalwegClient client, String id, byte[] file, Author sender, int point) {
+        return startReview(client, id, file, sender, point);
+    }
+
+    private CompletableFuture<Review> startReview(ThalwegClient client, String id, byte[] file, Author sender,
+            @Nullable Integer point) {
+        Settings.requireId(sender);
+        List<?> key = List.of(client, id);
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        CompletableFuture<?> previous = REVIEWS.put(key, ended);
+        CompletableFuture<?> turn = previous == null ? CompletableFuture.completedFuture(true) : previous;
+        // A copy, because a cancelled task would not run, and so never let the next one begin.
+        return turn.thenApplyAsync(ready -> new FileReview(settings, client, id, file, sender, point).merge(), THREADS)
+                .whenComplete((review, failure) -> {
+                    REVIEWS.remove(key, ended);
+                    ended.complete(true);
+                }).copy();
+    }
+}

@@ -1,0 +1,142 @@
+package dev.thalweg.richtext.word;
+
+import static dev.thalweg.richtext.word.TestFiles.cell;
+import static dev.thalweg.richtext.word.TestFiles.edited;
+import static dev.thalweg.richtext.word.TestFiles.inRun;
+import static dev.thalweg.richtext.word.TestFiles.replaced;
+import static dev.thalweg.richtext.word.TestFiles.run;
+import static dev.thalweg.richtext.word.TestFiles.tracked;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.richtext.Suggestion;
+import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.word.WordFiles.Conflict;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Merges returned files into texts that have changed meanwhile. */
+class WordReviewTest extends WordFixture {
+    private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
+
+    private byte[] sent(String markdown) {
+        write(markdown);
+        return export();
+    }
+
+    @Test
+    void trackedAndUntrackedChangesArriveOnceEvenIfTheyWereDeclined() {
+        byte[] file = edited(replaced(sent(TEXT), "Rita", "Monday", "Friday"), "thirty", "ninety");
+        write("# Lease\n\n" + TEXT.replace("Keys", "Both keys"));
+        assertThat(review(file)).isEqualTo(new WordFiles.Review(2, 0, List.of(), List.of()));
+        assertThat(suggestions()).containsExactly("word:Rita -Monday +Friday", "sam -thirty +ninety");
+        assertThat(accepted()).isEqualTo("# Lease\n\nBoth keys come on Friday.\n\nPay within ninety days.");
+        assertThat(WORD.review(client, id, file, ADA).join()).isEqualTo(NOTHING);
+        edit(page -> Suggestions.decline(page.text(), Suggestions.list(page.text()).stream().map(Suggestion::id).toList()));
+        assertThat(review(replaced(file, "Rita", "days", "hours")).suggestions()).isOne();
+        assertThat(suggestions()).containsExactly("word:Rita -days +hours");
+    }
+
+    @Test
+    void simultaneousUploadsDoubleNothing() {
+        byte[] file = replaced(sent(TEXT), "Rita", "Monday", "Friday");
+        Stream.of(client, client, service.client("node")).map(each -> WORD.review(each, id, file, SENDER)).toList()
+                .forEach(CompletableFuture::join);
+        assertThat(suggestions()).containsExactly("word:Rita -Monday +Friday");
+    }
+
+    @Test
+    void twoReviewersMergeAndTheirConflictIsReported() {
+        byte[] sent = sent(TEXT);
+        review(replaced(sent, "Rita", "Monday", "Friday"));
+        List<Conflict> conflicts = review(replaced(replaced(sent, "Bo", "Monday", "Sunday"), "Bo", "thirty", "ten")).conflicts();
+        assertThat(suggestions()).containsExactlyInAnyOrder("word:Rita -Monday +Friday", "word:Bo -Monday +Sunday",
+                "word:Bo -thirty +ten");
+        assertThat(conflicts).extracting(Conflict::after).containsExactly("Sunday");
+        CommentThread thread = read(page -> page.comments().threads().getFirst());
+        assertThat(thread.id()).startsWith(conflicts.getFirst().suggestion() + ".");
+        assertThat(thread.comments().getFirst().body()).contains("replaced “Monday” by “Sunday”");
+    }
+
+    @Test
+    void changesOfWordsThatAreGoneAreConflicts() {
+        byte[] file = replaced(replaced(sent(TEXT), "Rita", "Monday", "Friday"), "Rita", "thirty", "ten");
+        write("Keys come on Tuesday.");
+        assertThat(review(file).conflicts()).extracting(Conflict::before).containsExactly("Monday", "thirty");
+        assertThat(accepted()).contains("Friday", "Tuesday", "ten");
+    }
+
+    @Test
+    void aFormatDoesNotReplaceALaterOneInTheBase() {
+        byte[] file = edited(sent("# Lease"), "pStyle w:val=\"Heading1", "pStyle w:val=\"Heading2");
+        write("### Lease");
+        assertThat(review(file).conflicts()).hasSize(1);
+        assertThat(accepted()).isEqualTo("## Lease");
+    }
+
+    @Test
+    void decisionsAreOnlyReportedAndRemovedNamesChangeNothing() {
+        write(TEXT);
+        suggest(TEXT.replace("thirty", "ten"));
+        edit(page -> page.comments().add(page.text(), "Keys", ADA, "How many?"));
+        byte[] sent = export();
+        var review = review(edited(sent, "<w:del .*?</w:del><w:ins [^>]*>(.*?)</w:ins>", "$1", "<w:comment .*</w:comment>", ""));
+        assertThat(describe(review.omissions())).containsExactly("decision: accepted: thirtyten",
+                "decision: deleted the comment: How many?");
+        String signature = "\"Ada\" w:date=\"[^\"]*\"";
+        assertThat(review(edited(sent, signature, "'Author'", signature, "'Author'"))).isEqualTo(NOTHING);
+        assertThat(suggestions()).containsExactly("ada -thirty +ten");
+        assertThat(threads()).hasSize(1);
+    }
+
+    @Test
+    void repliesJoinTheirThreadOnce() {
+        write(TEXT);
+        edit(page -> page.comments().add(page.text(), "Keys", ADA, "How many?"));
+        byte[] file = edited(export(), "</w:comments>", tracked("comment", "Rita", "<w:p w14:paraId='A'>" + run("Two") + "</w:p>") + "$0",
+                "</w15:commentsEx>", "<w15:commentEx w15:paraId='A' w15:paraIdParent='00000001'/>$0");
+        assertThat(review(file).comments()).isOne();
+        assertThat(review(file)).isEqualTo(NOTHING);
+        assertThat(threads()).containsExactly("Keys[ada How many?, word:Rita Two]");
+    }
+
+    @Test
+    void aNewColumnIsOneSuggestion() {
+        byte[] sent = sent("| oak | elm |\n| --- | --- |\n| ash | fir |");
+        review(edited(sent, ">oak.*?</w:tc>", "$0" + cell("", "yew"), ">ash.*?</w:tc>", "$0" + cell("", "box")));
+        assertThat(suggestions()).hasSize(1);
+        assertThat(accepted()).isEqualToIgnoringWhitespace("| oak | yew | elm |\n| --- | --- | --- |\n| ash | box | fir |");
+    }
+
+    @Test
+    void aNewPictureBecomesAnAttachment() {
+        Map<String, String> parts = TestFiles.parts(edited(sent(TEXT), "Monday",
+                "$0" + inRun("<w:r><w:drawing><blip r:embed='new'/></w:drawing></w:r>"), "</Relationships>",
+                "<Relationship Id='new' Type='image' Target='/new.gif'/>$0"));
+        parts.put("new.gif", TestFiles.GIF);
+        assertThat(review(TestFiles.zip(parts)).suggestions()).isOne();
+        assertThat(accepted()).contains("Monday![](/_blobs/");
+    }
+
+    @Test
+    void alteredPropertiesRevealNothing() {
+        write("Our lowest price is 900.");
+        int secret = WORD.export(client, id).join().point();
+        write(TEXT);
+        WordFiles.Export export = WORD.export(client, id).join();
+        for (int point : List.of(secret, 99_999)) {
+            assertThatThrownBy(() -> review(edited(export.bytes(), "(ThalwegPoint\"><vt:lpwstr)>\\d+", "$1>" + point)))
+                    .hasRootCauseMessage("the properties of the file do not match the document at the point " + point);
+        }
+        assertThatThrownBy(() -> review(edited(export.bytes(), ">lease<", ">other<"))).hasMessageContaining("another document");
+        byte[] cleaned = edited(export.bytes(), "<property .*</property>", "", "Monday", "Friday");
+        assertThatThrownBy(() -> review(cleaned)).hasMessageContaining("properties were removed");
+        assertThat(suggestions()).isEmpty();
+        WORD.review(client, id, cleaned, SENDER, export.point()).join();
+        assertThat(suggestions()).containsExactly("sam -Monday +Friday");
+    }
+}
