@@ -161,7 +161,10 @@ final class BodyWriter {
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");
         int indent = Math.min(Numbering.LEVELS, levels + quotes + Attributes.integer(values, "indent", 0));
-        if (!item && indent > (style.equals("Quote") ? 1 : 0)) {
+        if (item && quotes > 0) {
+            int hanging = BlockMarkers.INDENT / 2;
+            properties.append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT - hanging, "w:hanging", hanging));
+        } else if (!item && indent > (style.equals("Quote") ? 1 : 0)) {
             properties.append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT));
         }
         String align = Attributes.string(values, "textAlign",

@@ -61,7 +61,8 @@ final class PictureWriter {
         String description = Xml.element("wp:docPr", click, "id", 1_000 + count, "name", name, "descr",
                 Attributes.string(image, "alt", ""), "title", Attributes.string(image, "title", ""));
         return """
-                <w:drawing><wp:inline><wp:extent cx="%1$s" cy="%2$s"/>%3$s<a:graphic xmlns:a="%4$smain">\
+                <w:drawing><wp:inline distT="0" distB="0" distL="0" distR="0">\
+                <wp:extent cx="%1$s" cy="%2$s"/>%3$s<a:graphic xmlns:a="%4$smain">\
                 <a:graphicData uri="%4$spicture"><pic:pic xmlns:pic="%4$spicture"><pic:nvPicPr>\
                 <pic:cNvPr id="0" name="%5$s"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="%6$s"/>\
                 <a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm><a:off x="0" y="0"/>\
