@@ -97,7 +97,8 @@ final class SyncExchange {
         comparing = from != null;
         knowledge.service = first ? null : knowledge.service;
         request(first ? request.with("compare", JsonValue.of(true)) : request, (json, reply, listeners) -> {
-            Map<String, Integer> again = first ? client.digest.compareFrom(known, json, reply, knowledge.compared) : null;
+            Map<String, Integer> again = first ? client.digest.compareFrom(known, json, reply, knowledge.compared)
+                    : null;
             if (again != null) {
                 pullFully(since, false, again);
             } else if (!receive(reply, listeners)) {
@@ -115,7 +116,8 @@ final class SyncExchange {
 
     private void pullRecent() {
         Map<String, Integer> known = new HashMap<>(knowledge.recent);
-        request(SyncJson.pull(document.kind(), known, client.pullSize).with("position", JsonValue.of(knowledge.position))
+        request(SyncJson.pull(document.kind(), known, client.pullSize)
+                .with("position", JsonValue.of(knowledge.position))
                 .with("digest", JsonValue.of(client.digest.of(knowledge.hubVersion))), (json, reply, listeners) -> {
                     if (position(json) < 0) {
                         pullFully(knowledge.connection, true, null);

@@ -106,7 +106,8 @@ final class StoredChecks {
         item.insertedAfter = author.restore() == null ? item.insertedAfter : author.restore().seen;
         if (author.restore() != null && entry.isCard()) {
             // It has reverted what was stored in the removed card, and was about to return with a move or undo.
-            oracle.touched(author.restore().point, author.restore().seen, (each, other) -> true).stream().map(oracle::item)
+            oracle.touched(author.restore().point, author.restore().seen, (each, other) -> true).stream()
+                    .map(oracle::item)
                     .filter(inner -> inner != null && item.name.equals(inner.movedWith))
                     .forEach(inner -> inner.missing = Excuse.REVERTED);
         }
