@@ -26,6 +26,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A release adds a tree with an initial value to a document that exists. */
 class InitialValueTest {
@@ -220,17 +222,41 @@ class InitialValueTest {
         assertThat(value(writer)).isEqualTo(stored());
     }
 
-    @Test
-    void aRestoreOfAVersionBeforeTheFirstEditReportsTheTree() throws Exception {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRestoreOfAVersionBeforeTheFirstEditGivesTheInitialValue(boolean beforeThePart) throws Exception {
         var writer = open(service.client("Ben"), SECOND);
         synced(List.of(writer));
-        int before = writer.sequenceNumber();
+        int before = beforeThePart ? 0 : writer.sequenceNumber();
+        Review initial = value(writer);
+        writer.edit(tree -> tree.root().set("state", "approved"));
+        add(writer, "fix");
+        synced(List.of(writer));
+        var offline = open(service.client("Cy"), SECOND);
+        offline.disconnect();
+        add(offline, "call");
+
+        assertThat(get(service.client("Ben").restore("d", before)).omitted()).isEmpty();
+        assertThat(stored()).isEqualTo(initial);
+        offline.connect();
+        synced(List.of(offline, writer));
+        assertThat(stored().actions()).containsExactly("page", "call");
+        assertThat(writer.undo()).isTrue();
+        synced(List.of(writer));
+        assertThat(stored().state()).isEqualTo("approved");
+    }
+
+    @Test
+    void aRestoreReportsATreeThatWasInitializedExplicitly() throws Exception {
+        var writer = open(service.client("Ben"), SECOND);
+        Review first = new Review("r", "done", List.of());
+        writer.edit(tree -> tree.initialize(first));
         add(writer, "fix");
         synced(List.of(writer));
 
-        assertThat(get(service.client("Ada").restore("d", before)).omitted()).singleElement().asString()
-                .startsWith("review: the tree");
-        assertThat(stored().actions()).containsExactly("page", "fix");
+        assertThat(get(service.client("Ada").restore("d", 0)).omitted()).singleElement().asString()
+                .startsWith("review: the initialization of the tree");
+        assertThat(stored()).isEqualTo(first);
     }
 
     @Test

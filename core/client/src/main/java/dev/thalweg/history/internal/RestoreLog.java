@@ -15,17 +15,31 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
     private static final String DELETED = "the operations since the point have been deleted";
 
     private final Replay<X> replay;
+    private final Replica earlier;
     private final int point;
+    private boolean begun;
     private @Nullable Replica follower;
     private Lineage lineage = Lineage.empty();
 
     /** Follows what is stored now, so that little is left to do while other restores wait. */
     RestoreLog(Replay<X> replay, Replica earlier) throws X, HistoryException {
         this.replay = replay;
+        this.earlier = earlier;
         point = earlier.sequenceNumber();
-        if (!Lineage.isNeeded(earlier.container())) {
+        if (Lineage.isNeeded(earlier.container())) {
+            require();
+            if (follower != null) {
+                var unused = follow(replay.source().head());
+            }
+        }
+    }
+
+    @Override
+    public void require() throws X, HistoryException {
+        if (begun) {
             return;
         }
+        begun = true;
         try {
             if (point < replay.source().oldest()) {
                 giveUp(DELETED);
@@ -39,7 +53,6 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
         } catch (ProtocolException e) {
             throw Replay.unreadable(e);
         }
-        var unused = follow(replay.source().head());
     }
 
     @Override

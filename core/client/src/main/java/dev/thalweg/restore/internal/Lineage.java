@@ -34,6 +34,7 @@ public final class Lineage {
     private final Map<SharedObject<?, ?>, List<Survivors>> sequences = new HashMap<>();
     private final @Nullable String unknownBecause;
     private final boolean comparesOnly;
+    private @Nullable FirstContents firstContents;
 
     private Lineage(@Nullable String unknownBecause, boolean comparesOnly) {
         this.unknownBecause = unknownBecause;
@@ -71,6 +72,9 @@ public final class Lineage {
                 lineage.watch(object, following.object());
             }
         }
+        FirstContents firsts = new FirstContents(follower.container(), lineage::watch);
+        follower.observe(firsts);
+        lineage.firstContents = firsts;
         return lineage;
     }
 
@@ -81,6 +85,11 @@ public final class Lineage {
         } else if (ChannelDriver.positional(following) instanceof Survivors.Source source) {
             sequences.put(earlier, source.sequences().stream().map(Survivors::new).toList());
         }
+    }
+
+    /** Returns the content with which the tree at a path has been initialized since the earlier state, or null. */
+    FirstContents.@Nullable First firstContent(String path) {
+        return firstContents == null ? null : firstContents.at(path);
     }
 
     /** Returns why the log could not be followed, or null. */

@@ -9,6 +9,7 @@ import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
@@ -39,6 +40,9 @@ public final class Restorer {
     public interface Log {
         /** Returns what has become of the earlier state up to a sequence number. An exception ends the restore. */
         Lineage follow(int sequenceNumber) throws Exception;
+
+        /** Called before that if the present state needs the messages: a tree may have been added since. */
+        default void require() throws Exception {}
 
         /** Returns whether such an exception says that the earlier state has been deleted. */
         default boolean isGone(Exception failure) {
@@ -209,6 +213,9 @@ public final class Restorer {
         cancelled = false;
         cancellations.clear();
         try {
+            if (container.initialObjects().values().stream().anyMatch(part -> part instanceof SharedTree)) {
+                request.log().require();
+            }
             Lineage lineage = request.log().follow(sequenceNumber);
             Set<String> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
             all.addAll(container.runTransaction(

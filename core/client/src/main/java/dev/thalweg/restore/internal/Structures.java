@@ -19,6 +19,7 @@ import dev.thalweg.dds.ormap.OrMapMode;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
@@ -171,7 +172,7 @@ final class Structures {
         return false;
     }
 
-    private static SharedObject<?, ?> empty(SharedObject<?, ?> like) {
+    static SharedObject<?, ?> empty(SharedObject<?, ?> like) {
         return like.type().create(like.id(), "00000000-0000-4000-8000-000000000000");
     }
 
@@ -336,8 +337,22 @@ final class Structures {
                 case SharedString string ->
                         StringRestore.apply((SharedString) then, string, known, this, this::isAnchors);
                 case SharedMatrix matrix -> MatrixRestore.apply((SharedMatrix) then, matrix, known, this);
-                case SharedTree tree -> TreeRestore.apply((SharedTree) then, tree, known, this);
+                case SharedTree tree -> editTree((SharedTree) then, tree, known);
                 default -> leave();
+            }
+        }
+
+        private void editTree(SharedTree earlierTree, SharedTree tree, Lineage known) {
+            FirstContents.First first = lineage.firstContent(present.path(tree));
+            // Without an edit, the content need not be an initial value, so the tree becomes empty if it can.
+            if (first == null || earlierTree.initialized()
+                    || !first.withEdit() && tree.schema().root().kind() == FieldSchema.Kind.OPTIONAL) {
+                TreeRestore.apply(earlierTree, tree, known, this);
+                return;
+            }
+            TreeRestore.apply(first.copy(), tree, lineage, this);
+            if (!first.withEdit()) {
+                omit("the initialization of the tree, whose schema requires content. It has its first content again");
             }
         }
 

@@ -217,6 +217,17 @@ public final class TreeKernel
         timeline.showTrunk(timeline.end());
     }
 
+    /** Runs a task for which the nodes show all sequenced commits, also in the middle of a batch. It must not edit. */
+    public void readSequenced(Runnable reader) {
+        showTrunk();
+        settled = true;
+        try {
+            reader.run();
+        } finally {
+            settled = false;
+        }
+    }
+
     /** Returns the stored schema. */
     public TreeSchema schema() {
         settle();
