@@ -88,7 +88,9 @@ final class DraftMerge {
                 joined.reference = batch.reference;
             }
         }
+        int bytes = 0;
         for (PendingOp operation : operations) {
+            bytes += container.submissions.bytesInBatch(operation.knownText());
             if (operation instanceof PendingOp.Edit edit) {
                 edited.add(edit.owner());
             }
@@ -96,7 +98,7 @@ final class DraftMerge {
         if (!operations.isEmpty()) {
             pending.add(joined);
         }
-        return joined.bytes();
+        return bytes;
     }
 
     private boolean running() {

@@ -23,6 +23,9 @@ record OutboundMessage(
     /** The maximum size of a message without its contents, in characters. */
     static final int ENVELOPE = 256;
 
+    /** The size of a member of a group without its contents and metadata: <code>{"contents":},</code>. */
+    static final int GROUP_MEMBER = 14;
+
     /**
      * The messages of a batch.
      *

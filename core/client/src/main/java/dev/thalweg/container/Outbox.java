@@ -34,7 +34,7 @@ final class Outbox {
         turn.forEach(visitor::on);
     }
 
-    /** Returns the maximum number of bytes necessary to send them. */
+    /** Returns their size during a transaction, see {@link Submissions#bytesInBatch}. */
     int bytes() {
         return bytes;
     }
@@ -61,7 +61,9 @@ final class Outbox {
 
     void add(PendingOp operation) {
         turn.add(operation);
-        bytes += bytes(operation);
+        if (depth > 0) {
+            bytes += submissions.bytesInBatch(operation.knownText());
+        }
         if (!scheduled && depth == 0) {
             scheduled = true;
             timers.afterTurn(() -> {
@@ -126,7 +128,7 @@ final class Outbox {
         }
         List<PendingOp> tail = part(turn, from, turn.size());
         turn = part(turn, 0, from);
-        tail.forEach(operation -> bytes -= bytes(operation));
+        tail.forEach(operation -> bytes -= submissions.bytesInBatch(operation.knownText()));
         return tail;
     }
 

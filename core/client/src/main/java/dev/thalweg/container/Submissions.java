@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.bytes.Utf8;
 import dev.thalweg.container.internal.BatchOrder;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.dds.ChannelDriver;
@@ -23,8 +24,8 @@ final class Submissions implements BatchOrder {
     static final int MAX_BATCH_BYTES = 716_800;
 
     /**
-     * The maximum size of a batch before its compression: half of what clients decompress, because the size is an
-     * estimate.
+     * The maximum size of a batch before its compression: half of what clients decompress, because a batch can grow
+     * when it is resubmitted.
      */
     private static final int MAX_PACKED_BYTES = OpCompressor.MAX_UNPACKED / 2;
 
@@ -107,13 +108,20 @@ final class Submissions implements BatchOrder {
             throw new EditTooLarge("the operation needs a message of " + OutboundMessage.bytes(envelope)
                     + " bytes, but the limit is " + limit);
         }
-        if (outbox.inBatch() && outbox.bytes() + most > limit) {
-            throw new EditTooLarge("the batch needs " + (outbox.bytes() + most)
-                    + " bytes with this operation, but the limit is " + limit);
+        int total = outbox.inBatch() ? outbox.bytes() + bytesInBatch(envelope) : 0;
+        if (total > limit) {
+            throw new EditTooLarge("the batch needs " + total + " bytes with this operation, but the limit is " + limit);
         }
     }
 
-    /** Returns the maximum size of a batch, as estimated by {@link Outbox#bytes}. */
+    /** Returns what an operation adds to the size of a batch. In a compressed group, it is neither escaped nor a message. */
+    int bytesInBatch(String envelope) {
+        return canCompress() && container.parts.metadata.allowed().grouping()
+                ? Utf8.length(envelope) + OutboundMessage.GROUP_MEMBER
+                : Outbox.bytes(envelope);
+    }
+
+    /** Returns the maximum size of a batch, as counted by {@link #bytesInBatch}. */
     int maxBatchBytes() {
         return canCompress() ? MAX_PACKED_BYTES : MAX_BATCH_BYTES;
     }

@@ -162,7 +162,7 @@ class BatchTest {
         Peer a = rig.create();
         assertThatThrownBy(() -> a.container.runTransaction(() -> {
             for (int i = 0; i < 40; i++) {
-                a.gauges().set("k" + i, JsonValue.of("x".repeat(300_000)));
+                a.gauges().set("k" + i, JsonValue.of("\u20ac".repeat(300_000)));
             }
         })).isInstanceOf(IllegalArgumentException.class).hasMessageContaining("33554432");
         rig.service.settle();

@@ -276,10 +276,10 @@ class DraftMergeTest {
     @Test
     void aDraftThatIsTooLargeIsNotSplit() {
         open();
-        JsonValue megabyte = JsonValue.of("m".repeat(1 << 20));
+        JsonValue large = JsonValue.of("m".repeat(3 << 20));
         for (int i = 0; i < 11; i++) {
             String key = "survey " + i;
-            draft.container.runTransaction(() -> draft.gauges().set(key, megabyte));
+            draft.container.runTransaction(() -> draft.gauges().set(key, large));
         }
         assertThat(merge(false).requireFailure().code()).isEqualTo(413);
         assertThat(rig.operations()).isEmpty();

@@ -438,7 +438,7 @@ class UndoTest {
         });
         service.settle();
         // The histories exist, and the other client's write is on top.
-        JsonValue large = JsonValue.of("x".repeat(9 << 20));
+        JsonValue large = JsonValue.of("x".repeat(17 << 20));
         for (String key : List.of("a", "b")) {
             author.object("map", SharedMap.TYPE).set(key, large);
             author.flush();

@@ -212,9 +212,9 @@ class RestoreOrderTest {
 
     @Test
     void anEditThatIsTooLargeChangesNothing() {
-        // A transaction counts three bytes for each character, and may have 32 MB.
+        // Each of these characters has three bytes, and a transaction may have 32 MB.
         for (int i = 0; i < 2; i++) {
-            text.insertText(0, "x".repeat(6_000_000));
+            text.insertText(0, "\u20ac".repeat(6_000_000));
             ada.flush();
         }
         int large = document.point();
