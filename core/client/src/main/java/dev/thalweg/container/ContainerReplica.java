@@ -317,15 +317,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
                 switch (content) {
                     case MessageDecoder.Content.Envelopes several -> {
                         marks = several.marks();
-                        for (MessageDecoder.Envelope envelope : several.envelopes()) {
-                            Operation operation = operation(envelope, message.sequenceNumber(), clientId);
-                            operations.add(operation);
-                            problem = worse(problem, copies.check(operation, message.referenceSequenceNumber()));
-                            missesCopy |= copies.missesCopy(operation, message.referenceSequenceNumber(),
-                                    isOvertaken(marks));
-                            String removed = garbage.refusal(operation);
-                            problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
-                        }
+                        add(several, message, clientId);
                     }
                     case MessageDecoder.Content.Undecodable packed -> {
                         marks = packed.marks();
@@ -343,6 +335,21 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             }
             if (open || chunks.left(clientId) > 0) {
                 throw new ProtocolException("the batch is incomplete");
+            }
+        }
+
+        private void add(MessageDecoder.Content.Envelopes several, SequencedMessage message, String clientId) {
+            int reference = message.referenceSequenceNumber();
+            int from = operations.size();
+            several.envelopes().forEach(each -> operations.add(operation(each, message.sequenceNumber(), clientId)));
+            // A batch with a message for each operation would be read again for each of them.
+            Predicate<String> apart = from == 0 ? copies.apart(operations, reference) : path -> false;
+            for (int i = from; i < operations.size(); i++) {
+                Operation operation = operations.get(i);
+                problem = worse(problem, copies.check(operation, reference, apart));
+                missesCopy |= copies.missesCopy(operation, reference, isOvertaken(several.marks()), apart);
+                String removed = garbage.refusal(operation);
+                problem = removed == null ? problem : worse(problem, new Problem(Kind.REMOVED, removed));
             }
         }
 

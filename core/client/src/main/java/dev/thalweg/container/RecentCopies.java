@@ -9,13 +9,18 @@ import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.Original;
+import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,9 +36,10 @@ final class RecentCopies {
      * @param key     the key that it writes in a map, or null
      * @param removes whether it removes elements in a tree
      * @param divides whether it inserts a marker, such as the start of a block
+     * @param located whether it edits positions of a sequence, and belongs to no restore
      */
     private record Edit(String path, String clientId, int sequenceNumber, int reference, boolean bringsBack,
-            int removal, boolean isCopy, @Nullable JsonValue key, boolean removes, boolean divides) {}
+            int removal, boolean isCopy, @Nullable JsonValue key, boolean removes, boolean divides, boolean located) {}
 
     private final Container container;
     private final int loadedAt;
@@ -70,7 +76,8 @@ final class RecentCopies {
                 bringsBack(operation, names) || mayMoveRemoved(operation, context.referenceSequenceNumber()),
                 restoresTree(operation) ? Integer.MAX_VALUE : removal(names),
                 !names.isEmpty() && names.stream().anyMatch(Original::isCopy), key(operation),
-                contents != null && has(contents.get("changeset"), "remove"), insertsMarker(contents));
+                contents != null && has(contents.get("changeset"), "remove"), insertsMarker(contents),
+                contents != null && (contents.has("pos1") || contents.has("ops")) && !restores(operation));
         if (edit != null && !edit.equals(edits.peekLast())) {
             edits.add(edit);
             if (edit.removal > 0) {
@@ -79,9 +86,40 @@ final class RecentCopies {
         }
     }
 
+    /**
+     * Returns a test for whether the first operations of a batch are {@linkplain PositionalKernel#isApart apart} from the
+     * concurrent edits of the structure at a path. Otherwise, one user's repeated undo would keep out all slower users.
+     */
+    Predicate<String> apart(List<Operation> batch, int reference) {
+        Map<String, Boolean> known = new HashMap<>();
+        return path -> known.computeIfAbsent(path, same -> isApart(path, batch, reference));
+    }
+
+    private boolean isApart(String path, List<Operation> batch, int reference) {
+        Channel channel = container.stores.resolve(path);
+        PositionalKernel kernel = channel == null || channel.quarantine() != null ? null
+                : ChannelDriver.positional(channel.object());
+        if (kernel == null || reference < loadedAt || restores(batch.get(0))) {
+            return false;
+        }
+        List<JsonValue> contents = new ArrayList<>();
+        for (Operation operation : batch) {
+            JsonObject edit = operation.edit();
+            if (edit != null && path.equals(operation.path())) {
+                contents.add(edit);
+            }
+        }
+        try {
+            return kernel.isApart(contents, batch.get(0).clientId(), reference);
+        } catch (ProtocolException e) {
+            // It is rejected when it is applied.
+            return false;
+        }
+    }
+
     /** Returns why an operation must be rebased before it is stored, or null. */
     @Nullable
-    Problem check(Operation operation, int reference) {
+    Problem check(Operation operation, int reference, Predicate<String> apart) {
         List<Original> names = names(operation.edit());
         if (!bringsBack(operation, names)) {
             return null;
@@ -103,7 +141,8 @@ final class RecentCopies {
             boolean conflicts = key == null
                     ? edit.bringsBack || edit.reference < removal || misses(edit, unnamed) || encloses && edit.divides
                     : edit.key == null || edit.key.equals(key);
-            if (conflicts && edit.path.equals(path) && !edit.clientId.equals(operation.clientId())) {
+            if (conflicts && edit.path.equals(path) && !edit.clientId.equals(operation.clientId())
+                    && !(edit.located && apart.test(edit.path))) {
                 return OUTDATED;
             }
         }
@@ -129,14 +168,14 @@ final class RecentCopies {
     }
 
     /** Returns whether an operation may have been made before a removal, and lacks the copy that another has inserted. */
-    boolean missesCopy(Operation operation, int reference, boolean overtaken) {
+    boolean missesCopy(Operation operation, int reference, boolean overtaken, Predicate<String> apart) {
         for (Iterator<Edit> older = copies.descendingIterator(); older.hasNext();) {
             Edit edit = older.next();
             if (edit.sequenceNumber <= reference) {
                 break;
             }
             if ((edit.removal > reference || overtaken && edit.isCopy) && edit.path.equals(operation.path())
-                    && !edit.clientId.equals(operation.clientId())) {
+                    && !edit.clientId.equals(operation.clientId()) && !(edit.located && apart.test(edit.path))) {
                 return true;
             }
         }

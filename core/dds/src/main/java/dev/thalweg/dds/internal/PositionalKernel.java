@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,6 +49,14 @@ public interface PositionalKernel {
      * resubmitted, and the service may reject the removal.
      */
     default void keepHiddenEdits() {}
+
+    /**
+     * Returns whether it is certain that the operations of a batch are far from all that other clients have removed or
+     * brought back concurrently, and that the content which they bring back is far from all concurrent edits.
+     */
+    default boolean isApart(List<JsonValue> batch, String clientId, int reference) throws ProtocolException {
+        return false;
+    }
 
     /** Notes the present state for {@link #translationFrom}. */
     default void mark() {}

@@ -13,6 +13,7 @@ import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.dds.sequence.internal.ConcurrentEdits;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.OrderedEvents;
 import dev.thalweg.dds.sequence.internal.Reordering;
@@ -116,6 +117,20 @@ final class MatrixKernel
     @Override
     public void keepHiddenEdits() {
         stored = true;
+    }
+
+    /** {@inheritDoc} Only writes can be: an edit of a row crosses all columns. */
+    @Override
+    public boolean isApart(List<JsonValue> batch, String clientId, int reference) throws ProtocolException {
+        ConcurrentEdits ofRows = new ConcurrentEdits(rows.sequence, clientId, reference, List.of());
+        ConcurrentEdits ofColumns = new ConcurrentEdits(columns.sequence, clientId, reference, List.of());
+        for (JsonValue contents : batch) {
+            MatrixOperation operation = read(contents);
+            if (operation.axis != null || ofRows.isNear(operation.row) || ofColumns.isNear(operation.column)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     @Override

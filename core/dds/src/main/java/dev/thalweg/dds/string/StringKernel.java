@@ -13,6 +13,7 @@ import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.dds.sequence.internal.ConcurrentEdits;
 import dev.thalweg.dds.sequence.internal.History;
 import dev.thalweg.dds.sequence.internal.Inspector;
 import dev.thalweg.dds.sequence.internal.Reconciliation;
@@ -111,6 +112,30 @@ final class StringKernel
         boolean changed = Reconciliation.run(sequence);
         var unused = events.end(false);
         return new Reconciled<>(changed, events::take);
+    }
+
+    @Override
+    public boolean isApart(List<JsonValue> batch, String clientId, int reference) throws ProtocolException {
+        List<StringOperation> operations = new ArrayList<>();
+        List<SequenceEdit> edits = new ArrayList<>();
+        for (JsonValue contents : batch) {
+            StringOperation operation = decode(contents);
+            operations.add(operation);
+            edits.addAll(operation.edits);
+        }
+        ConcurrentEdits others = new ConcurrentEdits(sequence, clientId, reference, edits);
+        for (StringOperation operation : operations) {
+            IntervalEdit interval = operation.interval;
+            if (operation.relative != null || others.meets(operation.edits)
+                    || interval != null && (isNear(others, interval.start()) || isNear(others, interval.end()))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static boolean isNear(ConcurrentEdits others, IntervalEdit.@Nullable Endpoint end) {
+        return end != null && others.isNear(end.position());
     }
 
     @Override
