@@ -160,7 +160,8 @@ public final class UndoRedoStackManager {
 
     /**
      * Records this client's edits of a tree, except for changes of its schema. An undo skips the fields and keys
-     * whose values others have replaced or edited, but puts a node back even if others have moved it since.
+     * whose values others have replaced or edited, and the moves whose source has been removed. It puts a node back even if
+     * others have moved it since.
      */
     public Subscription track(SharedTree tree) {
         TreeTracker tracker = new TreeTracker(this, tree);

@@ -7,6 +7,7 @@ import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -199,6 +200,7 @@ public final class Editor {
                 returning.add(inverse.node());
             }
         }
+        Set<Node> endangered = yields ? boundForRemoved(steps) : new HashSet<>();
         for (boolean again = true; again;) {
             back(0, 0, 0, 0, 0);
             for (Inverse inverse : steps) {
@@ -238,9 +240,43 @@ public final class Editor {
                     apply(new Step(Step.DETACH, node, null, revision.fresh()));
                 }
             }
-            again = possible.size() < steps.size();
+            // The same undo may have brought back the destination.
+            List<Node> hidden = new ArrayList<>(endangered);
+            hidden.removeIf(forest::inDocument);
+            if (!hidden.isEmpty()) {
+                hidden.forEach(endangered::remove);
+                keepInPlace(hidden, possible);
+                edit.yielded();
+            }
+            again = !hidden.isEmpty() || possible.size() < steps.size();
             steps = possible;
         }
+    }
+
+    /* Returns the nodes of the document that would move into an array which is removed. */
+    private Set<Node> boundForRemoved(List<Inverse> steps) {
+        Set<Node> nodes = new HashSet<>();
+        for (Inverse inverse : steps) {
+            if (inverse.node() != null && inverse.place() instanceof Cell cell && !forest.inDocument(cell.owner)
+                    && forest.inDocument(inverse.node())) {
+                nodes.add(inverse.node());
+            }
+        }
+        return nodes;
+    }
+
+    /* Takes back all steps, and leaves out those that move some nodes or remove what contains them. */
+    private void keepInPlace(List<Node> nodes, List<Inverse> steps) {
+        back(0, 0, 0, 0, 0);
+        Set<@Nullable Node> staying = new HashSet<>(nodes);
+        Set<@Nullable Node> around = new HashSet<>();
+        for (Node node : nodes) {
+            Node above = node.above();
+            while (above != null && around.add(above)) {
+                above = above.above();
+            }
+        }
+        steps.removeIf(step -> staying.contains(step.node()) || step.place() == null && around.contains(step.node()));
     }
 
     /*
