@@ -720,6 +720,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /**
      * Closes the document permanently. Pending edits are sent before, for at most five seconds and not while disconnected. All
      * promises that are pending then reject. With a store, it rejects if neither the store nor the service has all edits.
+     * Without one, it resolves and logs a warning if edits are left; wait for {@link synced} to be sure of them.
      */
     close(): Promise<void>;
     /** @deprecated Use {@link close}. This method does not send pending edits. */

@@ -122,6 +122,18 @@ assert.throws(() => other.resume("Ada"), /client of this service/);
 assert.throws(() => other.client({ name: "Ada" }), /with an id/);
 console.log("refused");
 
+const { warn } = console;
+for (const offline of [false, true]) {
+    const warnings = [];
+    const order = await ada.open("order", schema);
+    console.warn = (message) => warnings.push(message);
+    if (offline) order.disconnect();
+    order.initialObjects.votes.increment(1);
+    await order.close();
+    assert.match(warnings.join(), offline ? /last edits of document order may be lost/ : /^$/);
+}
+console.warn = warn;
+
 other.close();
 service.pause(bob);
 his.initialObjects.votes.increment(1);

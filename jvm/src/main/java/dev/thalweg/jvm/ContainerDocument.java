@@ -296,6 +296,10 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
                     answer.succeeded(null);
                 }
             }
+            case ContainerEvent.ReconnectScheduled retry when retry.reason().code() == GONE ->
+                    SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
+                            "document {0} cannot be loaded again; it keeps its edits and goes on trying: {1}", id(),
+                            retry.reason().message());
             // A missing part may have been added, which can be edited now.
             case ContainerEvent.ChannelAttached attached -> changed();
             case ContainerEvent.Closed closed -> {

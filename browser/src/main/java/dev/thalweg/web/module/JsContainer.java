@@ -39,6 +39,7 @@ import org.teavm.jso.core.JSPromise;
 public class JsContainer {
     static final double CLOSE_MILLIS = 5_000;
     private static final String CHANGED = "changed";
+    private static final int GONE = 410;
 
     final PendingWrites writes;
     @Nullable
@@ -79,6 +80,10 @@ public class JsContainer {
                 if (store == null && !left) {
                     unsent.add(container.unsentEdits(), refusals);
                 }
+            } else if (event instanceof ContainerEvent.ReconnectScheduled retry && retry.reason().code() == GONE) {
+                JsStore.warn("document " + container.documentId()
+                        + " cannot be loaded again; it keeps its edits and goes on trying: "
+                        + retry.reason().message());
             }
         });
         Subscription unusedRejections = container.onRejectedEdit(edit -> {
@@ -256,10 +261,17 @@ public class JsContainer {
 
     /** Runs a task when closing need not wait for pending edits any longer. */
     void awaitEdits(Runnable finish) {
-        if (offline) {
+        Runnable warnAndFinish = () -> {
+            if (store == null && !container.disposed() && container.pendingCount() > 0) {
+                JsStore.warn("The last edits of document " + container.documentId()
+                        + " may be lost: it was closed before the service had acknowledged them");
+            }
             finish.run();
+        };
+        if (offline) {
+            warnAndFinish.run();
         } else {
-            writes.awaitEdits(platform.timers(), CLOSE_MILLIS, finish);
+            writes.awaitEdits(platform.timers(), CLOSE_MILLIS, warnAndFinish);
         }
     }
 

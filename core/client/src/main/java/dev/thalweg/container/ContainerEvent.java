@@ -24,10 +24,10 @@ public sealed interface ContainerEvent {
                 ContainerEvent {}
 
     /**
-     * A reconnect has been scheduled.
+     * A reconnect has been scheduled, or another attempt to {@linkplain Container#replaceWhenOutdated load the document}.
      *
      * @param delayMillis the delay in milliseconds
-     * @param reason      why the last connection was closed
+     * @param reason      why the last connection was closed, or the last attempt has failed
      */
     record ReconnectScheduled(double delayMillis, Failure reason) implements ContainerEvent {}
 

@@ -77,8 +77,10 @@ final class Replacing {
                     public void failed(Failure failure) {
                         // A newer summary has overtaken the last attempt, perhaps after others that found no network.
                         if ((failure.retryable() || failure.code() == Connection.GONE) && !previous.disposed()) {
-                            later(Math.max(failure.retryAfterMillis(), previous.services.options()
-                                    .maximumBackoffMillis()));
+                            double delay = Math.max(failure.retryAfterMillis(),
+                                    previous.services.options().maximumBackoffMillis());
+                            later(delay);
+                            previous.events.tell(new ContainerEvent.ReconnectScheduled(delay, failure));
                         } else {
                             previous.connection.close(failure);
                         }
@@ -110,6 +112,10 @@ final class Replacing {
             previous.connection.close(closed.failure());
         }
         advance();
+        if (closed.failure().code() == Connection.GONE && !previous.disposed()) {
+            previous.events.tell(new ContainerEvent.ReconnectScheduled(
+                    previous.services.options().maximumBackoffMillis(), closed.failure()));
+        }
     }
 
     /* Returns whether a copy of the store has sent a pending batch meanwhile. */

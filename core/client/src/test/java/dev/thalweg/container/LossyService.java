@@ -26,6 +26,8 @@ final class LossyService {
     int pageSize = Integer.MAX_VALUE;
     /** The last sequence number that was deleted from the record. */
     int deleted;
+    /** Whether each request for recorded messages fails with 410. */
+    boolean gone;
     /** The messages in the log tail of the latest summary. */
     List<SequencedMessage> logTail = List.of();
     /** If this is set, connections are opened only when their task in the list is run. */
@@ -78,6 +80,10 @@ final class LossyService {
                     @Override
                     public void succeeded(List<SequencedMessage> page) {
                         open--;
+                        if (gone) {
+                            outcome.failed(Failure.permanent(410, "the messages are gone"));
+                            return;
+                        }
                         List<SequencedMessage> kept = page.stream()
                                 .filter(message -> message.sequenceNumber() > deleted).toList();
                         outcome.succeeded(kept.subList(0, Math.min(pageSize, kept.size())));

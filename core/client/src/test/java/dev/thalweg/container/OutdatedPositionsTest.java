@@ -70,6 +70,31 @@ class OutdatedPositionsTest {
         return replacements.get(0).unsent();
     }
 
+    @Test
+    void failedLoadsAreReportedAndKeepTheEdits() {
+        List<Integer> codes = new ArrayList<>();
+        ada.subscribe(event -> {
+            if (event instanceof ContainerEvent.ReconnectScheduled retry) {
+                codes.add(retry.reason().code());
+            }
+        });
+        link.cut();
+        text(ada).insertText(3, "!");
+        for (int i = 0; i < 3; i++) {
+            ben.object("map", SharedMap.TYPE).set("key", JsonValue.of(i));
+            rig.service.settle();
+        }
+        gapped.gone = true;
+        link.restore();
+        rig.service.advance(200_000);
+
+        assertThat(codes).containsSubsequence(410, 410);
+        assertThat(ada.connectionState()).isEqualTo(ConnectionState.DISCONNECTED);
+        gapped.gone = false;
+        assertThat(returnAfterRetention()).isEmpty();
+        assertThat(text(ben).getText()).isEqualTo("old!");
+    }
+
     private String json() {
         return tree(ben).snapshot().toJson().replace('"', '\'');
     }

@@ -207,6 +207,9 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     /**
      * Removes a range together with what others insert inside it concurrently. Needs {@link WriteOption#OBLITERATE} or
      * {@link WriteOption#SIDED_OBLITERATE}.
+     *
+     * <p>Wait until it is saved before you edit the string again. If others insert into the range and remove that text
+     * before the obliterate is sequenced, this client's next edits can affect other characters, or fail on all clients.
      */
     public void obliterateRange(int start, int end) {
         boolean sided = kernel.options.contains(WriteOption.SIDED_OBLITERATE);
@@ -220,7 +223,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     /**
      * Obliterates everything between two places, each on a side of a character. From {@link Side#AFTER} one character
      * to {@link Side#BEFORE} another, it keeps both and removes what others insert next to them. Needs
-     * {@link WriteOption#SIDED_OBLITERATE}.
+     * {@link WriteOption#SIDED_OBLITERATE}. The warning of {@link #obliterateRange(int, int)} applies.
      */
     public void obliterateRange(int start, Side startSide, int end, Side endSide) {
         require(WriteOption.SIDED_OBLITERATE);
