@@ -25,7 +25,7 @@ document.querySelector("main").innerHTML = `
         <div><select name="origin" style="width: 9em">${OPTIONS}</select></div>
         <div><select name="markets" multiple>${OPTIONS}</select></div>
         <div><input name="ordered"></div>
-        <div><input name="shipped" data-bound></div>
+        <div><input name="shipped" data-thalweg-bound></div>
         <div><input name="paid"></div>
     </form>
     <p id="status"></p>`;

@@ -26,7 +26,7 @@ const passwordNames = new WeakMap<Element, Set<string>>();
 
 const nameOf = (element: Element) => element.getAttribute("data-name") ?? element.getAttribute("name") ?? "";
 /* A widget may hide the input that it stands for. */
-const isIgnored = (control: Control) => UNBOUND_TYPES.has(control.type) || control.type === "hidden" && !control.hasAttribute("data-bound");
+const isIgnored = (control: Control) => UNBOUND_TYPES.has(control.type) || control.type === "hidden" && !control.hasAttribute("data-thalweg-bound");
 
 /** Returns the form that an element belongs to. What is inside a list of rows belongs only to the forms of these rows. */
 function formOf(element: Element | null, self = true): Form | undefined {
@@ -89,7 +89,7 @@ export class Form extends Scope {
         root.addEventListener("change", ({ target }) => {
             const control = target as Control;
             if (control.type === "hidden" && control.matches(NAMED) && !isBound(control)) {
-                this.#warn(nameOf(control), control, () => "it is hidden and lacks data-bound");
+                this.#warn(nameOf(control), control, () => "it is hidden and lacks data-thalweg-bound");
             }
         }, closed);
         this.#unsubscribe = all(() => observer.disconnect(), () => closed.abort());

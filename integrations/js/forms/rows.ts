@@ -68,7 +68,7 @@ export class Rows {
         if (!this.#template.content.firstElementChild) {
             throw invalidArgument(`the template of the rows "${this.name}" must have an element`);
         }
-        this.#rendered = [...element.querySelectorAll<HTMLElement>(":scope > [data-row]")];
+        this.#rendered = [...element.querySelectorAll<HTMLElement>(":scope > [data-thalweg-row]")];
         this.#closed.signal.addEventListener("abort", form.source.watch(this.name, () => this.refresh()));
         form.root.addEventListener("click", (event) => this.#click(event), this.#closed);
     }
@@ -106,8 +106,8 @@ export class Rows {
     #adopt(nodes: readonly unknown[]): void {
         const unbound = new Map(nodes.filter(isNode).map((node) => [identifierOf(node), node]));
         for (const root of this.#rendered.splice(0)) {
-            const node = unbound.get(root.dataset.row);
-            if (unbound.delete(root.dataset.row)) {
+            const node = unbound.get(root.dataset.thalwegRow);
+            if (unbound.delete(root.dataset.thalwegRow)) {
                 this.#rows.set(node, this.form.row(markAdded(root), node as unknown as TreeNode, this));
             } else {
                 this.form.giveBackEarly(root);

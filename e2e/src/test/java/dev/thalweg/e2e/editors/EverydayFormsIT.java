@@ -146,8 +146,8 @@ class EverydayFormsIT extends OrderForms {
                     document.forms[0].innerHTML = `<input name="budget" value="5"> <input name="urgent" type="checkbox" checked>
                         <input name="accepted" type="checkbox" value="CARD" checked> <input name="accepted" type="checkbox" value="INVOICE">
                         <ul data-rows="lines"><template><li><input name="article"></li></template>
-                            <li data-row="removed"><input name="article" value="axe"></li>
-                            <li data-row="${order.lines[0].id}"><input name="article" value="saw"></li></ul>`;
+                            <li data-thalweg-row="removed"><input name="article" value="axe"></li>
+                            <li data-thalweg-row="${order.lines[0].id}"><input name="article" value="saw"></li></ul>`;
                     order.lines.insertAtStart({ article: "file", count: 1 });
                 }""", page.equals("outdated"));
         control(ada, "budget").clear();

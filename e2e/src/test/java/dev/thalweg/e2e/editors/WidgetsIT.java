@@ -84,7 +84,7 @@ class WidgetsIT extends OrderForms {
     @Test
     void withoutTheRecipesTheConsoleWarns() throws IOException {
         Page ada = open("widgets", "Ada", Scopes.ALL);
-        ada.evaluate(VALUES + "; form.shipped.removeAttribute('data-bound'); bind()");
+        ada.evaluate(VALUES + "; form.shipped.removeAttribute('data-thalweg-bound'); bind()");
         ada.locator(".select2-selection").click();
         ada.locator(".select2-results li").last().click();
         ada.locator(".shipped").click();
