@@ -16,6 +16,9 @@ final class FileContent {
         REVIEW
     }
 
+    /* About what an insertion needs in an operation besides its text and attributes. All must fit into one batch. */
+    private static final int INSERTION_LENGTH = 60;
+
     final PackageReader file;
     final Purpose purpose;
     final StyleSheet styles;
@@ -25,8 +28,7 @@ final class FileContent {
     /** The positions of comments, by their ids. */
     final Map<String, Integer> commentStarts = new HashMap<>();
     final Map<String, Integer> commentEnds = new HashMap<>();
-    private long runs;
-    private long expandedLength;
+    private long storedLength;
 
     FileContent(PackageReader file, Purpose purpose) {
         this.file = file;
@@ -43,8 +45,9 @@ final class FileContent {
         InputLimits.STANDARD.checkLength((long) text.length() + characters.length());
         JsonObject previous = text.attributes(text.length() - 1);
         boolean continues = attributes.equals(previous) && !characters.equals(Schema.MARKER);
+        storedLength += characters.length();
         if (!continues && !characters.isEmpty()) {
-            Limit.RUNS.check(++runs);
+            storedLength += INSERTION_LENGTH;
             count(attributes);
         }
         text.add(characters, continues ? previous : attributes);
@@ -52,7 +55,7 @@ final class FileContent {
 
     /** Counts attributes against the limit of the stored size. */
     void count(JsonObject attributes) {
-        expandedLength += attributes.toJson().length();
-        InputLimits.STANDARD.checkExpandedLength(expandedLength);
+        storedLength += attributes.toJson().length();
+        Limit.STORED.check(storedLength);
     }
 }

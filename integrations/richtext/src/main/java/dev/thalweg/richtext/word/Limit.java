@@ -14,7 +14,7 @@ enum Limit {
     PICTURES(256_000_000, "bytes of pictures"),
     TEMPLATE(32_000_000, "bytes in the headers and footers of a template"),
     TEMPLATE_PARTS(200, "parts in the headers and footers of a template"),
-    RUNS(200_000, "paragraphs and changes of the formatting"),
+    STORED(10_000_000, "characters in the stored form of its paragraphs and formats"),
     LISTS(50_000, "definitions of lists"),
     COMMENTS(10_000, "comments"),
     COMMENT_TEXT(4_000_000, "characters in comments"),
