@@ -19,7 +19,8 @@ export interface Client<S extends ContainerSchema> {
 
 const POLL_MILLIS = 100;
 
-function post(url: string, route: string, body: object): Promise<Response> {
+/** Sends a request to one of the routes for the demo. */
+export function post(url: string, route: string, body: object): Promise<Response> {
     return fetch(`${url}/api/demo/${route}`, { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(body) });
 }
 

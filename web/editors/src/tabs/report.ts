@@ -14,6 +14,7 @@ import { Frame, type Content, type Tab } from "./frame.js";
 import { History } from "./history.js";
 import { Review } from "./review.js";
 import { Threads } from "./threads.js";
+import { wordControls } from "./word.js";
 
 const SCHEMA = { initialObjects: { text: SharedString, comments: SharedMap, board: SharedTree } };
 
@@ -48,10 +49,13 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
         contents[1].race(" Bring ropes.", 2);
     });
     const frame = new Frame({ clients, contents, latency, action, middle: history.element, updated: () => history.update() });
+    const word = wordControls(service, clients[0]);
+    frame.element.append(word);
     return {
         element: frame.element,
         shown(name) {
             history.element.hidden = name !== "history";
+            word.hidden = name !== "document";
             frame.show(name, EXPLANATIONS[name]);
         },
     };

@@ -149,6 +149,7 @@ public final class Main implements Callable<Integer> {
         DemoTokens tokens = new DemoTokens(first.getKey(), first.getValue().get(0));
         return base.withRule(DemoRule.RULE).withOptions(base.options().withEndpoint(DemoTokens.PATH, tokens)
                 .withEndpoint(DemoClients.PATH, new DemoClients(tokens, address::get))
+                .withEndpoint(DemoWordFiles.PATH, new DemoWordFiles(tokens, address::get))
                 .withEndpoint(DemoProofreader.PATH, new DemoProofreader(tokens, address::get)));
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The tabs "Document", "Rule" and "History" of the demo page. */
 @Tag("interop")
@@ -146,6 +147,53 @@ class DemoTabsIT {
         page.locator("[data-pick=map]").click();
         assertThat(tab).isHidden();
         assertThat(page.locator("[data-rig] .columns")).isVisible();
+    }
+
+    @Test
+    void aReviewInLibreOfficeMergesWithWhatWasTypedMeanwhile(@TempDir Path folder) throws Exception {
+        assumeTrue(LibreOffice.isInstalled(), "needs libreoffice-writer and python3-uno");
+        use(browser.visit(browser.server().address("/?latency=0&tab=document"),
+                new NewContextOptions().setViewportSize(1280, 900)));
+        a.locator("[data-review]").waitFor();
+        converges();
+        Path file = folder.resolve("plan.docx");
+        page.waitForDownload(() -> control(tab, "download").click()).saveAs(file);
+        try (LibreOffice reviewer = new LibreOffice(file, "Rita", """
+                find("tonight").setString("tomorrow")
+                find("low").setString("upper")
+                comment(find("Sandbags"), "How many?")
+                document.RecordChanges = False
+                find("Flood").setString("Rescue")
+                """)) {
+            selectWords(b, "low");
+            page.keyboard().type("old");
+            typeAfter(b, "The river", " Ouse");
+            reviewer.awaitSaved();
+        }
+        converges();
+        page.waitForFileChooser(() -> control(tab, "upload").click()).setFiles(file);
+        typeAfter(b, "mill", " ");
+        page.keyboard().type("by the bridge");
+        Locator status = tab.locator(".word [role=status]");
+        assertThat(status).hasText("The file has added 3 suggestions and 1 comment, with 1 conflict.");
+        converges();
+        page.reload();
+        converges();
+        assertThat(a.locator("[data-review]")).containsText(new String[] {"Reviewer suggests “Rescue”",
+            "Rita suggests “tomorrow”", "Rita suggests “upper”", "Java suggests “at once”"});
+        assertThat(a.locator("[data-comments]"))
+                .containsText(new String[] {"replaced “low” by “upper”", "Is that early enough?", "Rita How many?"});
+        assertThat(a.locator(".tiptap")).containsText("The river Ouse rises tonighttomorrow.");
+        assertThat(a.locator(".tiptap")).containsText("mill by the bridge");
+
+        page.waitForFileChooser(() -> control(tab, "upload").click()).setFiles(file);
+        assertThat(status).containsText("0 suggestions and 0 comments");
+        screenshot("word-laptop");
+        Axe.findsNothingSerious(page, "word");
+        browser.expect("400.* at .*/api/demo/word");
+        Path other = Files.writeString(folder.resolve("notes.docx"), "notes");
+        page.waitForFileChooser(() -> control(tab, "upload").click()).setFiles(other);
+        assertThat(status).containsText("the file is no .docx");
     }
 
     @Test
