@@ -6,6 +6,8 @@ import { commonUnits } from "../internal/diff.js";
 
 /* Tiptap's work for a step grows with the square of its ranges. */
 const MAX_RANGES = 500;
+/* If one version has this many times the tokens of the other, as after deleting everything, they agree only by chance. */
+const MAX_RATIO = 1000;
 
 type Gap = [i: number, iEnd: number, j: number, jEnd: number];
 
@@ -104,7 +106,7 @@ class Correspondence {
     }
 
     #compare(i: number, iEnd: number, j: number, jEnd: number): void {
-        if (i < iEnd && j < jEnd) {
+        if (Math.max(iEnd - i, jEnd - j) < MAX_RATIO * Math.min(iEnd - i, jEnd - j)) {
             commonUnits(this.old.keys.slice(i, iEnd), this.next.keys.slice(j, jEnd)).forEach((origin, k) => origin >= 0 && this.#pair(i + origin, j + k));
         }
     }
