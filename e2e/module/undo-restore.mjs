@@ -40,6 +40,11 @@ assert.equal(his.undo(), false);
 assert.deepEqual([entry.getText(), log.has("dusk")], ["Thick fog", true]);
 console.log("of another user");
 
+// An editor skips the edits of comments, but not a restore that includes them.
+const { Comments } = await import(new URL("comments/index.js", pathToFileURL(resolve(module))));
+assert.deepEqual(new Comments({ container: hers, part: "root" }).threads(), []);
+assert.equal(hers.create(SharedString).collaborative().undoManager([]).canUndo, true);
+
 assert.equal(hers.undo(), true);
 await hers.synced();
 await receive(his, hers.sequenceNumber);

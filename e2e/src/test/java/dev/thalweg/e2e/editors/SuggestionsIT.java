@@ -170,9 +170,9 @@ class SuggestionsIT {
         bob.keyboard().type("Fry");
         press(bob, "Backspace");
         bob.keyboard().type("iday");
-        select(bob, "are nev|er");
+        // The second Backspace and the first Delete pass struck letters.
+        select(bob, "are ne|v|er");
         press(bob, "Backspace", "Backspace", "Backspace");
-        select(bob, "are nev|er");
         press(bob, "Delete", "Delete", "Delete");
         select(bob, "allowed|");
         bob.evaluate("() => editor.view.pasteHTML('<p>, if <i>quiet</i></p>')");
