@@ -74,7 +74,7 @@ public interface ManagedStore extends DocumentStore {
     /**
      * Deletes objects of a document in one short transaction, unless it has a new commit, which may refer to them.
      *
-     * @param ids at most some hundreds
+     * @param ids at most some hundreds, or as many as the document has commits
      * @param commits the known commits
      * @return false if there is another commit; then nothing was deleted
      */

@@ -10,10 +10,13 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectNames;
 import dev.thalweg.server.storage.internal.StoredLock;
+import dev.thalweg.server.storage.internal.Versions;
 import dev.thalweg.service.copy.internal.ObjectGraph;
 import dev.thalweg.storage.Blobs;
 import dev.thalweg.storage.GitCommit;
@@ -21,6 +24,7 @@ import dev.thalweg.storage.GitObject;
 import java.io.IOException;
 import java.io.Writer;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,7 +56,7 @@ public final class DocumentExport {
     private final DocumentStore store;
     private final DocumentKey document;
     private final Writer output;
-    private final Set<String> written = new HashSet<>();
+    private final Set<String> queued = new HashSet<>();
     private final ExportChecksum checksum = new ExportChecksum();
     private final ObjectGraph graph = new ObjectGraph();
     /* Objects that need not be in the store. */
@@ -107,10 +111,13 @@ public final class DocumentExport {
         int deleted = oldest.isEmpty() ? 0 : oldest.get(0).sequenceNumber() - 1;
         // The latest summary of an earlier state. It needs all later operations.
         Version summary = latest;
-        Version previous = latest;
-        while (previous != null && previous.sequenceNumber() >= deleted && summary.sequenceNumber() > last) {
+        Versions summaries = new Versions(store, document, latest);
+        while (summary.sequenceNumber() > last) {
+            Version previous = summaries.next();
+            if (previous == null || previous.sequenceNumber() < deleted) {
+                break;
+            }
             summary = previous;
-            previous = previous.previous(store, document);
         }
         if (sequenceNumber < -1 || sequenceNumber > head || summary.sequenceNumber() > last) {
             throw new IllegalArgumentException("The sequence number must be from " + earliest(store, document, deleted)
@@ -122,8 +129,9 @@ public final class DocumentExport {
     private static int earliest(DocumentStore store, DocumentKey document, int deleted)
             throws StoreException, ProtocolException {
         int earliest = 0;
-        for (Version version = Version.latest(store, document); version != null
-                && version.sequenceNumber() >= deleted; version = version.previous(store, document)) {
+        Versions summaries = Versions.of(store, document);
+        for (Version version = summaries.next(); version != null
+                && version.sequenceNumber() >= deleted; version = summaries.next()) {
             earliest = version.sequenceNumber();
         }
         return earliest;
@@ -165,6 +173,11 @@ public final class DocumentExport {
             }
         }
         output.write("],\"objects\":[\n");
+        // Otherwise each summary that no message names would be found only after its successor.
+        Commits earlier = new Commits(store, document, summary);
+        for (Commits.Entry entry = earlier.next(); entry != null; entry = earlier.next()) {
+            ids.add(entry.id());
+        }
         writeObjects(ids);
         String missing = graph.missingExceptAttachments(summary);
         if (missing != null) {
@@ -199,29 +212,39 @@ public final class DocumentExport {
         return list.getFirst().id();
     }
 
-    private void writeObjects(Deque<String> ids) throws StoreException, IOException {
-        boolean first = true;
+    private void writeObjects(Deque<String> roots) throws StoreException, IOException {
+        Deque<String> ids = new ArrayDeque<>();
+        enqueue(roots, ids);
+        String separator = "";
         while (!ids.isEmpty()) {
-            String id = ids.remove();
-            GitObject object = !written.add(id) ? null
-                    : built.containsKey(id) ? built.get(id) : store.object(document, id);
-            if (object == null) {
-                continue;
-            }
-            if (!object.id().equals(id)) {
-                throw new StoreException(document + " is damaged: the object " + id + " does not match its checksum");
-            }
-            graph.add(object);
-            checksum.addObject(id);
-            output.write(first ? "" : ",\n");
-            first = false;
-            output.write(new JsonWriter().beginObject().name("kind").string(object.kind()).name("base64")
-                    .string(Blobs.encode(object.body())).endObject().toString());
-            ids.addAll(ObjectGraph.parts(object));
-            if (object instanceof GitCommit commit) {
-                ids.addAll(commit.parents());
+            for (ObjectBatches.Found found : new ObjectBatches(store, document).take(ids)) {
+                GitObject object = built.containsKey(found.id()) ? built.get(found.id()) : found.object();
+                if (object == null) {
+                    continue;
+                }
+                output.write(separator);
+                separator = ",\n";
+                writeObject(found.id(), object);
+                enqueue(ObjectGraph.parts(object), ids);
+                if (object instanceof GitCommit commit) {
+                    enqueue(commit.parents(), ids);
+                }
             }
         }
         output.write("\n");
+    }
+
+    private void enqueue(Collection<String> ids, Deque<String> queue) {
+        ids.stream().filter(queued::add).forEach(queue::add);
+    }
+
+    private void writeObject(String id, GitObject object) throws StoreException, IOException {
+        if (!object.id().equals(id)) {
+            throw new StoreException(document + " is damaged: the object " + id + " does not match its checksum");
+        }
+        graph.add(object);
+        checksum.addObject(id);
+        output.write(new JsonWriter().beginObject().name("kind").string(object.kind()).name("base64")
+                .string(Blobs.encode(object.body())).endObject().toString());
     }
 }

@@ -5,14 +5,15 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.GitCommit;
-import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** The ids of some objects of a document, and of all below them. Parents of commits are not included. Blocks. */
 public final class ObjectSet {
@@ -30,20 +31,37 @@ public final class ObjectSet {
 
     /** Adds a commit or a tree with all below it. Objects that are missing are skipped. */
     public void add(String root) throws StoreException {
-        Deque<String> unread = new ArrayDeque<>(List.of(root));
+        addAll(List.of(root));
+    }
+
+    /** Does the same for many, with fewer requests. */
+    public void addAll(Collection<String> roots) throws StoreException {
+        // A failure must not leave an object marked whose parts are unread.
+        Set<String> queued = new HashSet<>();
+        Deque<String> unread = new ArrayDeque<>();
+        Consumer<String> open = id -> {
+            if (!opened.contains(id) && queued.add(id)) {
+                ids.add(id);
+                unread.add(id);
+            }
+        };
+        roots.forEach(open);
         while (!unread.isEmpty()) {
-            String id = unread.remove();
-            GitObject object = opened.contains(id) ? null : store.object(document, id);
-            if (object instanceof GitCommit commit) {
-                unread.add(commit.tree());
-            } else if (object instanceof GitTree tree) {
-                for (GitTree.Entry entry : tree.entries()) {
-                    (entry.folder() ? unread : ids).add(entry.id());
+            for (ObjectBatches.Found found : new ObjectBatches(store, document).take(unread)) {
+                if (found.object() instanceof GitCommit commit) {
+                    open.accept(commit.tree());
+                } else if (found.object() instanceof GitTree tree) {
+                    for (GitTree.Entry entry : tree.entries()) {
+                        if (entry.folder()) {
+                            open.accept(entry.id());
+                        } else {
+                            ids.add(entry.id());
+                        }
+                    }
                 }
             }
-            ids.add(id);
-            opened.add(id);
         }
+        opened.addAll(queued);
     }
 
     /** Adds the attachments that the messages after a sequence number add. */

@@ -174,7 +174,8 @@ final class PostgresCleaning {
     private static boolean hasOtherCommit(Connection connection, long key, Collection<String> commits)
             throws SQLException {
         try (PreparedStatement select = connection.prepareStatement(
-                "SELECT 1 FROM object WHERE document = ? AND kind = 'commit' AND id <> ALL (?) LIMIT 1")) {
+                // With "id <> ALL (?)", a prepared statement would compare each commit with each known one.
+                "SELECT id FROM object WHERE document = ? AND kind = 'commit' EXCEPT SELECT unnest(?::text[])")) {
             select.setLong(1, key);
             select.setArray(2, connection.createArrayOf("text", commits.toArray()));
             try (ResultSet row = select.executeQuery()) {

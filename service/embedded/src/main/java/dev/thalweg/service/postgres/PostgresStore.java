@@ -11,6 +11,7 @@ import dev.thalweg.server.storage.internal.CopyingStore;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.LogRange;
 import dev.thalweg.server.storage.internal.LogRewrite;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.server.storage.internal.RefChange;
 import dev.thalweg.server.storage.internal.Segment;
@@ -40,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresStore
         implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, ObjectBatches.Store {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = WriteHealth.PATIENCE_MILLIS;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
@@ -247,6 +248,12 @@ public final class PostgresStore
                     named(statement, document);
                     statement.setString(3, id);
                 }, ObjectRow::info);
+    }
+
+    /** Not API. */
+    @Override
+    public ObjectBatches.Queries batches(DocumentKey document) {
+        return new PostgresBatches(readers, document);
     }
 
     @Override

@@ -10,11 +10,13 @@ import dev.thalweg.server.storage.StoreWrite.Put;
 import dev.thalweg.server.storage.StoreWrite.SetRef;
 import dev.thalweg.server.storage.internal.ObjectRow;
 import dev.thalweg.storage.GitObject;
+import java.sql.BatchUpdateException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 
@@ -206,7 +208,13 @@ final class PostgresWriter implements AutoCloseable {
             put.setLong(1, row);
             put.setString(2, object.id());
             ObjectRow.bind(put, 3, object, compression.isPermitted());
-            put.executeUpdate();
+            put.addBatch();
+        }
+        try {
+            put.executeBatch();
+        } catch (BatchUpdateException e) {
+            // Its own message quotes the statement with the content of the object.
+            throw Objects.requireNonNullElse(e.getNextException(), e);
         }
     }
 

@@ -9,6 +9,8 @@ import dev.thalweg.server.storage.DocumentStore.Header;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.Versions;
 import dev.thalweg.service.retention.internal.Pause;
 import dev.thalweg.storage.GitCommit;
 import java.time.Duration;
@@ -32,7 +34,6 @@ import java.util.Set;
  */
 final class DocumentCleaner {
     private static final int MESSAGES = 1000;
-    private static final int OBJECTS = 200;
     private static final int PAGE = 1000;
     /* A new summary or upload may need the objects. The next run checks them again. */
     private static final int OVERTAKEN = -1;
@@ -63,16 +64,15 @@ final class DocumentCleaner {
         }
         List<String> kept = new ArrayList<>();
         Version oldest = latest;
-        while (oldest.commit().seconds() * 1000 > now - retentionMillis) {
-            Version previous = oldest.previous(store, document);
-            if (previous == null) {
-                // The first summary of a young document, or the oldest one that is left.
+        Versions summaries = new Versions(store, document, latest);
+        // The loop also ends with the first summary of a young document, or with the oldest one that is left.
+        for (Version each = summaries.next(); each != null; each = summaries.next()) {
+            kept.add(each.id());
+            oldest = each;
+            if (each.commit().seconds() * 1000 <= now - retentionMillis) {
                 break;
             }
-            kept.add(oldest.id());
-            oldest = previous;
         }
-        kept.add(oldest.id());
         Deleted operations = deleteMessages(document, Math.min(oldest.sequenceNumber(), processed(header)));
         double uploadsUntil = now - Math.max(retentionMillis, MIN_UPLOAD_MILLIS);
         boolean hasOldUploads = store.uploads(document, 0).size() > store.uploads(document, uploadsUntil).size();
@@ -113,18 +113,21 @@ final class DocumentCleaner {
     private Deleted deleteObjects(DocumentKey document, Reachable reachable, Set<String> commits, double uploadsUntil)
             throws StoreException, InterruptedException {
         long objects = 0;
+        int step = ObjectBatches.perDeletion(commits.size());
+        List<String> unused = new ArrayList<>();
         List<String> page = store.objects(document, "", PAGE);
         while (!page.isEmpty()) {
-            List<String> unused = page.stream().filter(id -> !reachable.contains(id) && !commits.contains(id)).toList();
-            for (int from = 0; from < unused.size(); from += OBJECTS) {
-                int count = delete(document, unused.subList(from, Math.min(from + OBJECTS, unused.size())), reachable,
-                        commits, uploadsUntil);
+            page.stream().filter(id -> !reachable.contains(id) && !commits.contains(id)).forEach(unused::add);
+            page = store.objects(document, page.getLast(), PAGE);
+            while (unused.size() >= (page.isEmpty() ? 1 : step)) {
+                List<String> part = unused.subList(0, Math.min(step, unused.size()));
+                int count = delete(document, part, reachable, commits, uploadsUntil);
                 if (count == OVERTAKEN) {
                     return new Deleted(0, 0, objects);
                 }
                 objects += count;
+                part.clear();
             }
-            page = store.objects(document, page.getLast(), PAGE);
         }
         int summaries = delete(document, commits, reachable, commits, uploadsUntil);
         if (summaries == OVERTAKEN) {

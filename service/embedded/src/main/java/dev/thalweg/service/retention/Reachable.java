@@ -4,17 +4,17 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectNames;
 import dev.thalweg.service.retention.internal.Pause;
-import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
-import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 /** The objects of a document that are still needed. Parents of commits are not included. */
@@ -56,24 +56,17 @@ final class Reachable {
                 trees.add(root);
             }
         }
+        ObjectBatches batches = new ObjectBatches(store, document);
         while (!trees.isEmpty()) {
-            String id = trees.remove();
-            switch (pause.<GitObject>after(() -> store.object(document, id))) {
-                case GitCommit commit -> {
-                    if (ids.add(commit.tree())) {
-                        trees.add(commit.tree());
-                    }
-                }
-                case GitTree tree -> {
+            for (ObjectBatches.Found found : Objects.requireNonNull(pause.after(() -> batches.take(trees)))) {
+                if (found.object() instanceof GitCommit commit && ids.add(commit.tree())) {
+                    trees.add(commit.tree());
+                } else if (found.object() instanceof GitTree tree) {
                     for (GitTree.Entry entry : tree.entries()) {
                         if (ids.add(entry.id()) && entry.folder()) {
                             trees.add(entry.id());
                         }
                     }
-                }
-                case GitBlob blob -> {
-                }
-                case null -> {
                 }
             }
         }

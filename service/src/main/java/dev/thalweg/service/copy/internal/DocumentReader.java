@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
@@ -39,6 +40,8 @@ public final class DocumentReader {
 
     private final ManagedStore store;
     private final DocumentKey document;
+    /* How many objects are still read one by one, to find the one that a batch could not decode. */
+    private int singly;
     private final Set<String> damage = new LinkedHashSet<>();
 
     /** Creates a reader of one document. */
@@ -108,9 +111,9 @@ public final class DocumentReader {
     public void readObjects(Collection<String> ids, Sink<GitObject> sink) throws StoreException {
         List<GitObject> page = new ArrayList<>();
         long bytes = 0;
-        for (String id : ids) {
-            GitObject object = object(id);
-            if (object != null) {
+        Deque<String> unread = new ArrayDeque<>(ids);
+        while (!unread.isEmpty()) {
+            for (GitObject object : take(unread)) {
                 page.add(object);
                 bytes += object.body().length;
             }
@@ -125,6 +128,30 @@ public final class DocumentReader {
         }
     }
 
+    /* Removes some ids from a queue, and returns their intact objects. */
+    private List<GitObject> take(Deque<String> ids) throws StoreException {
+        if (singly == 0) {
+            try {
+                List<GitObject> objects = new ArrayList<>();
+                for (ObjectBatches.Found found : new ObjectBatches(store, document).take(ids)) {
+                    GitObject object = found.object();
+                    if (object != null && object.id().equals(found.id())) {
+                        objects.add(object);
+                    } else if (object != null) {
+                        noteDamaged(found.id());
+                    }
+                }
+                return objects;
+            } catch (StoreException e) {
+                requireUndecodable(e);
+                singly = ObjectBatches.SIZE;
+            }
+        }
+        singly--;
+        GitObject object = object(ids.remove());
+        return object == null ? List.of() : List.of(object);
+    }
+
     private @Nullable GitObject object(String id) throws StoreException {
         try {
             GitObject object = store.object(document, id);
@@ -134,8 +161,12 @@ public final class DocumentReader {
         } catch (StoreException e) {
             requireUndecodable(e);
         }
-        damage.add("the object " + id + " does not match its checksum");
+        noteDamaged(id);
         return null;
+    }
+
+    private void noteDamaged(String id) {
+        damage.add("the object " + id + " does not match its checksum");
     }
 
     /* Other failures, such as a lost connection, say nothing about the document. */

@@ -20,10 +20,15 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.storage.GitCommit;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -150,9 +155,20 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         }
         // Also those that an interrupted request has replaced but not deleted.
         NamedVersions versions = NamedVersions.read(store, key);
-        for (String id : store.commits(key)) {
-            if (!id.equals(versions.commit()) && store.object(key, id) instanceof GitCommit commit
-                    && !redaction.commit(commit).equals(commit)) {
+        List<Commits.Entry> commits = new ArrayList<>();
+        Deque<String> unread = new ArrayDeque<>(store.commits(key));
+        while (!unread.isEmpty()) {
+            for (ObjectBatches.Found found : new ObjectBatches(store, key).take(unread)) {
+                if (!found.id().equals(versions.commit()) && found.object() instanceof GitCommit commit) {
+                    commits.add(new Commits.Entry(found.id(), commit));
+                }
+            }
+        }
+        // Neighbours share most of their objects.
+        commits.sort(Comparator.comparingDouble(entry -> entry.commit().seconds()));
+        for (int i = 0; i < commits.size(); i++) {
+            redaction.objects().readAhead(commits, i);
+            if (!redaction.commit(commits.get(i).commit()).equals(commits.get(i).commit())) {
                 return true;
             }
         }

@@ -7,9 +7,13 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.server.storage.internal.Versions;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -100,10 +104,21 @@ public final class HistoryLimits {
         if (!objects.ids().contains(id)) {
             objects.addAttachmentsAfter(latest.sequenceNumber());
         }
-        Version summary = latest;
-        while (summary != null && summary.sequenceNumber() >= permitted.oldest && !objects.ids().contains(id)) {
-            objects.add(summary.id());
-            summary = summary.previous(store, key);
+        Versions summaries = new Versions(store, key, latest);
+        List<String> unread = new ArrayList<>();
+        int page = 2;
+        while (!objects.ids().contains(id)) {
+            Version summary = summaries.next();
+            if (summary == null || summary.sequenceNumber() < permitted.oldest) {
+                objects.addAll(unread);
+                break;
+            }
+            unread.add(summary.id());
+            if (unread.size() == page) {
+                objects.addAll(unread);
+                unread.clear();
+                page = Math.min(4 * page, ObjectBatches.SIZE);
+            }
         }
         for (NamedVersion version : NamedVersions.read(store, key).all()) {
             if (version.sequenceNumber() >= permitted.oldest && !objects.ids().contains(id)) {
@@ -155,16 +170,29 @@ public final class HistoryLimits {
             }
             return 0;
         }
-        while (summary.commit().seconds() > limit.since()) {
-            Version previous = summary.previous(store, key);
-            if (previous == null
-                    || previous.commit().seconds() <= limit.since() && summary.commit().message().startsWith(REPAIR)) {
-                // Unless the document is newer than the limit, the summary of that time is deleted or may be left out.
-                return Math.floor(limit.created() / 1000) > limit.since() ? 0 : summary.sequenceNumber();
-            }
-            summary = previous;
+        if (summary.commit().seconds() <= limit.since()) {
+            return summary.sequenceNumber();
         }
-        return summary.sequenceNumber();
+        List<SummaryChain.Link> links = new ArrayList<>();
+        Commits commits = new Commits(store, key, summary.id());
+        Commits.Entry entry = commits.next();
+        boolean repaired = false;
+        for (; entry != null && entry.commit().seconds() > limit.since(); entry = commits.next()) {
+            links.add(new SummaryChain.Link(entry.id()));
+            repaired = entry.commit().message().startsWith(REPAIR);
+        }
+        int point = entry == null || repaired ? SummaryChain.MISSING
+                : firstReadable(key, List.of(new SummaryChain.Link(entry.id())));
+        if (point != SummaryChain.MISSING) {
+            return point;
+        }
+        // Unless the document is newer than the limit, the summary of that time is deleted or may be left out.
+        point = Math.floor(limit.created() / 1000) > limit.since() ? 0 : firstReadable(key, links.reversed());
+        return point == SummaryChain.MISSING ? summary.sequenceNumber() : point;
+    }
+
+    private int firstReadable(DocumentKey key, List<SummaryChain.Link> links) throws StoreException, ProtocolException {
+        return links.isEmpty() ? SummaryChain.MISSING : new SummaryChain(store, key, links).from(0).get(0).point();
     }
 
     private synchronized void grown(Limit limit, Permitted permitted, int count) {

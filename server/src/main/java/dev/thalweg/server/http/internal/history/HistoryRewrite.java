@@ -22,11 +22,14 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBuffer;
 import dev.thalweg.server.storage.internal.RefChange;
+import dev.thalweg.server.storage.internal.Versions;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.SummaryNode;
@@ -58,6 +61,7 @@ final class HistoryRewrite {
     private final LogRewrite.Store rewriting;
     private final DocumentKey key;
     private final Redaction redaction;
+    private final ObjectBuffer buffer;
     private final PastStates states;
     private final List<LoggedMessage> packed;
     /* The summaries, the oldest first. */
@@ -80,9 +84,11 @@ final class HistoryRewrite {
         this.redaction = redaction;
         store = managed;
         rewriting = changeable;
-        states = new PastStates(replicas, key);
+        buffer = redaction.objects();
+        states = new PastStates(replicas, key, buffer);
         head = documents.existing(key).headSequenceNumber();
-        for (Version each = Version.latest(store, key); each != null; each = each.previous(store, key)) {
+        Versions summaries = Versions.of(store, key);
+        for (Version each = summaries.next(); each != null; each = summaries.next()) {
             chain.add(each);
         }
         Collections.reverse(chain);
@@ -136,7 +142,10 @@ final class HistoryRewrite {
 
     private void redactSummaries() throws StoreException, ProtocolException {
         List<String> parents = chain.getFirst().commit().parents();
-        for (Version summary : chain) {
+        List<Commits.Entry> stored = storedCommits();
+        for (int i = 0; i < chain.size(); i++) {
+            Version summary = chain.get(i);
+            buffer.readAhead(stored, i);
             commits.put(summary.id(), store(summary.commit(), summary.commit().tree(), parents));
             parents = List.of(replacement(summary));
         }
@@ -183,8 +192,11 @@ final class HistoryRewrite {
                 last == null ? base.commit().seconds() * 1000 : last.timestamp(), "History erased before " + point);
         String previous = store(first, write(PastStates.summary(past, removed, past.protocol()), base), ERASED);
         retained = past.retainedEntries();
-        for (Version summary : chain) {
+        List<Commits.Entry> stored = storedCommits();
+        for (int i = 0; i < chain.size(); i++) {
+            Version summary = chain.get(i);
             if (summary.sequenceNumber() > point) {
+                buffer.readAhead(stored, i);
                 ReplicaPast own = states.load(summary.id(), summary.sequenceNumber(), start.lastEdit());
                 var unused = own.erase(entries);
                 previous = store(summary.commit(), write(PastStates.summary(own, removed, summary.state()), summary),
@@ -248,6 +260,10 @@ final class HistoryRewrite {
         }
     }
 
+    private List<Commits.Entry> storedCommits() {
+        return chain.stream().map(summary -> new Commits.Entry(summary.id(), summary.commit())).toList();
+    }
+
     private Version base(int point) {
         return chain.reversed().stream().filter(summary -> summary.sequenceNumber() <= point).findFirst()
                 .orElse(chain.getFirst());
@@ -258,24 +274,34 @@ final class HistoryRewrite {
         return found.isEmpty() ? null : found.getFirst().read();
     }
 
-    /* Stores a tree with handles to a summary, and returns its id. */
-    private String write(SummaryNode.Tree tree, Version base) throws StoreException, ProtocolException {
-        StagedObjects staged = new StagedObjects(store, key);
+    /* Adds a tree with handles to a summary, and returns its id. */
+    private String write(SummaryNode.Tree tree, Version base) throws ProtocolException {
+        StagedObjects staged = new StagedObjects(buffer, key);
         String id = new SummaryStore(staged).write(tree, base.id());
-        documents.put(key, staged.objects());
+        buffer.add(staged.objects());
         return id;
     }
 
-    /* Stores a commit like another one, whose tree is the redaction of a stored one, and returns its id. */
+    /* Adds a commit like another one, whose tree is the redaction of a stored one, and returns its id. */
     private String store(GitCommit like, String tree, List<String> parents) throws StoreException, ProtocolException {
         GitCommit commit = redaction
                 .commit(new GitCommit(tree, parents, like.author(), like.email(), like.seconds(), like.message()));
         if (!commit.equals(like)) {
-            List<GitObject> objects = new ArrayList<>(redaction.takeAdded());
-            objects.add(commit);
-            documents.put(key, objects);
+            buffer.add(redaction.takeAdded());
+            buffer.add(List.of(commit));
+        }
+        // The first new commit also stops a retention run, which could delete objects that the later ones need.
+        if (buffer.isFull() || commits.isEmpty()) {
+            flush();
         }
         return commit.id();
+    }
+
+    private void flush() throws StoreException {
+        List<GitObject> objects = buffer.takeAdded();
+        if (!objects.isEmpty()) {
+            documents.put(key, objects);
+        }
     }
 
     private String replacement(Version summary) {
@@ -288,6 +314,7 @@ final class HistoryRewrite {
 
     /* Redacts the messages after a sequence number, and then makes the new summaries those of the document. */
     private void activate(int after) throws Refusal, StoreException, ProtocolException {
+        flush();
         // The request that completes an interrupted one may find no content to change.
         tellClients();
         // The chunks of an edit fit together only if all of them change at once, also those in summaries.
@@ -351,7 +378,9 @@ final class HistoryRewrite {
         for (Map.Entry<String, String> ref : store.refs(key).entrySet()) {
             if (!ref.getKey().equals(key.documentId()) && !ref.getKey().equals(NamedVersions.REF)
                     && store.object(key, ref.getValue()) instanceof GitCommit commit) {
-                rewrite(List.of(), new RefChange(key, ref.getKey(), ref.getValue(), target.of(commit), Set.of()));
+                String moved = target.of(commit);
+                flush();
+                rewrite(List.of(), new RefChange(key, ref.getKey(), ref.getValue(), moved, Set.of()));
             }
         }
     }

@@ -9,6 +9,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
@@ -22,8 +23,16 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Computes the states of one document without what was deleted before them. Blocks. */
-record PastStates(Replicas replicas, DocumentKey key) {
+/**
+ * Computes the states of one document without what was deleted before them. Blocks.
+ *
+ * @param store from which the summaries are read
+ */
+record PastStates(Replicas replicas, DocumentKey key, DocumentStore store) {
+    PastStates(Replicas replicas, DocumentKey key) {
+        this(replicas, key, replicas.store());
+    }
+
     /**
      * Loads a point, and forgets its edits up to a sequence number.
      *
@@ -31,7 +40,7 @@ record PastStates(Replicas replicas, DocumentKey key) {
      * @throws ProtocolException if the service cannot read the document, or cannot summarize it at this point
      */
     ReplicaPast load(String base, int point, int until) throws StoreException, ProtocolException {
-        SummaryStore objects = new SummaryStore(new StagedObjects(replicas.store(), key));
+        SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
         try {
             Replica replica = replicas.loads().run(Loads.Purpose.HISTORY, key, load -> {
                 Replica loaded = Replicas.TYPES.replica(new Replica.Source(key.documentId(),

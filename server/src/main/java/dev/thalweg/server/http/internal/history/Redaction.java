@@ -13,10 +13,11 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
+import dev.thalweg.server.storage.internal.ObjectBuffer;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -41,6 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Redaction {
     private final DocumentStore store;
     private final DocumentKey key;
+    private final ObjectBuffer objects;
     private final UnaryOperator<JsonObject> users;
     private final UnaryOperator<JsonValue> content;
     /* The replacement of each object that has been read. Summaries share most of theirs. */
@@ -52,6 +54,7 @@ public final class Redaction {
             UnaryOperator<JsonValue> content) {
         this.store = store;
         this.key = key;
+        objects = new ObjectBuffer(store, key);
         this.users = users;
         this.content = content;
     }
@@ -87,14 +90,25 @@ public final class Redaction {
         for (LoggedMessage message = log.next(); message != null; message = log.next()) {
             reading.message(message);
         }
-        for (Version each = Version.latest(store, key); each != null; each = each.previous(store, key)) {
-            reading.tree(each.commit().tree());
+        List<Commits.Entry> chain = new ArrayList<>();
+        Commits commits = new Commits(store, key, store.ref(key, key.documentId()));
+        for (Commits.Entry each = commits.next(); each != null; each = commits.next()) {
+            chain.add(each);
+        }
+        for (int i = 0; i < chain.size(); i++) {
+            reading.objects.readAhead(chain, i);
+            reading.tree(chain.get(i).commit().tree());
         }
         for (NamedVersion version : NamedVersions.read(store, key).all()) {
             if (store.object(key, version.id()) instanceof GitCommit commit) {
                 reading.tree(commit.tree());
             }
         }
+    }
+
+    /** Returns the buffer through which it reads summaries. */
+    ObjectBuffer objects() {
+        return objects;
     }
 
     JsonObject user(JsonObject claim) {
@@ -159,7 +173,7 @@ public final class Redaction {
 
     private String tree(String id, String path) throws StoreException, ProtocolException {
         String known = replaced.get(id);
-        if (known != null || !(store.object(key, id) instanceof GitTree tree)) {
+        if (known != null || !(objects.object(key, id) instanceof GitTree tree)) {
             return known == null ? id : known;
         }
         List<GitTree.Entry> entries = new ArrayList<>();
@@ -173,7 +187,7 @@ public final class Redaction {
 
     private String blob(String id, String path) throws StoreException {
         String known = replaced.get(id);
-        if (known != null || !(store.object(key, id) instanceof GitBlob blob)) {
+        if (known != null || !(objects.object(key, id) instanceof GitBlob blob)) {
             return known == null ? id : known;
         }
         String text = new String(blob.body(), StandardCharsets.UTF_8);

@@ -37,7 +37,7 @@ final class StoredHistory implements HistorySource<StoreException> {
     private final int permitted;
     private final SummaryStore objects;
     private final long started = System.nanoTime();
-    private @Nullable List<Base> bases;
+    private @Nullable SummaryChain bases;
     private Loads.@Nullable Load load;
 
     /** @param permitted the first point that the caller may read, see {@link HistoryLimits} */
@@ -63,31 +63,25 @@ final class StoredHistory implements HistorySource<StoreException> {
 
     @Override
     public int oldest() throws StoreException, ProtocolException, HistoryException {
-        return bases().getFirst().point();
+        return bases().get(0).point();
     }
 
     @Override
     public Base base(int point) throws StoreException, ProtocolException, HistoryException {
-        for (Base base : bases().reversed()) {
-            if (base.point() <= point) {
-                return base;
-            }
+        if (point < oldest()) {
+            throw new IllegalArgumentException("the point " + point + " is before " + oldest());
         }
-        throw new IllegalArgumentException("the point " + point + " is before " + oldest());
+        return bases().at(point);
     }
 
-    /* Returns the summaries after which the log is complete, the oldest first. */
-    private List<Base> bases() throws StoreException, ProtocolException, HistoryException {
+    /* Returns the summaries after which the log is complete. */
+    private SummaryChain bases() throws StoreException, ProtocolException, HistoryException {
         if (bases == null) {
-            List<Base> all = chains.of(key, header.created(), this);
+            SummaryChain all = chains.of(key, header.created());
             LoggedMessage first = new LogReader(store, key, -1, LogReader.END).firstPage(1).next();
             int complete = first == null ? head() : first.sequenceNumber() - 1;
-            int oldest = 0;
             // Retention deletes messages before the summaries that need them.
-            while (oldest < all.size() - 1 && all.get(oldest).point() < Math.max(complete, permitted)) {
-                oldest++;
-            }
-            bases = all.subList(oldest, all.size());
+            bases = all.from(Math.max(complete, permitted));
         }
         return bases;
     }
@@ -151,7 +145,7 @@ final class StoredHistory implements HistorySource<StoreException> {
     }
 
     /** Throws if the time of the request is over. */
-    void requireTime() throws HistoryException {
+    private void requireTime() throws HistoryException {
         if (System.nanoTime() - started > TimeUnit.SECONDS.toNanos(MAX_SECONDS)) {
             throw new HistoryException(503, "The history could not be read within " + MAX_SECONDS + " s");
         }

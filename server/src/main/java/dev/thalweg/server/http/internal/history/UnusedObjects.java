@@ -6,21 +6,25 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectSet;
-import dev.thalweg.storage.ObjectInfo;
+import dev.thalweg.server.storage.internal.Versions;
+import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Deletes objects of one document at once, instead of leaving them to the retention. Blocks. */
 /* The store refuses a deletion after a new commit, which may need the objects. The search is repeated then. */
 final class UnusedObjects {
     private static final int PAGE = 1000;
-    private static final int PER_TRANSACTION = 200;
     private static final int ATTEMPTS = 10;
     /* As for the retention: a client may attach an upload much later. */
     private static final double UPLOAD_MILLIS = (double) Duration.ofDays(1).toMillis();
@@ -50,9 +54,7 @@ final class UnusedObjects {
             Set<String> commits = Set.copyOf(store.commits(key));
             Version latest = Version.latest(store, key);
             ObjectSet used = new ObjectSet(store, key);
-            for (String commit : commits) {
-                used.add(commit);
-            }
+            used.addAll(commits);
             used.addAttachmentsAfter(latest == null ? 0 : latest.sequenceNumber());
             parts.removeAll(used.ids());
             if (delete(parts, commits)) {
@@ -71,12 +73,13 @@ final class UnusedObjects {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Set<String> commits = Set.copyOf(store.commits(key));
             ObjectSet used = new ObjectSet(store, key);
-            for (Version kept = Version.latest(store, key); kept != null; kept = kept.previous(store, key)) {
-                used.add(kept.id());
+            List<String> roots = new ArrayList<>();
+            Versions summaries = Versions.of(store, key);
+            for (Version kept = summaries.next(); kept != null; kept = summaries.next()) {
+                roots.add(kept.id());
             }
-            for (String target : store.refs(key).values()) {
-                used.add(target);
-            }
+            roots.addAll(store.refs(key).values());
+            used.addAll(roots);
             used.addAttachmentsAfter(oldest);
             if (delete(unused(used.ids()), commits)) {
                 return;
@@ -95,29 +98,35 @@ final class UnusedObjects {
         Set<String> pending = recentUploads(store, key);
         List<String> blobs = new ArrayList<>();
         List<String> others = new ArrayList<>();
-        ObjectSet former = new ObjectSet(store, key);
-        former.addAttachmentsAfter(-1);
+        ObjectSet attached = new ObjectSet(store, key);
+        attached.addAttachmentsAfter(-1);
+        pending.removeAll(attached.ids());
+        ObjectBatches batches = new ObjectBatches(store, key);
         List<String> page = store.objects(key, "", PAGE);
         while (!page.isEmpty()) {
-            for (String id : page) {
-                ObjectInfo info = used.contains(id) ? null : store.objectInfo(key, id);
-                if (info != null && info.kind().equals("blob")) {
-                    blobs.add(id);
-                } else if (info != null) {
-                    others.add(id);
-                    former.add(id);
-                }
-            }
+            List<String> ids = page.stream().filter(id -> !used.contains(id)).toList();
+            Set<String> ofBlobs = batches.blobs(ids);
+            ids.forEach(id -> (ofBlobs.contains(id) ? blobs : others).add(id));
             page = store.objects(key, page.getLast(), PAGE);
         }
-        blobs.removeIf(id -> pending.contains(id) && !former.ids().contains(id));
+        Set<String> neverUsed = blobs.stream().filter(pending::contains).collect(Collectors.toCollection(HashSet::new));
+        Deque<String> unread = new ArrayDeque<>(others);
+        while (!unread.isEmpty() && !neverUsed.isEmpty()) {
+            for (ObjectBatches.Found found : batches.take(unread)) {
+                if (found.object() instanceof GitTree tree) {
+                    tree.entries().forEach(entry -> neverUsed.remove(entry.id()));
+                }
+            }
+        }
+        blobs.removeAll(neverUsed);
         blobs.addAll(others);
         return blobs;
     }
 
     private boolean delete(List<String> ids, Set<String> commits) throws StoreException {
-        for (int from = 0; from < ids.size(); from += PER_TRANSACTION) {
-            if (!store.deleteObjects(key, ids.subList(from, Math.min(from + PER_TRANSACTION, ids.size())), commits)) {
+        int step = ObjectBatches.perDeletion(commits.size());
+        for (int from = 0; from < ids.size(); from += step) {
+            if (!store.deleteObjects(key, ids.subList(from, Math.min(from + step, ids.size())), commits)) {
                 return false;
             }
         }
