@@ -54,6 +54,11 @@ public final class WebBeans {
     }
 
     @Bean
+    PreloadFilter thalwegPreloads(ThalwegProperties properties) {
+        return new PreloadFilter(properties.path());
+    }
+
+    @Bean
     @ConditionalOnResource(resources = WebJarFiles.LOCATION + "importmap.js")
     WebJarFiles thalwegWebJar() {
         return new WebJarFiles();

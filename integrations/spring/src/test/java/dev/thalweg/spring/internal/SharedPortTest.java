@@ -21,11 +21,13 @@ import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import dev.thalweg.spring.test.ThalwegTest;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.net.CookieManager;
 import java.net.Socket;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.Base64;
 import java.util.List;
@@ -60,6 +62,30 @@ class SharedPortTest {
     TestApplication application;
     @Autowired
     EmbeddedService service;
+
+    @Test
+    void aLoginLeadsToThePageAlthoughTheRoutesWerePreloaded() throws Exception {
+        try (HttpClient browser = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .cookieHandler(new CookieManager()).build()) {
+            assertThat(visit(browser, "/app/orders", "text/html").statusCode()).isEqualTo(302);
+            for (String route : List.of("/service", "/token?document=plan")) {
+                assertThat(visit(browser, PATH + route, "*/*").statusCode()).isEqualTo(401);
+            }
+            String csrf = visit(browser, "/app/login", "text/html").body()
+                    .replaceFirst("(?s).*name=\"_csrf\"[^>]* value=\"([^\"]+)\".*", "$1");
+            HttpResponse<String> login = browser.send(TestApplication.request(port, "/app/login")
+                    .header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString("username=ada&password=secret&_csrf=" + csrf)).build(),
+                    HttpResponse.BodyHandlers.ofString());
+            assertThat(login.headers().firstValue("Location").orElseThrow()).contains("/app/orders");
+            assertThat(visit(browser, PATH + "/service", "*/*").body()).contains("\"tenant\"");
+        }
+    }
+
+    private HttpResponse<String> visit(HttpClient browser, String path, String accepted) throws Exception {
+        return browser.send(TestApplication.request(port, path).setHeader("Accept", accepted).build(),
+                HttpResponse.BodyHandlers.ofString());
+    }
 
     @Test
     void pagesLearnThePathAndOnlyTheRoutesOfTheStarterNeedALogin() throws Exception {
