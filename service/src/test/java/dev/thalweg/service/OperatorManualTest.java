@@ -167,7 +167,7 @@ class OperatorManualTest {
 
             nodes.forEach(ChildProcess::kill);
             sql(postgres + "/postgres", "DROP DATABASE thalweg WITH (FORCE);" + createDatabase.split(";\n", -1)[1]);
-            operator.run("export THALWEG_DATABASE_USER=thalweg\n"
+            operator.run("export THALWEG_DATABASE_USER=thalweg_service\n"
                     + line(STORAGE, "restore /backup/thalweg postgresql:"));
             List<SharedCounter> lost = new CopyOnWriteArrayList<>();
             plan.onHistoryLost(lost::add);

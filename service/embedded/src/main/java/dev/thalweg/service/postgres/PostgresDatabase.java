@@ -179,6 +179,7 @@ public final class PostgresDatabase implements AutoCloseable {
         }
         // Flyway's own lock does not cover its decision whether a schema is new.
         try (Connection lock = connections.openWithoutTimeout(); Statement statement = lock.createStatement()) {
+            warnOfUserName(lock);
             lock.setAutoCommit(false);
             statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ")");
             LongTransaction open = LongTransaction.keep(lock);
@@ -192,6 +193,16 @@ public final class PostgresDatabase implements AutoCloseable {
         }
         Statistics.disable(connections.pool());
         connections.writing();
+    }
+
+    private void warnOfUserName(Connection connection) throws SQLException {
+        if (schemas.isDefaultOfUser(connection)) {
+            String user = Schemas.quote(schemas.tables());
+            LOG.log(System.Logger.Level.WARNING, "The database user " + user + " has the name of the service's schema,"
+                    + " so PostgreSQL makes that the user's default schema. An application that logs in as this user"
+                    + " creates its own tables there, even if they exist in the schema public, and then finds them"
+                    + " empty. Use a user with another name, or run: ALTER ROLE " + user + " SET search_path = public");
+        }
     }
 
     private void permitCompression() throws StoreException {

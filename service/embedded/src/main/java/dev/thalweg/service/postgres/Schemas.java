@@ -83,6 +83,17 @@ record Schemas(String tables, String history) {
         }
     }
 
+    /**
+     * Returns whether the default search path leads other programs of this user to the schema of the service, because both
+     * have the same name. A database that has this name too, and no other tables, is taken to be the service's own.
+     */
+    boolean isDefaultOfUser(Connection connection) throws SQLException {
+        return any(connection, """
+                SELECT 1 FROM pg_settings WHERE name = 'search_path' AND reset_val LIKE '"$user"%' AND current_user = ?
+                    AND (current_database() <> current_user OR EXISTS (SELECT 1 FROM pg_tables
+                        WHERE schemaname NOT IN (current_user, 'pg_catalog', 'information_schema')))""", tables);
+    }
+
     /** Returns whether a service has created its tables. */
     boolean areUsed(Connection connection) throws SQLException {
         return exists(connection, quote(tables) + ".document");
