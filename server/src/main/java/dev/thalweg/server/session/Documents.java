@@ -326,11 +326,22 @@ public final class Documents implements DocumentHost {
             loading = true;
             context.replicas().threads().execute(() -> {
                 try {
-                    refuse(caller, rewriter.rewrite(key, caller.claims().user()));
+                    ConnectError response = rewriter.rewrite(key, caller.claims().user());
+                    if (response.code() == RewriteRequest.DONE) {
+                        loop.execute(() -> answerRepetitions(caller, response));
+                    }
+                    refuse(caller, response);
                 } finally {
                     loop.execute(this::rewritten);
                 }
             });
+        }
+
+        /* A caller repeats a request that takes long. Each repetition would keep the document closed for as long again. */
+        private void answerRepetitions(Newcomer caller, ConnectError response) {
+            List<Newcomer> same = waiting.stream().filter(other -> other.claims().equals(caller.claims())).toList();
+            waiting.removeAll(same);
+            same.forEach(other -> refuse(other, response));
         }
 
         private void rewritten() {
