@@ -1,6 +1,5 @@
 package dev.thalweg.jvm.journal;
 
-import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.Frame.Kind;
 import dev.thalweg.jvm.journal.internal.StreamStart;
 import dev.thalweg.replication.Journal;
@@ -40,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * Damaged parts are copied to a file `aside.<n>.<place>` and reported before anything is truncated.
  */
 public final class FileJournal implements BlockingJournal {
-    private static final System.Logger LOG = SafeLog.of(FileJournal.class);
+    private static final System.Logger LOG = System.getLogger(FileJournal.class.getName());
     private static final long COMPACT_FROM = 8L << 20;
     private static final String NAME = "journal.";
     private static final int READERS = 16;

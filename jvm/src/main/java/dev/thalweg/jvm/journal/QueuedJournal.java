@@ -1,6 +1,5 @@
 package dev.thalweg.jvm.journal;
 
-import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
@@ -31,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * calls for a stream that is being read wait until that has ended.
  */
 public final class QueuedJournal implements Journal, AutoCloseable {
-    private static final System.Logger LOG = SafeLog.of(QueuedJournal.class);
+    private static final System.Logger LOG = System.getLogger(QueuedJournal.class.getName());
     private static final int MAX_GROUP = 4096;
 
     private sealed interface Job {

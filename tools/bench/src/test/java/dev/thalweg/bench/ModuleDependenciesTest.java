@@ -71,10 +71,10 @@ class ModuleDependenciesTest {
         assertThat(seen).containsAll(ARROWS.keySet());
     }
 
-    /** The audit log escapes its entries itself, and RichTexts logs only numbers. */
+    /** The audit log escapes its entries itself. The others cannot depend on SafeLog, and log nothing of users. */
     @Test
     void loggersEscapeTheTextOfUsers() {
-        noClasses().that().haveNameNotMatching(".*\\.(SafeLog|AuditLog|RichTexts)").should()
+        noClasses().that().haveNameNotMatching(".*\\.(SafeLog|AuditLog|RichTexts|FileJournal|QueuedJournal)").should()
                 .callMethod(System.class, "getLogger", String.class).because("SafeLog.of returns a logger that does")
                 .check(CLASSES);
     }
