@@ -43,7 +43,7 @@ const storageId = (bytes: Uint8Array) => createHash("sha1").update(`blob ${bytes
 
 const [{ text: script }] = buildSync({
   entryPoints: [join(import.meta.dirname, "pages/photos.ts")], format: "esm", bundle: true, write: false,
-  alias: { thalweg: MODULE, "thalweg/app": join(MODULE, "thalweg-app.js") },
+  alias: { thalweg: MODULE, "thalweg/full": join(MODULE, "thalweg-full.js") },
   nodePaths: [join(import.meta.dirname, "node_modules")], tsconfigRaw: {}, logLevel: "error",
 }).outputFiles!;
 const files: Record<string, [string, string | Buffer]> = {

@@ -1,6 +1,6 @@
 import { Editor, Node } from "@tiptap/core";
 import { StarterKit } from "@tiptap/starter-kit";
-import { InsecureTokenProvider, SharedString, ThalwegClient } from "thalweg/app";
+import { InsecureTokenProvider, SharedString, ThalwegClient } from "thalweg/full";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 

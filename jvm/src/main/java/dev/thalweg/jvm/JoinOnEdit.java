@@ -10,6 +10,7 @@ import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +19,11 @@ record JoinOnEdit(ServiceFactory service) implements DeferredJoin {
     @Override
     public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
         service.create(documentId, summary, outcome);
+    }
+
+    @Override
+    public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+        service.createCopy(documentId, summary, outcome);
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.storage.internal.CopiedSummary;
 import dev.thalweg.sync.internal.Link;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,6 +32,11 @@ final class OwnClients implements AutoCloseable {
         @Override
         public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
             service.create(documentId, summary, outcome);
+        }
+
+        @Override
+        public void createCopy(String documentId, CopiedSummary summary, Outcome<String> outcome) {
+            service.createCopy(documentId, summary, outcome);
         }
 
         @Override

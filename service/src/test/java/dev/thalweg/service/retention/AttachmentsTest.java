@@ -214,13 +214,15 @@ class AttachmentsTest {
             plan.save("after");
             get(plan.ada.restore("plan", before));
             get(plan.ada.duplicate("plan", "copy", MAP, map -> {}));
+            // It would fail if this client read the attachments itself.
+            get(plan.backend.duplicate("copy", "second", MAP, map -> {}));
             StringWriter file = new StringWriter();
             DocumentExport.write(plan.store, PLAN, -1, file);
             DocumentImport.read(plan.store, new BufferedReader(new StringReader(file.toString())),
                     new DocumentKey("acme", "imported"));
             get(plan.backend.eraseHistory("plan"));
 
-            for (String id : List.of("plan", "copy", "imported")) {
+            for (String id : List.of("plan", "second", "imported")) {
                 assertHas(plan.backend.openExisting(id, MAP), "before");
                 SharedDocument<SharedMap> report = get(plan.ada.openExisting(id, MAP));
                 assertFails(report.readBlob(photos.get(0)), 404, lost);
