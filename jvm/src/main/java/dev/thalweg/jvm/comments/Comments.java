@@ -12,7 +12,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
-import dev.thalweg.jvm.internal.ImportedThread;
+import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;

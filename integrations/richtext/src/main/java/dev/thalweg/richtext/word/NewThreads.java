@@ -2,7 +2,7 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Comment;
-import dev.thalweg.jvm.internal.ImportedThread;
+import dev.thalweg.jvm.comments.internal.ImportedThread;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Diff;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package dev.thalweg.jvm.internal;
+package dev.thalweg.jvm.comments.internal;
 
 import dev.thalweg.jvm.comments.Comment;
 import java.util.List;

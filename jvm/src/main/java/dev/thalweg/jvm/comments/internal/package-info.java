@@ -1,0 +1,5 @@
+/** What imports of files need of comments. Not API. Start with {@link dev.thalweg.jvm.comments.internal.ImportedThread}. */
+@NullMarked
+package dev.thalweg.jvm.comments.internal;
+
+import org.jspecify.annotations.NullMarked;
