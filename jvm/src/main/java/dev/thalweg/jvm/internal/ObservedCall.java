@@ -1,7 +1,6 @@
 package dev.thalweg.jvm.internal;
 
 import dev.thalweg.jvm.CallObserver;
-import dev.thalweg.jvm.events.DocumentEdited;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -24,9 +23,8 @@ public record ObservedCall(String kind, String name, String tenantId, String doc
     }
 
     /** Returns the call of a listener. */
-    public static ObservedCall of(DocumentEdited event) {
-        return new ObservedCall("listener", "DocumentEdited", event.tenantId(), event.documentId(),
-                onlyUser(event.users()));
+    public static ObservedCall ofListener(String tenantId, String documentId, Set<String> users) {
+        return new ObservedCall("listener", "DocumentEdited", tenantId, documentId, onlyUser(users));
     }
 
     /** Returns the id of a user if there is exactly one, or else an empty string. */

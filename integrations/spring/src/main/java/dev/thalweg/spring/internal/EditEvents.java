@@ -34,7 +34,8 @@ final class EditEvents {
 
     /** Calls the listeners on this thread, and throws what they throw. */
     void publish(DocumentEdited event) {
-        ObservedCall.of(event).run(List.of(observer), () -> callListeners(event));
+        ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
+                .run(List.of(observer), () -> callListeners(event));
     }
 
     private void callListeners(DocumentEdited event) {
