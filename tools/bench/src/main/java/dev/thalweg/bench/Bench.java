@@ -27,12 +27,16 @@ import dev.thalweg.bench.typists.FirstEditBenchmark;
 import dev.thalweg.bench.typists.ThroughputBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
 import dev.thalweg.bench.webrtc.WebRtcBenchmark;
+import dev.thalweg.bench.growth.OldDocumentsBenchmark;
+import dev.thalweg.bench.replica.WordBenchmark;
+import dev.thalweg.bench.typists.AttachmentsBenchmark;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
-    TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class,
+    TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class, AttachmentsBenchmark.class,
+    OldDocumentsBenchmark.class, WordBenchmark.class,
     StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
