@@ -51,6 +51,7 @@ const sidebar = [
       page("Quill", "editors/quill"),
       page("Comments", "comments"),
       page("Suggestions", "suggestions"),
+      page("Word files", "word"),
       page("Options of editors", "editors"),
       page("Rich text in Java", "editors/java"),
       page("Coming from Yjs", "editors/yjs"),
@@ -119,6 +120,7 @@ const sidebar = [
       page("Bindings for other editors", "reference/bindings"),
       page("Comments", "reference/comments"),
       page("Rich text in Java", "reference/rich-text"),
+      page("Word files", "reference/word"),
       page("Embedded service", "reference/embedded"),
       page("Managing documents", "reference/managing"),
       page("Erasure", "reference/erasure"),
@@ -132,6 +134,7 @@ const sidebar = [
     section("About Thalweg", [
       page("Release notes", "release-notes"),
       page("Upgrade guide", "upgrading"),
+      page("Known faults", "known-faults"),
       page("Glossary", "glossary"),
       page("Performance", "performance"),
       page("Compatibility with Fluid", "fluid"),
