@@ -25,20 +25,23 @@ document.querySelector("main").innerHTML = `
         <div><select name="origin" style="width: 9em">${OPTIONS}</select></div>
         <div><select name="markets" multiple>${OPTIONS}</select></div>
         <div><input name="ordered"></div>
-        <div><input name="shipped" data-thalweg-bound></div>
+        <div><input name="shipped" value="2031-04-10" data-thalweg-bound></div>
         <div><input name="paid"></div>
     </form>
     <p id="status"></p>`;
 const [form] = document.forms;
 $(form.origin).select2();
 void new TomSelect(form.markets, { closeAfterSelect: true });
-flatpickr(form.ordered);
-flatpickr(form.shipped, { altInput: true, altInputClass: "shipped" });
 $(form.paid).datepicker({ dateFormat: "yy-mm-dd" });
 
 const container = await client.openExisting(id, schema);
 const { extras } = container.initialObjects;
-Object.assign(window, { $, extras, form, bind: () => void bindForm(form, { container, value: extras }) });
+function bind(options) {
+    bindForm(form, { container, value: extras, formats: { shipped: "date" } });
+    flatpickr(form.ordered);
+    window.picker = flatpickr(form.shipped, { altInput: true, altInputClass: "shipped", ...options });
+}
+Object.assign(window, { $, extras, form, bind });
 const status = statusStore(container);
 const show = () => (document.getElementById("status").textContent = status.get().unsaved ? "saving" : status.get().connectionState);
 status.subscribe(show);

@@ -85,7 +85,7 @@ function parseNumber(text: string, control: Control | undefined, type: string, f
     // Input methods for Chinese and Japanese produce full-width digits and signs.
     const typed = text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
     // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
-    const [, whole, mark, digits] = /^([+-]?\d*)([.,])(\d{3})$/.exec(typed) ?? [];
+    const [, whole, mark, digits] = /^([+-]?0*[1-9]\d*)([.,])(\d{3})$/.exec(typed) ?? [];
     if (mark && mark !== separator) {
         return format === "integer" ? problem("integer", `Enter a whole number without a separator, such as ${whole}${digits}.`)
             : problem("number", `${typed} can mean ${whole}${digits} or ${whole}${separator}${digits}. Enter one of these.`);

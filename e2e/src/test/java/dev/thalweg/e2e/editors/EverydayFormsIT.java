@@ -119,7 +119,7 @@ class EverydayFormsIT extends OrderForms {
         Page ada = open("plain", "Ada", Scopes.ALL);
         ada.evaluate(BIND_EXTRAS, "<input name=en inputmode=decimal> <input name=de inputmode=decimal lang=de>");
         Map.of("en", Map.of("12,50", "12.50", "1.250", "1.250", "1,2505", "1.2505", "－１２．５", "-12.5"),
-                "de", Map.of("12.5", "12.5", "1,250", "1.250", "３，５", "3.5"))
+                "de", Map.of("12.5", "12.5", "0.125", "0.125", "1,250", "1.250", "３，５", "3.5"))
                 .forEach((language, numbers) -> numbers.forEach((typed, stored) -> {
                     enter(control(ada, language), typed);
                     assertEquals(stored, ada.evaluate("key => extras.get(key)", language));

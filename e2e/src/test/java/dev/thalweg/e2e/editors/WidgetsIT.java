@@ -9,6 +9,8 @@ import dev.thalweg.protocol.Scopes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,11 +21,11 @@ class WidgetsIT extends OrderForms {
             Object.entries({ origin: "FR", markets: ["FR"], ordered: "2031-03-10", shipped: "2031-04-10", paid: "2031-05-10" })
                 .forEach(([key, value]) => extras.set(key, value))""";
 
-    /** Returns the first block of code in the manual's section about widgets. */
+    /** Returns the code in the manual's section about widgets. */
     private static String recipes() throws IOException {
         String manual = Files.readString(project.resolve("../../docs/reference/forms.md"));
-        int start = manual.indexOf("```js", manual.indexOf("## Widgets")) + "```js".length();
-        return manual.substring(start, manual.indexOf("```", start));
+        return Pattern.compile("(?s)```js\n(.*?)```").matcher(manual.substring(manual.indexOf("## Widgets"))).results()
+                .map(block -> block.group(1)).collect(Collectors.joining());
     }
 
     private List<String> warnings() {
@@ -82,13 +84,36 @@ class WidgetsIT extends OrderForms {
     }
 
     @Test
+    void typingIntoAPickerThatHidesItsInput() throws IOException {
+        Page ada = open("widgets", "Ada", Scopes.ALL);
+        ada.evaluate(VALUES);
+        Page bob = open("widgets", "Bob", Scopes.ALL);
+        type(control(ada, "shipped"), "2031-04-11");
+        for (Page page : List.of(ada, bob)) {
+            page.evaluate("() => {" + recipes()
+                    + "bind({ allowInput: true, altFormat: 'd.m.Y' }); reportTyping(picker); }");
+        }
+        assertThat(bob.locator(".shipped")).hasValue("11.04.2031");
+
+        type(ada.locator(".shipped"), "05.06.");
+        assertThat(ada.locator("#status")).hasText("saving");
+        enter(bob.locator(".shipped"), "01.01.2032");
+        ada.waitForFunction("extras.get('shipped') === '2032-01-01'");
+        ada.keyboard().type("2031");
+        ada.locator("#status").click();
+
+        assertThat(bob.locator(".shipped")).hasValue("05.06.2031");
+        assertThat(ada.locator("#status")).hasText("connected");
+    }
+
+    @Test
     void withoutTheRecipesTheConsoleWarns() throws IOException {
         Page ada = open("widgets", "Ada", Scopes.ALL);
         ada.evaluate(VALUES + "; form.shipped.removeAttribute('data-thalweg-bound'); bind()");
         ada.locator(".select2-selection").click();
         ada.locator(".select2-results li").last().click();
         ada.locator(".shipped").click();
-        ada.locator(".open .today").click();
+        ada.locator(".open").getByLabel("April 16, 2031").click();
         control(ada, "paid").click();
         ada.locator("#ui-datepicker-div [data-date='17']").click();
 
