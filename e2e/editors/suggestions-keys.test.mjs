@@ -33,6 +33,9 @@ for (const [name, html, selection, keys, deleted, inserted = ""] of [
     ["joining two items", LIST, ["|Pie"], back(2), "\n"],
     ["removing a quote", "<p>Tea</p><blockquote>Pie</blockquote><p>End</p>", ["Pie|"], back(5), "\nPie"],
     ["leaving a list with Enter", LIST, ["Pie|"], ["Enter", "Enter", "or"], "", "or\n"],
+    ["Enter in an emptied item", LIST, ["|Soup", "Soup|"], [...back(1), "Enter", "or"], "Soup", "or"],
+    ["Enter in an emptied paragraph", TEXT, ["Tea|"], [...back(3), "Enter", "or"], "Tea", "or\n"],
+    ["Enter before the struck end of code", "<pre>a;;</pre><p>End</p>", [";;|"], [...back(1), "Enter", "Enter", "Enter", "or"], ";", "or\n"],
     ["typing in two paragraphs", TEXT, ["Tea|"], [" pot", "Enter", "Jam"], "", " pot\nJam\n"],
     ["typing in two rows", TABLE, ["|30", "30|"], ["35", "Tab", "Oil"], "30", "35\nOil\n\n"],
 ]) {
@@ -59,6 +62,16 @@ test("a removed item is shown in its list, and undo withdraws all of it", async 
     await reviewer.press("Control+z");
     await ada.at("|End");
     assert.deepEqual([ada.editor.getHTML(), ada.suggestions.list()], [original, []]);
+});
+
+test("what an author types in a cell that they have struck stays there", async (t) => {
+    const { reviewer, expect } = await open(t, TABLE);
+    await reviewer.at("|30");
+    reviewer.editor.commands.deleteColumn();
+    await play(reviewer, ["Tea|"], ["Tab", "45"]);
+    await expect(TABLE, TABLE.replace("30", "45"));
+    await reviewer.press("Control+z");
+    await expect(TABLE, TABLE.replace("<td>30</td>", ""));
 });
 
 test("the list follows the ends of blocks between the words of a suggestion", async (t) => {

@@ -41,7 +41,7 @@ function transactionOf(editor, random, place) {
 }
 
 /* Returns the contents after the same steps in an editor that does not suggest. Its text is only a list of characters. */
-function direct(contents, { steps }) {
+function direct(contents, { steps }, author) {
     const split = ({ insert, attributes }) => insert.split("").map((unit) => ({ insert: unit, attributes }));
     let units = contents.flatMap(split);
     const changed = (attributes, changes) => Object.fromEntries(Object.entries({ ...attributes, ...changes }).filter(([, value]) => value !== null));
@@ -50,13 +50,33 @@ function direct(contents, { steps }) {
     const text = {
         length: units.length,
         contents: (from, to) => (from === undefined ? contents : units.slice(from, to)),
-        apply: (edits) => (units = [...edits.flatMap(edited), ...units]),
+        apply(edits) {
+            keepTypedCell(units, edits, author);
+            units = [...edits.flatMap(edited), ...units];
+        },
         on: () => NOTHING,
         holdRemote: () => NOTHING,
         undoManager: () => ({ stopCapturing: NOTHING }),
     };
     new Editor({ text: { collaborative: () => text } }).edit((tr) => steps.forEach((step) => tr.step(step)));
     return withoutCrossings(units, contents);
+}
+
+/* Typing in a struck cell withdraws the author's deletion of the two ends of its block. */
+function keepTypedCell(units, edits, author) {
+    const isPlain = ({ retain, attributes }) => retain !== undefined && !attributes;
+    const isDelimiter = ({ insert, attributes }) => insert?.includes("\n") || attributes?.$block;
+    const lengthOf = (some) => some.reduce((sum, edit) => sum + (edit.retain ?? edit.delete ?? 0), 0);
+    const cellOf = (unit) => String(unit?.attributes?.$in?.filter(({ type }) => /^table./.test(type)).map(({ id }) => id) ?? "");
+    const first = edits.findIndex((edit) => !isPlain(edit));
+    const [at, change] = [lengthOf(edits.slice(0, first)), edits.slice(first, edits.findLastIndex((edit) => !isPlain(edit)) + 1)];
+    const start = units.slice(0, at).findLast(({ attributes }) => attributes?.$block);
+    if (change.some(({ insert }) => insert) && !change.some(isPlain) && ![...change, ...units.slice(at, at + lengthOf(change))].some(isDelimiter)
+        && cellOf(start) !== "" && units.filter((unit) => cellOf(unit) === cellOf(start)).every(isStruck)) {
+        for (const unit of [start, units.slice(at).find(({ insert }) => insert === "\n")]) {
+            unit.attributes = Object.fromEntries(Object.entries(unit.attributes ?? {}).filter(([key]) => key !== `$deletion:${author}`));
+        }
+    }
 }
 
 /*
@@ -100,7 +120,7 @@ async function inTurn(t, seed) {
     for (let round = 0, original = ada.text.contents(), editor = bob; round < 30; round++) {
         const before = editor.text.contents();
         const tr = transactionOf(editor, random, place);
-        const wanted = accepted(direct(before, tr));
+        const wanted = accepted(direct(before, tr, editor.container.user.id));
         editor.dispatch(tr);
         const after = editor.text.contents();
         assertDocument(accepted(after), wanted);

@@ -88,6 +88,26 @@ function passStruck(connection: Connection, direction: 1 | -1): void {
     }
 }
 
+/* Returns whether a block stays, but all of its content is struck. */
+function isEmptied(connection: Connection, { content }: StoredBlock, spans: readonly Span[]): boolean {
+    return content !== undefined && !isHidden(spans[0]!) && !isHidden(spans.at(-1)!) && read(connection, ...content).every(isHidden);
+}
+
+/* Lets Enter act as at the end of a block if only struck text follows. Returns the block if Enter must see it empty. */
+function prepareEnter(connection: Connection): Stretch | undefined {
+    const { mirror, view } = connection;
+    const { empty, $head } = view.state.selection;
+    const own = blocksFromCaret(connection, 1).next().value as StoredBlock;
+    if (!empty || !$head.parent.isTextblock || !own.content || !read(connection, mirror.toText($head.pos), own.content[1]).every(isHidden)) {
+        return undefined;
+    }
+    if ($head.pos < $head.end()) {
+        view.dispatch(view.state.tr.setSelection(TextSelection.create(view.state.doc, $head.end())));
+    }
+    const spans = read(connection, own.from, own.to);
+    return spans.some(isHidden) && isEmptied(connection, own, spans) ? { from: own.from, spans } : undefined;
+}
+
 /*
  * Returns the struck blocks between the caret and the next block that a key can delete or join. It includes the content of the
  * caret's block if all of that is struck, because keys treat an empty block differently.
@@ -96,8 +116,7 @@ function struckBlocks(connection: Connection, direction: 1 | -1): Stretch | unde
     const blocks = blocksFromCaret(connection, direction);
     const own = blocks.next().value as StoredBlock;
     const spans = read(connection, own.from, own.to);
-    const isEmptied = own.content !== undefined && !isHidden(spans[0]!) && !isHidden(spans.at(-1)!) && read(connection, ...own.content).every(isHidden);
-    const found = [isEmptied ? spans : [{ insert: textOf(spans) }]];
+    const found = [isEmptied(connection, own, spans) ? spans : [{ insert: textOf(spans) }]];
     let { from } = own;
     for (const block of blocks) {
         const others = read(connection, block.from, block.to);
@@ -147,7 +166,8 @@ export function inputProps(suggester: Suggester, connection: () => Connection | 
         },
         handleKeyDown(view, event) {
             const own = ready(view);
-            const stretch = !own ? undefined : event.key === "Enter" ? beforeInput(own, view.state.selection.from, "\n")
+            const stretch = !own ? undefined
+                : event.key === "Enter" ? (suggester.suggesting() ? prepareEnter(own) : undefined) ?? beforeInput(own, view.state.selection.from, "\n")
                 : (event.key === "Backspace" || event.key === "Delete") && suggester.suggesting() ? prepareDeletion(own, event.key === "Delete" ? 1 : -1) : undefined;
             return stretch !== undefined && without(stretch, event.key !== "Backspace", () => view.someProp("handleKeyDown", (handle) => handle(view, event)));
         },

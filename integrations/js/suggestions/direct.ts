@@ -3,10 +3,11 @@
 import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, growthOf } from "../internal/edits.js";
 import type { Translation } from "../internal/suggested.js";
+import type { Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { cellsOf, crossingsOf, isBlockMarker, isInSuggestedCell } from "./crossings.js";
 import { formatTags, markOfKind } from "./inherited.js";
-import { INSERTION, marksOf, type Mark } from "./tags.js";
+import { DELETION, INSERTION, marksOf, type Mark } from "./tags.js";
 
 /* How many characters are read at first in search of the start of a block. */
 const WINDOW = 256;
@@ -148,6 +149,13 @@ class Replacement {
         const isEmpty = this.inserted.length === 2 && this.inserted[1]!.insert === BLOCK_END;
         return isEmpty ? { ...formatTags(this.#next?.attributes, attributes), ...formatTags(markerBefore(this.text, this.from), attributes) } : {};
     }
+}
+
+/** Returns the stored edits for words that an author suggests in one block. If the author has struck their cell, it stays now. */
+export function keepingCell(text: CollaborativeText, stored: readonly Edit[], { at, length, edits }: Change, author: string): readonly Edit[] {
+    const key = DELETION + author;
+    return withoutTagsOf(stored, new Replacement(text, at, at + length, edits.filter((edit) => "insert" in edit)).keptDelimiters("deletion")
+        .filter(({ attributes }) => key in attributes).map((each) => ({ ...each, attributes: { [key]: each.attributes[key]! } })));
 }
 
 /**

@@ -9,6 +9,7 @@ import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { continuedTag, liftingFormats } from "./continuing.js";
 import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
+import { keepingCell } from "./direct.js";
 import type { Reversal } from "./history.js";
 import { isStruck, markOfKind } from "./inherited.js";
 import {
@@ -180,6 +181,13 @@ function impliedCells(text: CollaborativeText, edits: readonly Edit[], tag: Tag)
     return edits.some((edit) => "insert" in edit && isBlockMarker(edit) && !implied.has(edit)) ? implied : new Set();
 }
 
+/* Returns whether a change inserts or replaces words within one block. */
+function isTyping(text: CollaborativeText, { at, length, edits }: Change): boolean {
+    const inserted = edits.filter((edit) => "insert" in edit);
+    return inserted.length > 0
+        && ![...inserted, ...(length > 0 ? read(text, at, at + length) : [])].some((span) => isBlockMarker(span) || span.insert.includes(BLOCK_END));
+}
+
 /** Returns what to store instead of some edits, and the id of the suggestion. */
 export function translate(text: CollaborativeText, edits: readonly Edit[], author: Author): Translation & { readonly id: string } {
     const changes = changesOf(edits, Infinity);
@@ -205,7 +213,8 @@ export function translate(text: CollaborativeText, edits: readonly Edit[], autho
         }
     }
     translator.flush();
-    return { id: tag.id, stored: translator.stored, correction: translator.correction };
+    const all = changes.length === 1 && isTyping(text, changes[0]!) ? keepingCell(text, translator.stored, changes[0]!, author.id) : translator.stored;
+    return { id: tag.id, stored: all, correction: translator.correction };
 }
 
 /** Returns whether a change of attributes only makes, changes or withdraws suggestions of an author. */
