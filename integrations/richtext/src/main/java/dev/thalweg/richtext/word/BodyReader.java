@@ -23,6 +23,7 @@ final class BodyReader {
     private final FileContent content;
     private final FlatText text;
     private final Numbering numbering;
+    private final Labels labels;
     private final InlineReader inline;
     /* The tags of the last paragraph mark that also belong to the next start marker. */
     private JsonObject carried = JsonObject.EMPTY;
@@ -30,7 +31,9 @@ final class BodyReader {
     private BodyReader(FileContent content) {
         this.content = content;
         text = content.text;
-        numbering = new Numbering(content.file.related("numbering"));
+        Element definitions = content.file.related("numbering");
+        numbering = new Numbering(definitions);
+        labels = new Labels(content, definitions);
         inline = new InlineReader(content);
     }
 
@@ -109,9 +112,11 @@ final class BodyReader {
         Item item = numbering.next(properties, style, true);
         int start = text.length();
         content.add(Schema.MARKER, Block.PARAGRAPH);
-        if (item != null && !isListed(item, style) && content.purpose == Purpose.IMPORT
-                && !item.format().equals("bullet")) {
-            content.add(item.label() + " ", JsonObject.EMPTY);
+        if (item != null && content.purpose == Purpose.IMPORT && !item.format().equals("bullet")) {
+            labels.next(properties, style, expectedStartTags(paragraph, tags), !isListed(item, style));
+            if (!Numbering.TYPES.containsKey(item.format()) && !item.format().matches("|none|decimal|decimalZero")) {
+                content.omissions.add("numbering", Xml.printable(item.format()));
+            }
         }
         int words = text.length();
         inline.paragraph(paragraph, style, tags);
@@ -126,12 +131,19 @@ final class BodyReader {
         text.setAttributes(start, Attributes.changed(marker, own));
         content.count(text.attributes(start));
         for (int label = start + 1; label < words; label++) {
-            text.setAttributes(label, own);
+            text.setAttributes(label, Attributes.changed(own, text.attributes(label)));
         }
         content.add("\n", Attributes.changed(tags, mark));
         text.setSource(start, paragraph.integer(BodyWriter.SOURCE, FlatText.NONE));
         text.setSource(text.length() - 1, paragraph.integer(BodyWriter.LAST_SOURCE, FlatText.NONE));
         reportChanges(properties.child("sectPr"), "a section");
+    }
+
+    /* A label precedes the words that decide about its start marker, so this looks ahead for untracked ones. */
+    private JsonObject expectedStartTags(Element paragraph, JsonObject tags) {
+        JsonObject outer = Attributes.changed(tags, carried);
+        return paragraph.children().stream().anyMatch(child -> child.is("r") && child.child("t").exists()) ? outer
+                : inline.tracked(paragraph.child("pPr").child("rPr").children(), outer);
     }
 
     private Style style(Element properties) {

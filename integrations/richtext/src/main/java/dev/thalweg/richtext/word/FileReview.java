@@ -10,6 +10,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.word.FileContent.Purpose;
 import dev.thalweg.text.TextEdit;
@@ -111,9 +112,8 @@ final class FileReview {
         while (true) {
             try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
                 LaterEdits later = laterEdits(draft);
-                proposals.keySet().removeAll(later.ids);
                 // A draft knows only the attachments that were uploaded before it was opened.
-                if (!uploadPictures()) {
+                if (!uploadPictures(later)) {
                     WordFiles.Review review = edit(draft, later);
                     if (store(draft, overtaken++ < CONDITIONAL_MERGES)) {
                         return review;
@@ -149,8 +149,9 @@ final class FileReview {
     }
 
     /* Returns whether there were any. */
-    private boolean uploadPictures() {
-        List<JsonObject> pictures = proposals.values().stream().flatMap(Proposal::insertions).map(Proposal.Insert::attributes)
+    private boolean uploadPictures(LaterEdits later) {
+        List<JsonObject> pictures = proposals.entrySet().stream().filter(each -> !later.ids.contains(each.getKey()))
+                .flatMap(each -> each.getValue().insertions()).map(Proposal.Insert::attributes)
                 .filter(uploads::lacks).toList();
         if (!pictures.isEmpty()) {
             try (SharedDocument<Container> document = client.openExisting(id, settings.type()).join()) {
@@ -167,8 +168,12 @@ final class FileReview {
                 later.positions[at] != Diff.NONE && present.charAt(later.positions[at]) != comparison.snapshot.stored.charAt(at))) {
             throw new ServiceException(Failure.permanent(409, "the exported text has been replaced by another string"));
         }
-        Rebase rebase = new Rebase(comparison, present, later.positions);
-        proposals.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal.tag), attributes -> {
+        Rebase rebase = new Rebase(comparison, present,
+                ReinsertedText.find(comparison.snapshot.stored, present, later.positions));
+        Map<String, Proposal> fresh = new LinkedHashMap<>(proposals);
+        fresh.values().removeIf(rebase.repetitions::recognize);
+        fresh.keySet().removeAll(later.ids);
+        fresh.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal, rebase), attributes -> {
             JsonObject deletion = Tags.deletion(attributes);
             JsonObject stored = uploads.attached(Tags.without(attributes));
             return deletion == null ? stored : Tags.withDeletion(stored, tag(Origin.hashOf(key, Tags.name(deletion)), deletion));
@@ -184,8 +189,18 @@ final class FileReview {
         }
         int count = threads.comments();
         rebase.conflicts.forEach(conflict -> explain(conflict, rebase, threads));
+        rebase.superseded.forEach(earlier -> omissions.add("decision", "superseded the suggestion " + earlier));
         settings.edit(draft, edits, threads);
+        if (!rebase.superseded.isEmpty()) {
+            draft.edit(container -> Suggestions.decline(settings.text().apply(container), rebase.superseded));
+        }
         return new WordFiles.Review(rebase.stored.size(), count, rebase.conflicts, omissions.list());
+    }
+
+    /* An author can delete a character only once, but a sender can upload the untracked changes of several people. */
+    private JsonObject tag(String key, Proposal proposal, Rebase rebase) {
+        return proposal.tag == null && rebase.overlapsDeletionOf(sender, proposal)
+                ? Tags.of(key, new Author("word:" + key, "Another reviewer"), now.toEpochMilli()) : tag(key, proposal.tag);
     }
 
     private JsonObject tag(String key, @Nullable JsonObject tracked) {
@@ -204,7 +219,7 @@ final class FileReview {
                 : conflict.before().isEmpty() ? "inserted " + after
                         : conflict.after().isEmpty() ? "deleted " + before : "replaced " + before + " by " + after;
         int at = rebase.startOf(suggestion);
-        threads.add(suggestion + ".conflict", at, at, false, new Comment("conflict", conflict.author(),
+        threads.add(suggestion + ".conflict", at, rebase.endOf(suggestion), false, new Comment("conflict", conflict.author(),
                 "In the Word file, this " + change + ". The text here has changed since that file was exported.", now, null));
     }
 }

@@ -75,6 +75,11 @@ final class FlatText {
         return end < 0 ? length() : end;
     }
 
+    /** Returns the position after the last {@code \n} before one, or 0. */
+    int lineStart(int at) {
+        return characters.lastIndexOf("\n", at - 1) + 1;
+    }
+
     String substring(int from, int to) {
         return characters.substring(from, to);
     }

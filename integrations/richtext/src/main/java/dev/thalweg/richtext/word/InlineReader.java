@@ -20,6 +20,8 @@ final class InlineReader {
     private static final String GREEK = "ΑΒΧΔΕΦΓΗΙϑΚΛΜΝΟΠΘΡΣΤΥςΩΞΨΖ[∴]⊥_‾αβχδεφγηιϕκλμνοπθρστυϖωξψζ";
     private static final Map<Integer, String> SYMBOLS = Map.of(0x2D, "−", 0xA3, "≤", 0xAE, "→", 0xB0, "°", 0xB1, "±",
             0xB3, "≥", 0xB4, "×", 0xB7, "•", 0xD2, "®", 0xD3, "©");
+    private static final Map<Integer, String> WINGDINGS = Map.of(0x6F, "☐", 0xA8, "☐", 0xFB, "✗", 0xFC, "✓", 0xFD, "☒",
+            0xFE, "☑");
 
     record NoteReference(String id, String label, JsonObject tags) {}
 
@@ -167,9 +169,10 @@ final class InlineReader {
             marks = Tags.reformatted(marks(change.child("rPr")), marks, change);
         }
         JsonObject attributes = Attributes.changed(outer, marks);
-        boolean shown = !properties.child("vanish")
-                .or(content.styles.character(properties.value("rStyle")).run().child("vanish"))
-                .or(style.run().child("vanish")).isOn();
+        boolean shown = !isOn(properties, "vanish");
+        if (shown && isOn(properties, "caps") && !content.usual(style).run().child("caps").isOn()) {
+            content.omissions.addUnlessBlank("capitals", run.words());
+        }
         int start = content.text.length();
         for (Element child : run.children()) {
             if (shown || child.ownWords().isEmpty()) {
@@ -186,6 +189,11 @@ final class InlineReader {
         for (int at = start; source != FlatText.NONE && at < content.text.length(); at++) {
             content.text.setSource(at, Math.min(source + at - start, last));
         }
+    }
+
+    private boolean isOn(Element properties, String name) {
+        return properties.child(name).or(content.styles.character(properties.value("rStyle")).run().child(name))
+                .or(style.run().child(name)).isOn();
     }
 
     private JsonObject marks(Element properties) {
@@ -218,6 +226,8 @@ final class InlineReader {
         String text = code > 0xFF && code < 0xD800 ? Character.toString(code) : null;
         if (text == null && element.get("font").equals("Symbol")) {
             text = low >= 'A' && low <= 'z' ? GREEK.substring(low - 'A', low - 'A' + 1) : SYMBOLS.get(low);
+        } else if (text == null && element.get("font").equals("Wingdings")) {
+            text = WINGDINGS.get(low);
         }
         if (text == null) {
             content.omissions.add("symbol", element.get("font") + " " + element.get("char"));

@@ -54,7 +54,7 @@ final class NewThreads {
 
     void add(String thread, int from, int to, boolean resolved, Comment comment) {
         threads.computeIfAbsent(thread, id -> {
-            int start = IntStream.range(from, to).anyMatch(this::isInWord) ? from : nearestWord(from);
+            int start = IntStream.range(from, to).anyMatch(this::isInWord) ? from : nearestWord(to);
             int end = start == from ? to : start;
             if (start != from || from == to) {
                 while (isInWord(start - 1) && (end - start < MAX_WORD || Character.isLowSurrogate(text.charAt(start)))) {

@@ -119,7 +119,8 @@ final class Numbering {
         }
         String label = PLACEHOLDER.matcher(level.text).replaceAll(found -> {
             int other = Integer.parseInt(found.group(1)) - 1;
-            return other > index ? "" : format(counters[other], level.legal ? "decimal" : list.level(other).format);
+            String kind = list.level(other).format;
+            return other > index ? "" : format(counters[other], level.legal && !kind.equals("decimalZero") ? "decimal" : kind);
         });
         boolean bullet = level.format.equals("bullet");
         return label.isBlank() && !bullet ? null

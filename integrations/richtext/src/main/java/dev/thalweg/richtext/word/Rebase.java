@@ -34,6 +34,9 @@ final class Rebase {
     final List<WordFiles.Conflict> conflicts = new ArrayList<>();
     /** The ids of the proposals that change something. */
     final Set<String> stored = new HashSet<>();
+    /** The pending suggestions whose deletions a tracked change of the same author takes over. */
+    final Set<String> superseded = new HashSet<>();
+    final Repetitions repetitions;
     private final Comparison comparison;
     private final FlatText exported;
     private final FlatText present;
@@ -45,6 +48,7 @@ final class Rebase {
     private final int[] shifted;
     private final int[] inserted;
     private final Map<String, Integer> starts = new HashMap<>();
+    private final Map<String, Integer> ends = new HashMap<>();
     private final FlatText result = new FlatText();
 
     Rebase(Comparison comparison, FlatText present, int[] positions) {
@@ -53,6 +57,7 @@ final class Rebase {
         this.positions = positions;
         exported = comparison.snapshot.stored;
         IntStream.range(0, positions.length).filter(at -> positions[at] != Diff.NONE).forEach(remaining::set);
+        repetitions = new Repetitions(comparison, present, positions, remaining);
         annotations = new JsonObject[present.length()];
         Arrays.fill(annotations, JsonObject.EMPTY);
         shifted = new int[present.length()];
@@ -62,6 +67,7 @@ final class Rebase {
     /** @param storable gives inserted characters their attachments and the tags of their deletions */
     void add(Proposal proposal, JsonObject tag, UnaryOperator<JsonObject> storable) {
         String id = SuggestionKeys.id(tag);
+        boolean replaces = proposal.insertions().findAny().isPresent();
         boolean conflict = false;
         StringBuilder before = new StringBuilder();
         StringBuilder after = new StringBuilder();
@@ -71,10 +77,18 @@ final class Rebase {
             conflict |= switch (step) {
                 case Insert insert -> {
                     after.append(comparison.returned.words(insert.returnedFrom(), insert.returnedTo()));
+                    if (wouldEnterOtherCell(insert.from())) {
+                        yield true;
+                    }
                     stored.add(id);
                     yield insert(insert, storable.apply(insert.attributes()).with(SuggestionKeys.INSERTION, tag));
                 }
-                case Delete delete -> delete(delete, tag);
+                case Delete delete -> {
+                    if (replaces) {
+                        deleteReplacement(delete, tag);
+                    }
+                    yield delete(delete, tag);
+                }
                 case Format format -> {
                     after.append(words);
                     yield format(format, tag);
@@ -93,8 +107,28 @@ final class Rebase {
                 && (!remaining.get(at) || Tags.deletion(present.attributes(positions[at])) != null);
     }
 
-    /* This and the next two methods return whether there is a conflict. */
+    /* Words whose paragraph is gone join the containers of the previous one, and would read as the value of that cell. */
+    private boolean wouldEnterOtherCell(int place) {
+        int previous = remaining.previousSetBit(place - 1);
+        if (previous == place - 1 || remaining.get(place) || exported.charAt(place - 1) == '\n') {
+            return false;
+        }
+        int start = exported.lineStart(place);
+        return previous < start && !remaining.get(exported.lineEnd(place))
+                && (isInCell(start) || (previous >= 0 && isInCell(exported.lineStart(previous))));
+    }
+
+    private boolean isInCell(int start) {
+        return Entries.cellDepth(Entries.of(exported.attributes(start))) > 0;
+    }
+
+    /* This method, delete and format return whether there is a conflict. */
     private boolean insert(Insert step, JsonObject attributes) {
+        int repeated = repetitions.positionOf(step.returnedFrom() - 1);
+        if (repeated != Diff.NONE) {
+            insertions.add(new Insertion(repeated + 1, step, attributes));
+            return false;
+        }
         int previous = remaining.previousSetBit(step.from() - 1);
         int next = remaining.nextSetBit(step.from());
         int earliest = previous < 0 ? 0 : positions[previous] + 1;
@@ -106,7 +140,7 @@ final class Rebase {
         }
         // What others have typed at the end of a paragraph stays in it, and a new block does not split a joined one.
         boolean block = comparison.returned.isBoundary(step.returnedFrom());
-        int position = earliest;
+        int position = earliest < latest && !block && Tags.deletion(annotations[latest - 1]) != null ? latest : earliest;
         if (comparison.returned.charAt(step.returnedFrom()) == '\n') {
             position = Math.min(latest, present.lineEnd(earliest));
         } else if (block && previous < step.from() - 1 && earliest > 0) {
@@ -119,15 +153,49 @@ final class Rebase {
 
     private boolean delete(Delete step, JsonObject tag) {
         JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
+        int keptEnd = Diff.NONE;
         boolean conflict = false;
         for (int at = step.from(); at < step.to(); at++) {
             conflict |= isGone(at) || (at > step.from() && positions[at] != positions[at - 1] + 1);
-            if (remaining.get(at)) {
+            if (exported.startsBlock(at) && exported.lineEnd(at) < step.to() && hasNewWords(at)) {
+                keptEnd = exported.lineEnd(at);
+            } else if (remaining.get(at) && at != keptEnd) {
+                JsonObject earlier = SuggestionKeys.tag(present.attributes(positions[at]), deletion.name(0));
+                if (earlier != null) {
+                    superseded.add(SuggestionKeys.id(earlier));
+                }
                 annotations[positions[at]] = deletion;
                 stored.add(SuggestionKeys.id(tag));
             }
         }
         return conflict;
+    }
+
+    /* If others have replaced exactly the same words, the reviewer's replace theirs. */
+    private void deleteReplacement(Delete step, JsonObject tag) {
+        if (step.from() == 0 || !remaining.get(step.from() - 1) || remaining.nextSetBit(step.from()) != step.to()) {
+            return;
+        }
+        int from = positions[step.from() - 1] + 1;
+        int to = positions[step.to()];
+        if (IntStream.range(from, to).noneMatch(present::isBoundary)) {
+            JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
+            IntStream.range(from, to).filter(at -> Tags.insertion(present.attributes(at)) == null
+                    && !present.attributes(at).has(deletion.name(0))).forEach(at -> annotations[at] = deletion);
+        }
+    }
+
+    boolean overlapsDeletionOf(Author author, Proposal proposal) {
+        return proposal.steps.stream().filter(Delete.class::isInstance)
+                .flatMapToInt(step -> IntStream.range(step.from(), step.to()))
+                .anyMatch(at -> present.attributes(positions[at]).has(SuggestionKeys.DELETION + author.id()));
+    }
+
+    /* Such a block stays, so that these words do not move into the cell or the list before it. */
+    private boolean hasNewWords(int start) {
+        int end = exported.lineEnd(start);
+        return remaining.get(start) && remaining.get(end)
+                && positions[end] - positions[start] > remaining.get(start, end).cardinality();
     }
 
     private boolean format(Format step, JsonObject tag) {
@@ -172,7 +240,7 @@ final class Rebase {
                 inserted[at] = result.length() + at - step.returnedFrom();
             }
             String text = comparison.returned.substring(step.returnedFrom(), step.returnedTo());
-            noteStart(insertion.attributes);
+            noteRange(insertion.attributes, text.length());
             delta.add(new TextEdit.Insert(text, insertion.attributes));
             result.add(text, insertion.attributes);
         }
@@ -185,7 +253,7 @@ final class Rebase {
             shifted[to - 1] = result.length() + to - 1 - from;
             if (to == end || !annotations[to].equals(annotations[from])
                     || !present.attributes(to).equals(present.attributes(from))) {
-                noteStart(annotations[from]);
+                noteRange(annotations[from], to - from);
                 delta.add(new TextEdit.Retain(to - from, annotations[from]));
                 result.add(present.substring(from, to), present.attributes(from));
                 from = to;
@@ -193,14 +261,21 @@ final class Rebase {
         }
     }
 
-    private void noteStart(JsonObject attributes) {
-        Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
-                .forEach(key -> starts.putIfAbsent(SuggestionKeys.id(Attributes.object(attributes, key)), result.length()));
+    private void noteRange(JsonObject attributes, int length) {
+        for (String key : Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved).toList()) {
+            String id = SuggestionKeys.id(Attributes.object(attributes, key));
+            starts.putIfAbsent(id, result.length());
+            ends.put(id, result.length() + length);
+        }
     }
 
     /** Returns the characters and blocks after the edits. */
     FlatText result() {
         return result;
+    }
+
+    int endOf(String suggestion) {
+        return ends.getOrDefault(suggestion, 0);
     }
 
     int startOf(String suggestion) {
@@ -210,6 +285,7 @@ final class Rebase {
     /** Returns the position of a returned character after the edits, or {@link Diff#NONE}. */
     int positionOf(int returnedAt) {
         int source = comparison.stored(comparison.returnedToSent[returnedAt]);
-        return source != FlatText.NONE && remaining.get(source) ? shifted[positions[source]] : inserted[returnedAt];
+        int position = source == FlatText.NONE ? repetitions.positionOf(returnedAt) : positions[source];
+        return position == Diff.NONE ? inserted[returnedAt] : shifted[position];
     }
 }

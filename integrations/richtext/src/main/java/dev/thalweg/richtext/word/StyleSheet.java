@@ -22,7 +22,7 @@ final class StyleSheet {
     record Style(Role role, int level, Element paragraph, Element run, String list, int listLevel) {}
 
     static final Set<String> RUN_PROPERTIES = Set.of("b", "i", "u", "strike", "dstrike", "vertAlign", "color", "sz",
-            "rFonts", "shd", "highlight", "vanish");
+            "rFonts", "shd", "highlight", "vanish", "caps");
 
     private static final Set<String> PARAGRAPH_PROPERTIES = Set.of("jc", "ind", "bidi");
     private static final Style PLAIN = new Style(Role.NONE, 0, Element.NONE, Element.NONE, "", -1);

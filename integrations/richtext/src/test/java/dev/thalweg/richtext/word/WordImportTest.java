@@ -49,6 +49,22 @@ class WordImportTest extends WordFixture {
     }
 
     @Test
+    void aTrackedClauseRenumbersTheFollowingOnes() {
+        String item = "<w:numPr><w:numId w:val='5'/></w:numPr>";
+        for (String change : List.of("ins", "del")) {
+            assertThat(create(TestFiles.file(paragraph(item + "<w:rPr>" + tracked(change, "Bo", "") + "</w:rPr>",
+                    tracked(change, "Bo", run("Pets"))) + paragraph(item, "<w:r><w:rPr><w:caps/></w:rPr><w:t>Rent</w:t></w:r>"),
+                    "numbering", """
+                            <w:abstractNum w:abstractNumId='1'><w:lvl w:ilvl='0'><w:start w:val='1'/><w:isLgl/>
+                            <w:numFmt w:val='decimalZero'/><w:lvlText w:val='No %1'/></w:lvl></w:abstractNum>
+                            <w:num w:numId='5'><w:abstractNumId w:val='1'/></w:num>"""))).containsExactly("capitals: Rent");
+            assertThat(change.equals("ins") ? accepted() : declined()).isEqualTo("No 01 Pets\n\nNo 02 Rent");
+            assertThat(change.equals("ins") ? declined() : accepted()).isEqualTo("No 01 Rent");
+            assertThat(suggestions()).hasSize(1);
+        }
+    }
+
+    @Test
     void eachWordIsInTheTextOrInAnOmission() {
         String box = "<w:txbxContent>" + paragraph("", run("boxed")) + "</w:txbxContent>";
         List<String> omissions = create(TestFiles.file(paragraph("", """

@@ -67,7 +67,7 @@ class WordReviewTest extends WordFixture {
         byte[] file = replaced(replaced(sent(TEXT), "Rita", "Monday", "Friday"), "Rita", "thirty", "ten");
         write("Keys come on Tuesday.");
         assertThat(review(file).conflicts()).extracting(Conflict::before).containsExactly("Monday", "thirty");
-        assertThat(accepted()).contains("Friday", "Tuesday", "ten");
+        assertThat(accepted()).isEqualTo("Keys come on Friday.\n\nten");
     }
 
     @Test
@@ -102,6 +102,52 @@ class WordReviewTest extends WordFixture {
         assertThat(review(file).comments()).isOne();
         assertThat(review(file)).isEqualTo(NOTHING);
         assertThat(threads()).containsExactly("Keys[ada How many?, word:Rita Two]");
+    }
+
+    @Test
+    void wordsNeverMoveIntoAnotherRow() {
+        String table = "|Item|Price|\n|---|---|\n|Rope|twelve|\n|Tarp|nine|";
+        byte[] file = replaced(edited(sent(table), "<w:tr>((?!<w:tr>).)*?Rope.*?</w:tr>", ""), "Rita", "nine", "ten");
+        write(table.replace("\n|Tarp|nine|", ""));
+        write(declined().replace("Rope", "Rope blue"));
+        assertThat(review(file).conflicts()).extracting(Conflict::after).containsExactly("", "ten");
+        assertThat(accepted()).isEqualToIgnoringWhitespace("|Item|Price| |---|---| |blue||");
+        assertThat(threads()).singleElement().asString().startsWith("Rope");
+    }
+
+    @Test
+    void aCorrectedFileReplacesTheEarlierSuggestion() {
+        byte[] sent = sent(TEXT);
+        review(replaced(sent, "Rita", "thirty", "sixty"));
+        assertThat(review(replaced(sent, "Rita", "thirty", "ninety")).omissions()).hasSize(1);
+        assertThat(suggestions()).containsExactly("word:Rita -thirty +ninety");
+    }
+
+    @Test
+    void aCleanCopyAndAForwardedFileRepeatNothing() {
+        byte[] sent = sent(TEXT);
+        review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" full working")))));
+        assertThat(review(edited(sent, "thirty", "$0 full working"))).isEqualTo(NOTHING);
+        assertThat(review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" full"))
+                + tracked("ins", "Bo", run(" Swiss")) + tracked("ins", "Rita", run(" working"))))).conflicts()).isEmpty();
+        assertThat(accepted()).endsWith("thirty full Swiss working days.");
+    }
+
+    @Test
+    void untrackedReplacementsInTwoFilesOfOneSenderStayWhole() {
+        byte[] sent = sent(TEXT);
+        review(edited(sent, "thirty", "sixty"));
+        String second = review(edited(sent, "thirty", "ninety")).conflicts().getFirst().suggestion();
+        assertThat(suggestions()).containsExactlyInAnyOrder("sam -thirty +sixty", "word:" + second + " -thirty +ninety");
+    }
+
+    @Test
+    void changesFollowParagraphsThatWereMovedOrBroughtBack() {
+        byte[] file = replaced(replaced(sent("Pets\n\nEnd\n\n" + TEXT), "Rita", "Pets", "Cats"), "Rita", "thirty", "ten");
+        write("End\n\nKeys come on Monday.");
+        write("Pets\n\nEnd\n\nPay within thirty days.\n\nKeys come on Monday.");
+        assertThat(review(file).conflicts()).isEmpty();
+        assertThat(accepted()).isEqualTo("Cats\n\nEnd\n\nPay within ten days.\n\nKeys come on Monday.");
     }
 
     @Test

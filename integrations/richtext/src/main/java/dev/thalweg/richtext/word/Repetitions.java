@@ -1,0 +1,104 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** Recognizes proposals that the present text already has under another id, as from a redline and its clean copy. */
+final class Repetitions {
+    private static final int MAX_PARAGRAPH = 5_000;
+
+    private final FlatText exported;
+    private final FlatText returned;
+    private final FlatText present;
+    private final int[] positions;
+    private final BitSet remaining;
+    private final int[] exportedToReturned;
+    private final int[] returnedToPresent;
+
+    Repetitions(Comparison comparison, FlatText present, int[] positions, BitSet remaining) {
+        exported = comparison.snapshot.stored;
+        returned = comparison.returned;
+        this.present = present;
+        this.positions = positions;
+        this.remaining = remaining;
+        exportedToReturned = Diff.invert(IntStream.of(comparison.returnedToSent).map(comparison::stored).toArray(),
+                exported.length());
+        returnedToPresent = Diff.unmatched(returned.length());
+    }
+
+    /** Returns where the present text has a character of a recognized insertion, or {@link Diff#NONE}. */
+    int positionOf(int returnedAt) {
+        return returnedAt < 0 ? Diff.NONE : returnedToPresent[returnedAt];
+    }
+
+    boolean recognize(Proposal proposal) {
+        // Only characters are compared, which tell nothing about formats and pictures.
+        if (proposal.steps.getFirst() instanceof Proposal.Format || proposal.insertions()
+                .anyMatch(step -> step.attributes().has(ObjectReader.SOURCE) || Tags.deletion(step.attributes()) != null)) {
+            return false;
+        }
+        return hasSameEdit(proposal) || (proposal.tag == null && hasSameParagraphs(proposal));
+    }
+
+    private boolean hasSameEdit(Proposal proposal) {
+        int[] places = proposal.insertions().mapToInt(Proposal.Insert::from).distinct().toArray();
+        if (places.length != 1 || proposal.steps.stream().flatMapToInt(step -> IntStream.range(step.from(), step.to()))
+                .anyMatch(at -> remaining.get(at) && Tags.deletion(present.attributes(positions[at])) == null)) {
+            return false;
+        }
+        int[] own = proposal.insertions().flatMapToInt(step -> IntStream.range(step.returnedFrom(), step.returnedTo()))
+                .toArray();
+        int previous = remaining.previousSetBit(places[0] - 1);
+        int next = remaining.nextSetBit(places[0]);
+        int from = previous < 0 ? 0 : positions[previous] + 1;
+        int to = Math.min(from + own.length + MAX_PARAGRAPH, next < 0 ? present.length() : positions[next]);
+        Map<String, List<Integer>> bySuggestion = IntStream.range(from, to).boxed().collect(Collectors
+                .groupingBy(at -> SuggestionKeys.id(Attributes.object(present.attributes(at), SuggestionKeys.INSERTION))));
+        for (List<Integer> other : bySuggestion.values()) {
+            if (other.size() == own.length
+                    && IntStream.range(0, own.length).allMatch(i -> returned.charAt(own[i]) == present.charAt(other.get(i)))) {
+                IntStream.range(0, own.length).forEach(i -> returnedToPresent[own[i]] = other.get(i));
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /* A comparison of words can divide a change differently than its author did. */
+    private boolean hasSameParagraphs(Proposal proposal) {
+        int from = commonBoundary(proposal.steps.getFirst().from() - 1, -1);
+        int to = commonBoundary(proposal.steps.getLast().to(), 1);
+        if (to - from > 2 * MAX_PARAGRAPH) {
+            return false;
+        }
+        String now = accepted(present, at -> positions[at], from, to);
+        return !now.equals(accepted(exported, at -> at, from, to))
+                && now.equals(accepted(returned, at -> exportedToReturned[at], from, to));
+    }
+
+    /* Returns the nearest start or end of a block that all three texts have, or a position outside of the text. */
+    private int commonBoundary(int start, int direction) {
+        for (int at = start; at >= 0 && at < exported.length() && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
+            if (exported.isBoundary(at) && remaining.get(at) && exportedToReturned[at] != Diff.NONE
+                    && Tags.deletion(present.attributes(positions[at])) == null) {
+                return at;
+            }
+        }
+        return direction < 0 ? -1 : exported.length();
+    }
+
+    private String accepted(FlatText text, IntUnaryOperator position, int after, int before) {
+        StringBuilder characters = new StringBuilder();
+        IntStream.range(after < 0 ? 0 : position.applyAsInt(after) + 1,
+                before == exported.length() ? text.length() : position.applyAsInt(before))
+                .filter(at -> Tags.deletion(text.attributes(at)) == null).forEach(at -> characters.append(text.charAt(at)));
+        return characters.toString();
+    }
+}
