@@ -6,7 +6,7 @@ import { keymap } from "@tiptap/pm/keymap";
 import { EditorState } from "@tiptap/pm/state";
 import { EditorView } from "@tiptap/pm/view";
 import { StarterKit } from "@tiptap/starter-kit";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { clearStore, SharedString, ThalwegClient } from "thalweg/full";
 import { showImages } from "thalweg/images";
 import { attachedImages } from "thalweg/images/prosemirror";
 import { AttachedImages } from "thalweg/images/tiptap";
@@ -48,6 +48,8 @@ window.start = async ({ url, id, token, name, offline, released, plain, image })
     status.subscribe(() => (window.saved = !status.get().unsaved && status.get().stored));
     Object.assign(window, { client, container, suggestions, editor, errors, showImages });
 };
+
+window.clearStore = clearStore;
 
 /** Returns a PNG image. Tests tell images apart by their widths. */
 window.picture = (width) => {

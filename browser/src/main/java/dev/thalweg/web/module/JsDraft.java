@@ -20,7 +20,7 @@ import org.teavm.jso.core.JSPromise;
 /** The JavaScript class {@code Draft}: a private copy of a document. */
 @JSClass(name = "Draft")
 public final class JsDraft extends JsContainer {
-    /** The start of the names of the locks that edited drafts hold, after the prefix of their store. */
+    /** The start of the names of the locks that edited drafts and uploads hold, after the prefix of their store. */
     static final String LOCK = "draft/";
 
     private final Mergeable copy;

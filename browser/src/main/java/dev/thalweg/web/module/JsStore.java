@@ -32,6 +32,8 @@ final class JsStore {
     private @Nullable Failure damage;
     /* Where thalweg/forms keeps unfinished values in the local storage, or null. */
     private @Nullable String typed;
+    /* The name of the lock that tells other tabs of an upload, or null. */
+    private @Nullable String uploadLock;
 
     private JsStore(StoredContainer stored, @Nullable Failure damage) {
         this.stored = stored;
@@ -57,8 +59,9 @@ final class JsStore {
                 schema, online, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
                     JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
                     if (store instanceof DatabaseStore database) {
-                        opened.typed = database.prefix + "typed/"
-                                + DeviceStore.key("doc", url.endpoint().tenant(), url.documentId()) + "/";
+                        String key = DeviceStore.key("doc", url.endpoint().tenant(), url.documentId());
+                        opened.typed = database.prefix + "typed/" + key + "/";
+                        opened.uploadLock = database.prefix + JsDraft.LOCK + key;
                     }
                     stored.whenClosed(() -> release.accept(opened::released));
                     outcome.succeeded(opened);
@@ -141,7 +144,21 @@ final class JsStore {
         if (store != null && store.typed != null) {
             tellForms(container, store.typed);
         }
+        if (store != null && store.uploadLock != null) {
+            lockDuringUploads(container, store.uploadLock);
+        }
     }
+
+    @JSBody(params = {"container", "name"}, script = """
+            var release;
+            container.onUploadingChanged(function(uploading) {
+              if (!uploading) return release();
+              var ended = new Promise(function(resolve) { release = resolve; });
+              if (globalThis.navigator && navigator.locks) {
+                navigator.locks.request(name, { mode: 'shared' }, function() { return ended; }).catch(function() {});
+              }
+            });""")
+    private static native void lockDuringUploads(Object container, String name);
 
     @JSBody(params = {"container", "prefix"}, script = "container[Symbol.for('thalweg.typed')] = prefix;")
     private static native void tellForms(Object container, String prefix);

@@ -45,6 +45,8 @@ final class StoredBlobs {
     private final Map<String, Failure> refusals = new HashMap<>();
     private boolean uploading;
     private int failures;
+    /* The uploads that began with a connection. The store has nothing of them. */
+    private int running;
 
     StoredBlobs(Container container, StoredBatches batches) {
         this.container = container;
@@ -64,14 +66,17 @@ final class StoredBlobs {
             keep.run();
             return;
         }
+        running++;
         container.parts.blobs.upload(container.service(), bytes, new Outcome<>() {
             @Override
             public void succeeded(Handle handle) {
+                running--;
                 outcome.succeeded(handle);
             }
 
             @Override
             public void failed(Failure failure) {
+                running--;
                 if (failure.retryable() && !isRefusal(failure) && container.writable()) {
                     keep.run();
                 } else {
@@ -79,6 +84,11 @@ final class StoredBlobs {
                 }
             }
         });
+    }
+
+    /** Returns whether a call of {@link #upload} has not ended. */
+    boolean hasRunningUploads() {
+        return running > 0;
     }
 
     /**

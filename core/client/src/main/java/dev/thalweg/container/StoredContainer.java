@@ -484,7 +484,8 @@ public final class StoredContainer {
 
         @Override
         public boolean isDirty() {
-            return container().dirty() || !copy.unsent.isEmpty() || copy.awaitsDismissal();
+            return container().dirty() || !copy.unsent.isEmpty() || copy.awaitsDismissal()
+                    || batches.blobs.hasRunningUploads();
         }
 
         @Override

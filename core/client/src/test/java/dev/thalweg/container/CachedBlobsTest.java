@@ -105,6 +105,15 @@ class CachedBlobsTest {
     }
 
     @Test
+    void anUploadIsUnsentWork() {
+        rig.service.advance(1_000);
+        first.container().uploadBlob(new byte[1], Outcome.ignored());
+        assertThat(first.store.open).singleElement().matches(DeviceStore.Open::isDirty);
+        rig.service.advance(1_000);
+        assertThat(first.store.open).noneMatch(DeviceStore.Open::isDirty);
+    }
+
+    @Test
     void aClearedStoreHasNoBlobs() {
         upload(first.container(), (byte) 1);
         Handle late = upload(rig.join().container, (byte) 2);

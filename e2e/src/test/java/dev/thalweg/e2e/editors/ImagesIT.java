@@ -346,6 +346,12 @@ class ImagesIT {
         ada.waitForCondition(() -> !held.isEmpty());
         assertThat(ada.evaluate("saved")).isEqualTo(false);
         assertThat(held.getFirst().request().postDataBuffer()).hasSize(5);
+        Page otherTab = ada.context().newPage();
+        otherTab.navigate(ada.url());
+        for (Page tab : List.of(ada, otherTab)) {
+            assertThat(tab.evaluate("() => clearStore('Ada').catch(error => error.status)")).isEqualTo(409);
+        }
+        otherTab.close();
         held.getFirst().resume();
         ada.waitForFunction("saved");
 
@@ -355,6 +361,7 @@ class ImagesIT {
         assertThat(ada.evaluate("saved")).isEqualTo(false);
         ada.evaluate("() => editor.destroy()");
         ada.waitForFunction("saved");
+        ada.evaluate("() => clearStore('Ada')");
     }
 
     @Test
