@@ -133,6 +133,13 @@ function imageFiles(data: DataTransfer | null, { content }: Slice): File[] {
         : [...data.files].filter(({ type }) => type.startsWith("image/"));
 }
 
+/* The message of a failed request has its address, and perhaps the page of a proxy. */
+function reasonOf({ message, status }: Error & { status?: number }): string {
+    return !/^(GET|POST) /.test(message) ? message
+        : status === 413 ? "it is too large for the server"
+        : status ? `the server has refused it with the status ${status}` : "the server cannot be reached";
+}
+
 function placeholder({ dom }: EditorView): HTMLElement {
     const element = dom.ownerDocument.createElement("progress");
     element.className = "thalweg-upload";
@@ -164,7 +171,7 @@ export function attachedImages(options: ImageOptions): Plugin {
 
     const nameOf = (file?: Blob) => (file as Partial<File> | undefined)?.name || "An image";
     const report = (file: Blob | undefined, cause: Error) =>
-        queueMicrotask(() => onError(new Error(`${nameOf(file)} was not added: ${cause.message}`, { cause })));
+        queueMicrotask(() => onError(new Error(`${nameOf(file)} was not added: ${reasonOf(cause)}`, { cause })));
 
     async function upload(file: Blob): Promise<string> {
         if (file.size > maxBytes) {

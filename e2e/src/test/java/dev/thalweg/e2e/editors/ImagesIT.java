@@ -355,6 +355,14 @@ class ImagesIT {
         held.getFirst().resume();
         ada.waitForFunction("saved");
 
+        browser.expect("413");
+        choose(ada, png(72));
+        ada.waitForCondition(() -> held.size() == 2);
+        held.getLast().fulfill(new Route.FulfillOptions().setStatus(413).setBody("<html>proxy</html>")
+                .setHeaders(Map.of("Access-Control-Allow-Origin", "*")));
+        ada.waitForFunction("saved && errors.length > 0");
+        assertThat(errors(ada)).containsExactly("72.png was not added: it is too large for the server");
+
         ada.evaluate("() => holdUploads()");
         choose(ada, png(71));
         await("...", ada);
