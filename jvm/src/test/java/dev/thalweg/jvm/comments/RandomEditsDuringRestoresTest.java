@@ -2,6 +2,7 @@ package dev.thalweg.jvm.comments;
 
 import static dev.thalweg.jvm.comments.Page.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.Segment;
@@ -27,6 +28,7 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -102,6 +104,21 @@ class RandomEditsDuringRestoresTest {
             points.add(synchronize());
             check("seed " + seed + " after " + String.join("\n", steps));
         }
+    }
+
+    /** Restores run on other threads, so a single seed need not fail in each run. */
+    @Test
+    void knownFailureALetterOrAThreadEndsInAnotherBlock() {
+        assertThatThrownBy(() -> {
+            for (int seed : List.of(46, 80, 85)) {
+                RandomEditsDuringRestoresTest run = new RandomEditsDuringRestoresTest();
+                try {
+                    run.everyEditStaysInItsPlace(seed);
+                } finally {
+                    run.close();
+                }
+            }
+        }).hasMessageFindingMatch("the thread of . at|the text .+ in .");
     }
 
     private String nameOf(SharedDocument<Plan> editor) {

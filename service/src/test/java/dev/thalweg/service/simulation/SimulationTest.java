@@ -97,6 +97,14 @@ class SimulationTest {
         assertThat(run.violation()).as("%s: %s", fault, run).isNull();
     }
 
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/simulation/known-failures.txt", delimiter = '|')
+    void knownFailure(String fault, String kind, String script) {
+        Simulation.Run run = Simulation.play(Step.parse(script));
+        assertThat(run.violation()).as("if this is fixed, move its script to scripts.txt: %s", fault).isNotNull();
+        assertThat(run.violation().kind()).as("%s", run).isEqualToIgnoringWhitespace(kind);
+    }
+
     /** The oracle alone would accept that the card or its title returns to its author instead. */
     @ParameterizedTest
     @ValueSource(strings = {"set_field 2 1 0", "remove_card 2 1 0", "move_card 2 1 0", "remove_card 2 1 1500",
