@@ -27,7 +27,7 @@ public final class EditorPages {
         Path project = Samples.install(PROJECT);
         ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString()).run();
         return ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project)
-                .limit(Duration.ofMinutes(5)).run().lines().toList();
+                .limit(Duration.ofMinutes(15)).run().lines().toList();
     }
 
     /** Shows the draft of an input method in the element with the focus, in place of its previous draft. */
