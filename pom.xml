@@ -716,7 +716,7 @@
           <artifactId>impsort-maven-plugin</artifactId>
           <version>1.13.0</version>
           <configuration>
-            <compliance>${maven.compiler.release}</compliance>
+            <compliance>21</compliance>
             <removeUnused>true</removeUnused>
             <groups>*</groups>
             <staticGroups>*</staticGroups>

@@ -108,7 +108,8 @@ final class DemoWordFiles implements Endpoint {
             return result.orTimeout(LIMIT_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             String reason = e.getCause() == null ? null : e.getCause().getMessage();
-            throw new ProtocolException(reason == null ? "there was no result within " + LIMIT_SECONDS + " seconds" : reason);
+            throw new ProtocolException(
+                    reason == null ? "there was no result within " + LIMIT_SECONDS + " seconds" : reason);
         }
     }
 }

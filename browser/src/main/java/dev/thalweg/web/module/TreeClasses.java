@@ -3,7 +3,6 @@ package dev.thalweg.web.module;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.TreeKernel;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;

@@ -58,7 +58,7 @@ public final class BrowserHttp implements BinaryHttp {
      * outside of the promise, which would report an exception of theirs as a failed request.
      */
     @JSBody(params = {"method", "url", "headers", "body", "bytes", "binary", "first", "next", "responded",
-            "failed"}, script = """
+        "failed"}, script = """
             var abort = new AbortController(), timer;
             var within = function(millis) {
               clearTimeout(timer);

@@ -29,7 +29,8 @@ final class ConnectionAttempt implements DeltaListener {
     private final Connection connection;
     private final ResubmissionWork resubmission;
     private @Nullable DeltaConnection delta;
-    @Nullable String clientId;
+    @Nullable
+    String clientId;
     private double connectedAt;
     int clientSequenceNumber;
     private int lastProposal;

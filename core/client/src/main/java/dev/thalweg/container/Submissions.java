@@ -110,7 +110,8 @@ final class Submissions implements BatchOrder {
         }
         int total = outbox.inBatch() ? outbox.bytes() + bytesInBatch(envelope) : 0;
         if (total > limit) {
-            throw new EditTooLarge("the batch needs " + total + " bytes with this operation, but the limit is " + limit);
+            throw new EditTooLarge(
+                    "the batch needs " + total + " bytes with this operation, but the limit is " + limit);
         }
     }
 

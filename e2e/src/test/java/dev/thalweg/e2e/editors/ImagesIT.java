@@ -387,7 +387,8 @@ class ImagesIT {
         await("Plan", ada);
         ada.evaluate(paste, "<img src='file:///C:/Temp/a.png'>");
         await("Plan|[81]", ada);
-        assertThat(errors(ada)).hasSize(3).containsOnly("An image was not added: the clipboard does not have its bytes");
+        assertThat(errors(ada)).hasSize(3)
+                .containsOnly("An image was not added: the clipboard does not have its bytes");
         assertThat(ada.locator(".tiptap img:not(.ProseMirror-separator)").count()).isOne();
     }
 

@@ -97,7 +97,8 @@ final class MentionExcerpts {
             }
             position += segment.length();
         }
-        occurrences.values().forEach(equal -> equal.sort(Comparator.comparingInt(each -> added.indexOf(each.position()))));
+        occurrences.values()
+                .forEach(equal -> equal.sort(Comparator.comparingInt(each -> added.indexOf(each.position()))));
         return all.toString();
     }
 }

@@ -24,7 +24,8 @@ record TextMention(String userId, String key) {
 
     /** Returns the name that a mention shows, or an empty string. */
     static String label(JsonObject attributes) {
-        return SuggestionKeys.baseAttributes(attributes).get("$.label") instanceof JsonString label ? label.value() : "";
+        return SuggestionKeys.baseAttributes(attributes).get("$.label") instanceof JsonString label ? label.value()
+                : "";
     }
 
     boolean hasKey() {

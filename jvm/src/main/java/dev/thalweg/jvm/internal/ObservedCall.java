@@ -7,7 +7,8 @@ import java.util.function.BooleanSupplier;
 
 /** A call of the application's code. */
 public record ObservedCall(String kind, String name, String tenantId, String documentId, String userId)
-        implements CallObserver.Call {
+        implements
+            CallObserver.Call {
     /** The kind of the calls of rules. */
     public static final String RULE = "rule";
 

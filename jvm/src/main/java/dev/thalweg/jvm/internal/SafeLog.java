@@ -63,7 +63,7 @@ public final class SafeLog implements System.Logger {
             char c = text.charAt(i);
             switch (Character.getType(c)) {
                 case Character.CONTROL, Character.FORMAT, Character.LINE_SEPARATOR, Character.PARAGRAPH_SEPARATOR ->
-                    escaped.append(c == '\n' ? "\\n" : "\\u" + HexFormat.of().toHexDigits(c));
+                        escaped.append(c == '\n' ? "\\n" : "\\u" + HexFormat.of().toHexDigits(c));
                 default -> escaped.append(c);
             }
         }

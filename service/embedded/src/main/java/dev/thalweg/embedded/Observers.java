@@ -38,8 +38,9 @@ final class Observers implements ServerMonitor {
         if (stopped) {
             throw new IllegalStateException("the service is closed");
         }
-        EditQueue queue = EditQueue.start(event -> ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
-                .run(calls, () -> listener.accept(event)));
+        EditQueue queue = EditQueue
+                .start(event -> ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
+                        .run(calls, () -> listener.accept(event)));
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

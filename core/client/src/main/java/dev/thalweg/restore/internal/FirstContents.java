@@ -108,7 +108,8 @@ final class FirstContents implements Replica.Observer {
         return switch (node.kind()) {
             case LEAF -> TreeContent.of(node.value());
             case ARRAY ->
-                    new TreeContent.Elements(node.type(), node.children().stream().map(FirstContents::content).toList());
+                    new TreeContent.Elements(node.type(),
+                            node.children().stream().map(FirstContents::content).toList());
             case OBJECT, MAP -> {
                 Map<String, TreeContent> fields = new LinkedHashMap<>();
                 node.children().forEach(child -> fields.put(String.valueOf(child.key()), content(child)));

@@ -16,7 +16,8 @@ import java.util.regex.Pattern;
 public record InputLimits(long length, long images, long blocks, long expandedLength) {
     public static final InputLimits STANDARD = new InputLimits(1_000_000, 64_000_000, 100_000, 16_000_000);
     /** For what is stored already. */
-    public static final InputLimits NONE = new InputLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
+    public static final InputLimits NONE = new InputLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE,
+            Long.MAX_VALUE);
 
     public static final int MAX_ELEMENT_DEPTH = 256;
     private static final int MAX_MEMBERS = 1_000;

@@ -43,10 +43,12 @@ public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
 
     public static final Set<String> TEXT_BLOCKS = Set.of("paragraph", "heading", "codeBlock", SUMMARY);
     /** Blocks without content. */
-    public static final Set<String> ATOMS = Set.of("horizontalRule", "image", "blockMath", "youtube", "twitch", "audio");
+    public static final Set<String> ATOMS = Set.of("horizontalRule", "image", "blockMath", "youtube", "twitch",
+            "audio");
     public static final Set<String> EMBEDS = Set.of("image", "mention", "emoji", "inlineMath", "formula", "video");
     /** In the order of Tiptap. */
-    public static final List<String> MARKS = List.of("link", "textStyle", "bold", "code", "italic", "strike", "underline",
+    public static final List<String> MARKS = List.of("link", "textStyle", "bold", "code", "italic", "strike",
+            "underline",
             "highlight", "subscript", "superscript");
 
     /* Quill's embeds have names that applications also give to their own types. */

@@ -24,7 +24,8 @@ final class Alignment {
     /* More than either half of a split paragraph has in common with the whole. */
     private static final double SIMILAR_PARAGRAPH = 0.75;
     private static final double SIMILAR_CONTAINER = 0.3;
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^\\p{IsIdeographic}]]++|\\p{IsIdeographic}");
+    private static final Pattern WORD = Pattern
+            .compile("[\\p{L}\\p{N}\\p{M}&&[^\\p{IsIdeographic}]]++|\\p{IsIdeographic}");
     private static final Pattern TOKEN = Pattern.compile(WORD + "|\\n\\uFFFC|\\uFFFC|\\X");
 
     /** A table, row or cell with its id, or else a paragraph. */
@@ -101,7 +102,8 @@ final class Alignment {
         Diff.gaps(pairs, other.size()).forEach(gap -> pairSimilar(one, other, gap, pairs));
         for (Diff.Gap gap : Diff.gaps(pairs, other.size())) {
             int[] own = IntStream.range(gap.from(), gap.to()).filter(i -> !one.get(i).isParagraph()).toArray();
-            int[] others = IntStream.range(gap.otherFrom(), gap.otherTo()).filter(i -> !other.get(i).isParagraph()).toArray();
+            int[] others = IntStream.range(gap.otherFrom(), gap.otherTo()).filter(i -> !other.get(i).isParagraph())
+                    .toArray();
             for (int i = 0; i < Math.min(own.length, others.length); i++) {
                 pairs[own[i]] = others[i];
             }
@@ -172,7 +174,8 @@ final class Alignment {
     private void cells(List<Node> one, List<Node> other) {
         int[] pairs = IntStream.range(0, one.size()).toArray();
         if (one.size() != other.size()) {
-            boolean known = one.stream().allMatch(cell -> columns.containsKey(cell.id) || unmatchedColumns.contains(cell.id));
+            boolean known = one.stream()
+                    .allMatch(cell -> columns.containsKey(cell.id) || unmatchedColumns.contains(cell.id));
             pairs = known ? equal(one.stream().map(cell -> columns.getOrDefault(cell.id, "")).toList(),
                     other.stream().map(Node::id).toList()) : pair(one, other);
             Set<String> ids = Stream.concat(one.stream(), other.stream()).map(Node::id)
@@ -218,7 +221,8 @@ final class Alignment {
     private static int[] bounds(List<Node> paragraphs) {
         int from = paragraphs.getFirst().from + 1;
         String content = paragraphs.getFirst().text.substring(from, Math.max(from, paragraphs.getLast().to - 1));
-        return IntStream.concat(IntStream.of(from), TOKEN.matcher(content).results().mapToInt(token -> from + token.end()))
+        return IntStream
+                .concat(IntStream.of(from), TOKEN.matcher(content).results().mapToInt(token -> from + token.end()))
                 .toArray();
     }
 

@@ -46,7 +46,8 @@ final class BodyReader {
         reader.inline.enter(file.main, "");
         for (PackageReader.Relationship part : file.relationships(file.main).values()) {
             if (!part.external() && (part.kind().equals("header") || part.kind().equals("footer"))) {
-                reader.content.omissions.addUnlessBlank(part.kind(), Fields.withoutPageNumbers(file.read(part.target())));
+                reader.content.omissions.addUnlessBlank(part.kind(),
+                        Fields.withoutPageNumbers(file.read(part.target())));
             }
         }
         return reader.content;

@@ -56,7 +56,8 @@ final class BodyWriter {
         this.template = template;
         out = new PackageWriter(stream);
         lists = new ListWriter(template.firstListId());
-        runs = new RunWriter(snapshot, template, out, new PictureWriter(out, attachments, omissions), omissions, withSources);
+        runs = new RunWriter(snapshot, template, out, new PictureWriter(out, attachments, omissions), omissions,
+                withSources);
     }
 
     /** @param attachments returns the bytes for a path; none if they are missing */
@@ -156,14 +157,16 @@ final class BodyWriter {
             case "horizontalRule" -> "HorizontalLine";
             default -> quotes > 0 ? "Quote" : item ? "ListParagraph" : levels > 0 ? "ListContinue" : cellStyle(cell);
         };
-        StringBuilder properties = new StringBuilder(style.isEmpty() ? "" : Xml.property("w:pStyle", template.style(style)));
+        StringBuilder properties = new StringBuilder(
+                style.isEmpty() ? "" : Xml.property("w:pStyle", template.style(style)));
         properties.append(item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1) : "");
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");
         int indent = Math.min(Numbering.LEVELS, levels + quotes + Attributes.integer(values, "indent", 0));
         if (item && quotes > 0) {
             int hanging = BlockMarkers.INDENT / 2;
-            properties.append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT - hanging, "w:hanging", hanging));
+            properties
+                    .append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT - hanging, "w:hanging", hanging));
         } else if (!item && indent > (style.equals("Quote") ? 1 : 0)) {
             properties.append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT));
         }
@@ -257,8 +260,10 @@ final class BodyWriter {
         int width = Arrays.stream(widths, cell.column, cell.column + span).sum();
         xml.append("<w:tc><w:tcPr>").append(Xml.empty("w:tcW", "w:w", width, "w:type", "dxa"))
                 .append(span > 1 ? Xml.property("w:gridSpan", span) : "")
-                .append(cell.span("rowspan") > 1 ? Xml.property("w:vMerge", content.isEmpty() ? "continue" : "restart") : "")
-                .append(isHeader(cell) ? Xml.empty("w:shd", "w:val", "clear", "w:color", "auto", "w:fill", "EEF1F5") : "")
+                .append(cell.span("rowspan") > 1 ? Xml.property("w:vMerge", content.isEmpty() ? "continue" : "restart")
+                        : "")
+                .append(isHeader(cell) ? Xml.empty("w:shd", "w:val", "clear", "w:color", "auto", "w:fill", "EEF1F5")
+                        : "")
                 .append("</w:tcPr>").append(content.isEmpty() ? "<w:p/>" : "");
         blocks(content, depth, Math.max(CELL_MARGINS, width - CELL_MARGINS));
         separateTable();

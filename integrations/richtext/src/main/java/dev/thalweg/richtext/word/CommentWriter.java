@@ -28,7 +28,8 @@ final class CommentWriter {
                             + Xml.optional("w:r", Xml.text("w:t", line)), "w14:paraId", last));
                 }
                 comments.append(
-                        Tags.write("w:comment", count, Tags.of("", comment.author(), comment.created().toEpochMilli()), body));
+                        Tags.write("w:comment", count, Tags.of("", comment.author(), comment.created().toEpochMilli()),
+                                body));
                 int done = thread.resolved() == null ? 0 : 1;
                 extensions.append(first.isEmpty() ? Xml.empty("w15:commentEx", "w15:paraId", last, "w15:done", done)
                         : Xml.empty("w15:commentEx", "w15:paraId", last, "w15:paraIdParent", first, "w15:done", done));

@@ -94,7 +94,8 @@ final class Comparison {
         for (int from = 0; from < returned.length();) {
             int to = DecidedText.stretchEnd(returned, from, returned.length());
             added.set(from, to,
-                    isNew(Tags.insertion(returned.attributes(from))) && !renamed.contains(returned.substring(from, to)));
+                    isNew(Tags.insertion(returned.attributes(from)))
+                            && !renamed.contains(returned.substring(from, to)));
             from = to;
         }
     }
@@ -132,8 +133,9 @@ final class Comparison {
                 continue;
             }
             int first = sent.startsBlock(from) ? from + 1 : from;
-            if (to > first + 1 && IntStream.range(first + 1, to).anyMatch(at -> sentToReturned[at] != sentToReturned[first] + at - first
-                    || isStruck(sentToReturned[at]) != isStruck(sentToReturned[first]))) {
+            if (to > first + 1 && IntStream.range(first + 1, to)
+                    .anyMatch(at -> sentToReturned[at] != sentToReturned[first] + at - first
+                            || isStruck(sentToReturned[at]) != isStruck(sentToReturned[first]))) {
                 Arrays.fill(sentToReturned, from, to, Diff.NONE);
             }
             from = to;

@@ -92,7 +92,8 @@ final class Differences {
 
     private void add(@Nullable JsonObject tag, Step step) {
         boolean inColumn = !column.isEmpty();
-        String author = inColumn ? "" : (step instanceof Proposal.Format ? "~" : "+") + (tag == null ? "" : Tags.name(tag));
+        String author = inColumn ? ""
+                : (step instanceof Proposal.Format ? "~" : "+") + (tag == null ? "" : Tags.name(tag));
         String link = inColumn || tag == null ? column : SuggestionKeys.id(tag);
         Proposal proposal = connected.getOrDefault(List.of(author, link), inColumn ? null : open.get(author));
         if (proposal == null) {
@@ -160,7 +161,8 @@ final class Differences {
         }
         attributes = Tags.without(attributes);
         add(tracked ? tag : returned.isBoundary(at) ? paragraphTag : null,
-                new Proposal.Insert(place, at, at + 1, deletion == null ? attributes : Tags.withDeletion(attributes, deletion)));
+                new Proposal.Insert(place, at, at + 1,
+                        deletion == null ? attributes : Tags.withDeletion(attributes, deletion)));
         return image ? 2 : 1;
     }
 
@@ -189,7 +191,8 @@ final class Differences {
             return;
         }
         Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
-                : before.equals(after) || boundary || stored.startsBlock(source) ? null : markFormat(source, before, after);
+                : before.equals(after) || boundary || stored.startsBlock(source) ? null
+                        : markFormat(source, before, after);
         if (deletion != null && Tags.deletion(before) == null && (!boundary || comparison.isNew(deletion))) {
             add(deletion, new Proposal.Delete(source, source + 1));
         } else if (format instanceof Proposal.Format change && deletion == null) {
@@ -226,7 +229,8 @@ final class Differences {
         JsonObject marker = Parts.combine(Tags.without(stored.attributes(source)));
         // An image stays an image, whatever the style of its paragraph is.
         boolean typed = Objects.equals(marker.get(Schema.BLOCK), sentValues.get(Schema.BLOCK));
-        Predicate<String> compared = key -> key.equals(Schema.BLOCK) || key.equals("$.level") ? typed : key.startsWith("$.");
+        Predicate<String> compared = key -> key.equals(Schema.BLOCK) || key.equals("$.level") ? typed
+                : key.startsWith("$.");
         JsonObject before = Attributes.filter(sentValues, compared);
         JsonObject after = Attributes.filter(returnedValues, compared);
         List<JsonObject> path = Entries.of(returnedValues);

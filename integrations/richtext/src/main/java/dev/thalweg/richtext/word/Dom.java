@@ -23,7 +23,8 @@ record Dom(Element element) {
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             Element root = factory.newDocumentBuilder().parse(new ByteArrayInputStream(xml)).getDocumentElement();
             if (!Xml.MAIN.equals(root.getNamespaceURI())) {
-                throw new IllegalArgumentException("the template must not be Strict Open XML; save it as an ordinary .docx");
+                throw new IllegalArgumentException(
+                        "the template must not be Strict Open XML; save it as an ordinary .docx");
             }
             root.setAttributeNS(XMLConstants.XMLNS_ATTRIBUTE_NS_URI, "xmlns:w", Xml.MAIN);
             return new Dom(root);

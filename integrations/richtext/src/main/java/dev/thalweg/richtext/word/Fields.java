@@ -109,7 +109,8 @@ final class Fields {
         StringBuilder words = new StringBuilder();
         boolean number = false;
         for (Element element : elements) {
-            words.append(number && element.is("t") && element.text().matches("[\\divxlcIVXLC]++") ? "" : element.ownWords());
+            words.append(
+                    number && element.is("t") && element.text().matches("[\\divxlcIVXLC]++") ? "" : element.ownWords());
             number = PAGE_NUMBER.matcher(element.is("instrText") ? element.text() : element.get("instr")).lookingAt()
                     || (number && !element.is("t") && !element.get("fldCharType").equals("end"));
         }

@@ -25,7 +25,8 @@ final class FileImport {
         FileContent content = BodyReader.read(new PackageReader(bytes), FileContent.Purpose.IMPORT);
         FlatText text = NewText.withBlockImages(content.text);
         Function<String, Author> authors = settings.cachedAuthors();
-        int[] positions = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(), content.text.length());
+        int[] positions = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(),
+                content.text.length());
         NewThreads threads = new NewThreads(text, at -> positions[at], authors, content.omissions);
         Map<String, String> threadIds = new HashMap<>();
         for (FileComment comment : FileComment.read(content)) {

@@ -47,7 +47,8 @@ final class FileReview {
     private final Instant now = Instant.now();
 
     /** @param point replaces the one that the file names */
-    FileReview(Settings settings, ThalwegClient client, String id, byte[] bytes, Author sender, @Nullable Integer point) {
+    FileReview(Settings settings, ThalwegClient client, String id, byte[] bytes, Author sender,
+            @Nullable Integer point) {
         this.settings = settings;
         this.client = client;
         this.id = id;
@@ -76,7 +77,8 @@ final class FileReview {
 
     private Snapshot verified(@Nullable Origin origin) {
         if (origin == null) {
-            throw new IllegalArgumentException("the file is no export of this document, or its properties were removed");
+            throw new IllegalArgumentException(
+                    "the file is no export of this document, or its properties were removed");
         } else if (!origin.document().equals(id) && !id.contains("://")) {
             throw new IllegalArgumentException("the file was exported from another document");
         } else if (origin.comments() && settings.comments() == null) {
@@ -92,15 +94,17 @@ final class FileReview {
                 throw e;
             }
         }
-        throw new IllegalArgumentException("the properties of the file do not match the document at the point " + origin.point());
+        throw new IllegalArgumentException(
+                "the properties of the file do not match the document at the point " + origin.point());
     }
 
     private Snapshot snapshot(int point, boolean withSuggestions, boolean withComments) {
         try (SharedDocument<Container> document = client.openAt(id, point, settings.type()).join()) {
             return settings.snapshot(document, point, withSuggestions, withComments);
         } catch (CompletionException e) {
-            throw Settings.code(e) != 410 ? e : new ServiceException(Failure.permanent(410, "the file was exported at the point "
-                    + point + ", which retention or an erasure has removed from the history"));
+            throw Settings.code(e) != 410 ? e
+                    : new ServiceException(Failure.permanent(410, "the file was exported at the point "
+                            + point + ", which retention or an erasure has removed from the history"));
         }
     }
 
@@ -164,8 +168,9 @@ final class FileReview {
 
     private WordFiles.Review edit(Draft<Container> draft, LaterEdits later) {
         FlatText present = FlatText.of(settings.contents(draft));
-        if (present.length() != later.length() || IntStream.range(0, later.positions.length).anyMatch(at ->
-                later.positions[at] != Diff.NONE && present.charAt(later.positions[at]) != comparison.snapshot.stored.charAt(at))) {
+        if (present.length() != later.length()
+                || IntStream.range(0, later.positions.length).anyMatch(at -> later.positions[at] != Diff.NONE
+                        && present.charAt(later.positions[at]) != comparison.snapshot.stored.charAt(at))) {
             throw new ServiceException(Failure.permanent(409, "the exported text has been replaced by another string"));
         }
         Rebase rebase = new Rebase(comparison, present,
@@ -176,7 +181,8 @@ final class FileReview {
         fresh.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal, rebase), attributes -> {
             JsonObject deletion = Tags.deletion(attributes);
             JsonObject stored = uploads.attached(Tags.without(attributes));
-            return deletion == null ? stored : Tags.withDeletion(stored, tag(Origin.hashOf(key, Tags.name(deletion)), deletion));
+            return deletion == null ? stored
+                    : Tags.withDeletion(stored, tag(Origin.hashOf(key, Tags.name(deletion)), deletion));
         }));
         List<TextEdit> edits = rebase.edits();
         NewThreads threads = new NewThreads(rebase.result(), rebase::positionOf, authors, omissions);
@@ -200,7 +206,8 @@ final class FileReview {
     /* An author can delete a character only once, but a sender can upload the untracked changes of several people. */
     private JsonObject tag(String key, Proposal proposal, Rebase rebase) {
         return proposal.tag == null && rebase.overlapsDeletionOf(sender, proposal)
-                ? Tags.of(key, new Author("word:" + key, "Another reviewer"), now.toEpochMilli()) : tag(key, proposal.tag);
+                ? Tags.of(key, new Author("word:" + key, "Another reviewer"), now.toEpochMilli())
+                : tag(key, proposal.tag);
     }
 
     private JsonObject tag(String key, @Nullable JsonObject tracked) {
@@ -219,7 +226,9 @@ final class FileReview {
                 : conflict.before().isEmpty() ? "inserted " + after
                         : conflict.after().isEmpty() ? "deleted " + before : "replaced " + before + " by " + after;
         int at = rebase.startOf(suggestion);
-        threads.add(suggestion + ".conflict", at, rebase.endOf(suggestion), false, new Comment("conflict", conflict.author(),
-                "In the Word file, this " + change + ". The text here has changed since that file was exported.", now, null));
+        threads.add(suggestion + ".conflict", at, rebase.endOf(suggestion), false, new Comment("conflict",
+                conflict.author(),
+                "In the Word file, this " + change + ". The text here has changed since that file was exported.", now,
+                null));
     }
 }

@@ -246,7 +246,8 @@ final class InlineReader {
                     add(box.child("checked").or(box.child("default")).isOn() ? Numbering.CHECKED : Numbering.UNCHECKED,
                             attributes);
                 }
-                list.all("listEntry").stream().skip(Math.max(0, list.value("result", list.value("default", 0)))).limit(1)
+                list.all("listEntry").stream().skip(Math.max(0, list.value("result", list.value("default", 0))))
+                        .limit(1)
                         .forEach(entry -> add(Xml.allowed(entry.get("val")), attributes));
                 fields.begin();
             }
@@ -264,7 +265,8 @@ final class InlineReader {
         // A tracked note and its reference are one suggestion.
         JsonObject tags = Attributes.filter(attributes, InlineReader::isInsertionOrDeletion);
         for (String key : Attributes.names(tags)) {
-            tags = tags.with(key, Attributes.object(tags, key).with("id", JsonValue.of(element.name() + ofKind.size())));
+            tags = tags.with(key,
+                    Attributes.object(tags, key).with("id", JsonValue.of(element.name() + ofKind.size())));
         }
         ofKind.add(new NoteReference(element.get("id"), label, tags));
         add(label, Attributes.changed(attributes, tags).with("superscript", Attributes.TRUE));

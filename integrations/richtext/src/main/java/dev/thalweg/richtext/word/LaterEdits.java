@@ -62,7 +62,8 @@ final class LaterEdits {
 
     private void apply(Change change) {
         boolean removes = change.kind() == Change.Kind.REMOVE;
-        JsonObject content = (removes ? change.before() : change.after()) instanceof JsonObject json ? json : JsonObject.EMPTY;
+        JsonObject content = (removes ? change.before() : change.after()) instanceof JsonObject json ? json
+                : JsonObject.EMPTY;
         JsonObject attributes = Attributes.object(content, "properties");
         Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
                 .forEach(key -> ids.add(SuggestionKeys.id(Attributes.object(attributes, key))));
@@ -91,7 +92,8 @@ final class LaterEdits {
             int taken = Math.min(piece.length, position - cursor);
             left.add(new Piece(piece.origin, taken));
             if (taken < piece.length) {
-                right.addFirst(new Piece(piece.origin == Diff.NONE ? Diff.NONE : piece.origin + taken, piece.length - taken));
+                right.addFirst(
+                        new Piece(piece.origin == Diff.NONE ? Diff.NONE : piece.origin + taken, piece.length - taken));
             }
             cursor += taken;
         }

@@ -31,6 +31,7 @@ final class Links {
 
     private static String normalized(String url) {
         Matcher host = Pattern.compile("([^/]*+//[^/?#]*+)/?").matcher(url);
-        return decoded(host.lookingAt() ? host.group(1).toLowerCase(Locale.ROOT) + "/" + url.substring(host.end()) : url);
+        return decoded(
+                host.lookingAt() ? host.group(1).toLowerCase(Locale.ROOT) + "/" + url.substring(host.end()) : url);
     }
 }

@@ -25,7 +25,8 @@ final class ListWriter {
         boolean ordered = list.type().equals("orderedList");
         String type = Attributes.string(list.attributes(), "type", "");
         String format = ordered
-                ? Numbering.TYPES.entrySet().stream().filter(entry -> entry.getValue().equals(type)).map(Map.Entry::getKey)
+                ? Numbering.TYPES.entrySet().stream().filter(entry -> entry.getValue().equals(type))
+                        .map(Map.Entry::getKey)
                         .findAny().orElse("decimal")
                 : !list.type().equals("taskList") ? BULLETS
                         : item.attributes().has("checked") ? Numbering.CHECKED : Numbering.UNCHECKED;
@@ -44,7 +45,8 @@ final class ListWriter {
         return abstractIds.computeIfAbsent(format, key -> {
             StringBuilder levels = new StringBuilder(Xml.property("w:multiLevelType", "multilevel"));
             for (int level = 0; level < Numbering.LEVELS; level++) {
-                String label = ordered ? "%" + (level + 1) + "." : String.valueOf(format.charAt(level % format.length()));
+                String label = ordered ? "%" + (level + 1) + "."
+                        : String.valueOf(format.charAt(level % format.length()));
                 String indent = Xml.empty("w:ind", "w:left", BlockMarkers.INDENT * (level + 1), "w:hanging", 360);
                 levels.append(Xml.element("w:lvl", Xml.property("w:start", 1)
                         + Xml.property("w:numFmt", ordered ? format : "bullet") + Xml.property("w:lvlText", label)

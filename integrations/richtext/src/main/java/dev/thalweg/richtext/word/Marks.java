@@ -17,14 +17,16 @@ import org.jspecify.annotations.Nullable;
 /** Converts between the properties of a run and marks. */
 final class Marks {
     private static final Pattern HEX = Pattern.compile("#(\\p{XDigit}{6})(?:\\p{XDigit}{2})?|#(\\p{XDigit}{3})");
-    private static final Pattern RGB = Pattern.compile("rgba?\\( *(\\d{1,3})[, ]+(\\d{1,3})[, ]+(\\d{1,3})(?!\\d|, *0\\))");
+    private static final Pattern RGB = Pattern
+            .compile("rgba?\\( *(\\d{1,3})[, ]+(\\d{1,3})[, ]+(\\d{1,3})(?!\\d|, *0\\))");
     private static final Pattern SIZE = Pattern.compile("(\\d{1,4}(?:\\.\\d+)?)(pt|px|r?em|)");
     private static final Map<String, String> HIGHLIGHTS = colors("black 000000 blue 0000FF cyan 00FFFF green 00FF00 "
             + "magenta FF00FF red FF0000 yellow FFFF00 white FFFFFF darkBlue 000080 darkCyan 008080 darkGreen 008000 "
             + "darkMagenta 800080 darkRed 800000 darkYellow 808000 darkGray 808080 lightGray C0C0C0");
-    private static final Map<String, String> CSS = colors("black 000000 blue 0000FF cyan 00FFFF aqua 00FFFF lime 00FF00 "
-            + "magenta FF00FF fuchsia FF00FF red FF0000 yellow FFFF00 white FFFFFF navy 000080 teal 008080 green 008000 "
-            + "purple 800080 maroon 800000 olive 808000 gray 808080 grey 808080 silver C0C0C0 orange FFA500");
+    private static final Map<String, String> CSS = colors(
+            "black 000000 blue 0000FF cyan 00FFFF aqua 00FFFF lime 00FF00 "
+                    + "magenta FF00FF fuchsia FF00FF red FF0000 yellow FFFF00 white FFFFFF navy 000080 teal 008080 green 008000 "
+                    + "purple 800080 maroon 800000 olive 808000 gray 808080 grey 808080 silver C0C0C0 orange FFA500");
     private static final Map<String, String> GENERIC_FONTS = Map.of("serif", "Times New Roman", "sans-serif", "Arial",
             "monospace", "Courier New");
 
@@ -60,11 +62,13 @@ final class Marks {
                 case "shd" -> values.putIfPresent("backgroundColor", css(property.get("fill"), "FFFFFF"));
                 case "highlight" -> {
                     String color = css(HIGHLIGHTS.getOrDefault(value, ""), "FFFF00");
-                    values.put("highlight", color == null ? Attributes.TRUE : JsonObject.of("color", JsonValue.of(color)));
+                    values.put("highlight",
+                            color == null ? Attributes.TRUE : JsonObject.of("color", JsonValue.of(color)));
                 }
                 case "sz" -> {
                     int halves = property.integer("val", 0);
-                    values.putIfPresent("fontSize", halves <= 0 ? null : halves / 2 + (halves % 2 == 0 ? "pt" : ".5pt"));
+                    values.putIfPresent("fontSize",
+                            halves <= 0 ? null : halves / 2 + (halves % 2 == 0 ? "pt" : ".5pt"));
                 }
                 case "rFonts" -> values.putIfPresent("fontFamily",
                         property.get("ascii").isEmpty() || !property.get("asciiTheme").isEmpty() ? null
@@ -124,7 +128,8 @@ final class Marks {
         Matcher hex = HEX.matcher(color);
         Matcher rgb = RGB.matcher(color);
         if (hex.matches()) {
-            return (hex.group(1) != null ? hex.group(1) : hex.group(2).replaceAll("\\w", "$0$0")).toUpperCase(Locale.ROOT);
+            return (hex.group(1) != null ? hex.group(1) : hex.group(2).replaceAll("\\w", "$0$0"))
+                    .toUpperCase(Locale.ROOT);
         }
         return !rgb.lookingAt() ? CSS.getOrDefault(color, "")
                 : IntStream.rangeClosed(1, 3).map(i -> Math.min(255, Integer.parseInt(rgb.group(i))))

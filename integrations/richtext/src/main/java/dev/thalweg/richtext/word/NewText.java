@@ -23,7 +23,8 @@ final class NewText {
     static boolean isBlockImage(FlatText text, int at) {
         JsonObject marker = text.attributes(at);
         JsonObject image = text.attributes(at + 1);
-        return "paragraph".equals(Attributes.string(marker, Schema.BLOCK)) && image.has(Schema.EMBED) && !image.has("link")
+        return "paragraph".equals(Attributes.string(marker, Schema.BLOCK)) && image.has(Schema.EMBED)
+                && !image.has("link")
                 && text.charAt(at + 2) == '\n' && Tags.first(marker, SuggestionKeys.FORMAT) == null
                 && (Tags.insertion(marker) == null) == (Tags.insertion(image) == null)
                 && (Tags.deletion(marker) == null) == (Tags.deletion(image) == null);

@@ -49,7 +49,8 @@ final class NewThreads {
         int from = IntStream.rangeClosed(comment.from(), last).map(positions).filter(at -> at != Diff.NONE).findFirst()
                 .orElse(to);
         add(thread, Math.min(from, to), to, resolved, new Comment(id, authors.apply(comment.name()),
-                Xml.cut(comment.body(), MAX_BODY), comment.time() == 0 ? Instant.now() : Instant.ofEpochMilli(comment.time()), null));
+                Xml.cut(comment.body(), MAX_BODY),
+                comment.time() == 0 ? Instant.now() : Instant.ofEpochMilli(comment.time()), null));
     }
 
     void add(String thread, int from, int to, boolean resolved, Comment comment) {
@@ -57,7 +58,8 @@ final class NewThreads {
             int start = IntStream.range(from, to).anyMatch(this::isInWord) ? from : nearestWord(to);
             int end = start == from ? to : start;
             if (start != from || from == to) {
-                while (isInWord(start - 1) && (end - start < MAX_WORD || Character.isLowSurrogate(text.charAt(start)))) {
+                while (isInWord(start - 1)
+                        && (end - start < MAX_WORD || Character.isLowSurrogate(text.charAt(start)))) {
                     start--;
                 }
                 while (isInWord(end) && (end - start < 2 * MAX_WORD || Character.isLowSurrogate(text.charAt(end)))) {

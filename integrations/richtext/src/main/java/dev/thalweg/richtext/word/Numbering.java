@@ -120,7 +120,8 @@ final class Numbering {
         String label = PLACEHOLDER.matcher(level.text).replaceAll(found -> {
             int other = Integer.parseInt(found.group(1)) - 1;
             String kind = list.level(other).format;
-            return other > index ? "" : format(counters[other], level.legal && !kind.equals("decimalZero") ? "decimal" : kind);
+            return other > index ? ""
+                    : format(counters[other], level.legal && !kind.equals("decimalZero") ? "decimal" : kind);
         });
         boolean bullet = level.format.equals("bullet");
         return label.isBlank() && !bullet ? null

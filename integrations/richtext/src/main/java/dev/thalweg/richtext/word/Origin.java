@@ -28,11 +28,13 @@ record Origin(String document, int point, boolean suggestions, boolean comments,
         String content = values.getOrDefault("ThalwegContent", "");
         return !VERSION.equals(values.get("ThalwegVersion")) || !point.matches("1?\\d{1,9}") ? null
                 : new Origin(values.getOrDefault("ThalwegDocument", ""), Integer.parseInt(point),
-                        content.contains("suggestions"), content.contains("comments"), values.getOrDefault("ThalwegHash", ""));
+                        content.contains("suggestions"), content.contains("comments"),
+                        values.getOrDefault("ThalwegHash", ""));
     }
 
     void write(PackageWriter out) {
-        List<String> values = List.of("Version", VERSION, "Document", document, "Point", Integer.toString(point), "Content",
+        List<String> values = List.of("Version", VERSION, "Document", document, "Point", Integer.toString(point),
+                "Content",
                 "text" + (suggestions ? " suggestions" : "") + (comments ? " comments" : ""), "Hash", hash);
         StringBuilder xml = new StringBuilder();
         for (int i = 0; i < values.size(); i += 2) {
@@ -40,7 +42,8 @@ record Origin(String document, int point, boolean suggestions, boolean comments,
                     "{D5CDD505-2E9C-101B-9397-08002B2CF9AE}", "pid", 2 + i / 2, "name", "Thalweg" + values.get(i)));
         }
         out.add("docProps/custom.xml", "application/vnd.openxmlformats-officedocument.custom-properties+xml",
-                Xml.element("Properties", xml, "xmlns", Xml.FORMATS + "officeDocument/2006/custom-properties", "xmlns:vt",
+                Xml.element("Properties", xml, "xmlns", Xml.FORMATS + "officeDocument/2006/custom-properties",
+                        "xmlns:vt",
                         Xml.FORMATS + "officeDocument/2006/docPropsVTypes"));
         out.relate("", "custom-properties", "docProps/custom.xml");
     }

@@ -43,14 +43,16 @@ final class PackageWriter {
     /** @param kind the end of a type of the standard, or a whole other type */
     String relate(String part, String kind, String target) {
         String id = "rId" + ++ids;
-        relate(part, id, new PackageReader.Relationship(kind.contains("/") ? kind : Xml.RELATIONSHIPS + "/" + kind, target,
-                kind.equals("hyperlink")));
+        relate(part, id,
+                new PackageReader.Relationship(kind.contains("/") ? kind : Xml.RELATIONSHIPS + "/" + kind, target,
+                        kind.equals("hyperlink")));
         return id;
     }
 
     void relate(String part, String id, PackageReader.Relationship to) {
         relationships.computeIfAbsent(part, key -> new StringBuilder()).append(to.external()
-                ? Xml.empty("Relationship", "Id", id, "Type", to.type(), "Target", to.target(), "TargetMode", "External")
+                ? Xml.empty("Relationship", "Id", id, "Type", to.type(), "Target", to.target(), "TargetMode",
+                        "External")
                 : Xml.empty("Relationship", "Id", id, "Type", to.type(), "Target", to.target()));
     }
 
@@ -58,8 +60,9 @@ final class PackageWriter {
     void finish() {
         relationships.forEach((part, xml) -> write(PackageReader.relationshipsOf(part),
                 bytes(Xml.element("Relationships", xml, "xmlns", Xml.FORMATS + "package/2006/relationships"))));
-        String defaults = Xml.empty("Default", "Extension", "xml", "ContentType", "application/xml") + Xml.empty("Default",
-                "Extension", "rels", "ContentType", "application/vnd.openxmlformats-package.relationships+xml");
+        String defaults = Xml.empty("Default", "Extension", "xml", "ContentType", "application/xml")
+                + Xml.empty("Default",
+                        "Extension", "rels", "ContentType", "application/vnd.openxmlformats-package.relationships+xml");
         write("[Content_Types].xml",
                 bytes(Xml.element("Types", defaults + types, "xmlns", Xml.FORMATS + "package/2006/content-types")));
         try {

@@ -69,11 +69,12 @@ final class PictureWriter {
                 <a:ext cx="%1$s" cy="%2$s"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic>\
                 </a:graphicData></a:graphic></wp:inline></w:drawing>"""
                 .formatted(Math.round(width * scale), Math.round(height * scale), description,
-                NAMESPACES, name, part.id);
+                        NAMESPACES, name, part.id);
     }
 
     private static double pixels(@Nullable JsonValue value, double whole, double absent) {
-        Matcher size = SIZE.matcher(value instanceof JsonString text ? text.value() : value == null ? "" : value.toJson());
+        Matcher size = SIZE
+                .matcher(value instanceof JsonString text ? text.value() : value == null ? "" : value.toJson());
         return !size.matches() ? absent
                 : Math.max(1, Double.parseDouble(size.group(1)) * (size.group(2).equals("%") ? whole / 100 : 1));
     }

@@ -48,7 +48,8 @@ final class Proposal {
                             ? new Insert(first.from, first.returnedFrom, next.returnedTo, first.attributes) : null;
             case Delete next -> last instanceof Delete first ? new Delete(first.from, next.to) : null;
             case Format next -> last instanceof Format first && first.before.equals(next.before)
-                    && first.after.equals(next.after) ? new Format(first.from, next.to, first.before, first.after) : null;
+                    && first.after.equals(next.after) ? new Format(first.from, next.to, first.before, first.after)
+                            : null;
         };
         if (joined == null) {
             steps.add(step);
@@ -67,9 +68,11 @@ final class Proposal {
             case Insert insert -> "+" + returned.substring(insert.returnedFrom, insert.returnedTo);
             case Delete ignored -> "-";
             case Format format -> Attributes.names(format.after).stream().sorted().map(key -> key
-                    + (key.equals(Schema.IN) ? StoredPaths.shape(Entries.of(format.after)) : format.after.get(key))).toList();
+                    + (key.equals(Schema.IN) ? StoredPaths.shape(Entries.of(format.after)) : format.after.get(key)))
+                    .toList();
         });
-        return Origin.hashOf(Stream.concat(Stream.of(origin.hash(), tag == null ? "" : Tags.name(tag)), content).toArray())
+        return Origin
+                .hashOf(Stream.concat(Stream.of(origin.hash(), tag == null ? "" : Tags.name(tag)), content).toArray())
                 .substring(0, 16);
     }
 }

@@ -140,7 +140,8 @@ final class Rebase {
         }
         // What others have typed at the end of a paragraph stays in it, and a new block does not split a joined one.
         boolean block = comparison.returned.isBoundary(step.returnedFrom());
-        int position = earliest < latest && !block && Tags.deletion(annotations[latest - 1]) != null ? latest : earliest;
+        int position = earliest < latest && !block && Tags.deletion(annotations[latest - 1]) != null ? latest
+                : earliest;
         if (comparison.returned.charAt(step.returnedFrom()) == '\n') {
             position = Math.min(latest, present.lineEnd(earliest));
         } else if (block && previous < step.from() - 1 && earliest > 0) {
@@ -211,12 +212,14 @@ final class Rebase {
             if (!now.equals(last)) {
                 last = now;
                 JsonObject values = Tags.without(now);
-                JsonObject changes = Parts.changes(values, Attributes.merge(step.before(), step.after(), Parts.combine(values)));
+                JsonObject changes = Parts.changes(values,
+                        Attributes.merge(step.before(), step.after(), Parts.combine(values)));
                 JsonObject then = exported.attributes(at);
                 boolean pending = Attributes.names(changes).stream()
                         .anyMatch(key -> SuggestionKeys.pendingTag(now, SuggestionKeys.FORMAT + key) != null);
                 conflict |= pending
-                        || Attributes.names(changes).stream().anyMatch(key -> !Objects.equals(now.get(key), then.get(key)));
+                        || Attributes.names(changes).stream()
+                                .anyMatch(key -> !Objects.equals(now.get(key), then.get(key)));
                 annotation = pending ? JsonObject.EMPTY : Tags.formats(now, changes, tag);
             }
             if (annotation.size() > 0) {
@@ -229,7 +232,8 @@ final class Rebase {
 
     /** Returns the edits of the present text. Call it once, after all proposals and before the methods below. */
     List<TextEdit> edits() {
-        insertions.sort(Comparator.comparingInt(Insertion::position).thenComparingInt(each -> each.step.returnedFrom()));
+        insertions
+                .sort(Comparator.comparingInt(Insertion::position).thenComparingInt(each -> each.step.returnedFrom()));
         Delta delta = new Delta();
         int from = 0;
         for (Insertion insertion : insertions) {

@@ -16,7 +16,8 @@ final class ReinsertedText {
     /** Returns the present position of each exported character, given those of the characters that were never removed. */
     static int[] find(FlatText exported, FlatText present, int[] remaining) {
         int[] origins = Diff.invert(remaining, present.length());
-        FlatText text = present.filter(at -> origins[at] != Diff.NONE || Tags.insertion(present.attributes(at)) == null);
+        FlatText text = present
+                .filter(at -> origins[at] != Diff.NONE || Tags.insertion(present.attributes(at)) == null);
         int[] owners = IntStream.range(0, text.length()).map(at -> origins[text.source(at)]).toArray();
         int[] matching = Diff.invert(owners, exported.length());
         for (Diff.Gap gap : Diff.gaps(matching, text.length())) {
@@ -40,7 +41,8 @@ final class ReinsertedText {
             }
         });
         return IntStream.range(0, matching.length)
-                .map(at -> matching[at] != Diff.NONE && owners[matching[at]] == at ? text.source(matching[at]) : Diff.NONE)
+                .map(at -> matching[at] != Diff.NONE && owners[matching[at]] == at ? text.source(matching[at])
+                        : Diff.NONE)
                 .toArray();
     }
 
@@ -58,7 +60,8 @@ final class ReinsertedText {
     private static Map<String, Integer> uniqueParagraphs(FlatText text) {
         Map<String, Integer> starts = new HashMap<>();
         for (int from = 0; from < text.length(); from = text.lineEnd(from) + 1) {
-            starts.merge(text.substring(from, Math.min(text.length(), text.lineEnd(from) + 1)), from, (one, other) -> Diff.NONE);
+            starts.merge(text.substring(from, Math.min(text.length(), text.lineEnd(from) + 1)), from,
+                    (one, other) -> Diff.NONE);
         }
         starts.entrySet().removeIf(each -> each.getValue() == Diff.NONE || each.getKey().length() < MIN_MOVED);
         return starts;

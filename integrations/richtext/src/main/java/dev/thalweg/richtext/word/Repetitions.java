@@ -41,7 +41,8 @@ final class Repetitions {
     boolean recognize(Proposal proposal) {
         // Only characters are compared, which tell nothing about formats and pictures.
         if (proposal.steps.getFirst() instanceof Proposal.Format || proposal.insertions()
-                .anyMatch(step -> step.attributes().has(ObjectReader.SOURCE) || Tags.deletion(step.attributes()) != null)) {
+                .anyMatch(step -> step.attributes().has(ObjectReader.SOURCE)
+                        || Tags.deletion(step.attributes()) != null)) {
             return false;
         }
         return hasSameEdit(proposal) || (proposal.tag == null && hasSameParagraphs(proposal));
@@ -60,10 +61,12 @@ final class Repetitions {
         int from = previous < 0 ? 0 : positions[previous] + 1;
         int to = Math.min(from + own.length + MAX_PARAGRAPH, next < 0 ? present.length() : positions[next]);
         Map<String, List<Integer>> bySuggestion = IntStream.range(from, to).boxed().collect(Collectors
-                .groupingBy(at -> SuggestionKeys.id(Attributes.object(present.attributes(at), SuggestionKeys.INSERTION))));
+                .groupingBy(
+                        at -> SuggestionKeys.id(Attributes.object(present.attributes(at), SuggestionKeys.INSERTION))));
         for (List<Integer> other : bySuggestion.values()) {
             if (other.size() == own.length
-                    && IntStream.range(0, own.length).allMatch(i -> returned.charAt(own[i]) == present.charAt(other.get(i)))) {
+                    && IntStream.range(0, own.length)
+                            .allMatch(i -> returned.charAt(own[i]) == present.charAt(other.get(i)))) {
                 IntStream.range(0, own.length).forEach(i -> returnedToPresent[own[i]] = other.get(i));
                 return true;
             }
@@ -85,7 +88,8 @@ final class Repetitions {
 
     /* Returns the nearest start or end of a block that all three texts have, or a position outside of the text. */
     private int commonBoundary(int start, int direction) {
-        for (int at = start; at >= 0 && at < exported.length() && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
+        for (int at = start; at >= 0 && at < exported.length()
+                && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
             if (exported.isBoundary(at) && remaining.get(at) && exportedToReturned[at] != Diff.NONE
                     && Tags.deletion(present.attributes(positions[at])) == null) {
                 return at;
@@ -98,7 +102,8 @@ final class Repetitions {
         StringBuilder characters = new StringBuilder();
         IntStream.range(after < 0 ? 0 : position.applyAsInt(after) + 1,
                 before == exported.length() ? text.length() : position.applyAsInt(before))
-                .filter(at -> Tags.deletion(text.attributes(at)) == null).forEach(at -> characters.append(text.charAt(at)));
+                .filter(at -> Tags.deletion(text.attributes(at)) == null)
+                .forEach(at -> characters.append(text.charAt(at)));
         return characters.toString();
     }
 }

@@ -37,8 +37,10 @@ final class ReturnedComments {
             for (FileComment comment : returned) {
                 List<Exported> candidates = missing.getOrDefault(words(comment), new ArrayList<>());
                 Exported match = threads.containsKey(comment.id()) ? null : candidates.stream()
-                        .filter(each -> named ? each.comment.name().equals(comment.name()) : each.comment.to() == places[comment.to()])
-                        .min(Comparator.comparingInt(each -> Math.abs(each.comment.to() - places[comment.to()]))).orElse(null);
+                        .filter(each -> named ? each.comment.name().equals(comment.name())
+                                : each.comment.to() == places[comment.to()])
+                        .min(Comparator.comparingInt(each -> Math.abs(each.comment.to() - places[comment.to()])))
+                        .orElse(null);
                 if (match != null) {
                     candidates.remove(match);
                     threads.put(comment.id(), match.thread.id());
@@ -51,7 +53,8 @@ final class ReturnedComments {
             }
         }
         missing.values().forEach(each -> each
-                .forEach(gone -> omissions.add("decision", "deleted the comment: " + Snapshot.quotable(gone.comment.body()))));
+                .forEach(gone -> omissions.add("decision",
+                        "deleted the comment: " + Snapshot.quotable(gone.comment.body()))));
         // Earlier versions of LibreOffice do not save which comment a reply answers, but put it at the same place.
         if (returned.stream().anyMatch(comment -> !comment.parent().isEmpty())) {
             ranges.clear();
@@ -59,9 +62,11 @@ final class ReturnedComments {
         List<Added> added = new ArrayList<>();
         Map<String, Integer> repetitions = new HashMap<>();
         for (FileComment comment : returned.stream().filter(each -> !threads.containsKey(each.id())).toList()) {
-            String content = Origin.hashOf(comparison.snapshot.origin.hash(), comment.name(), places[comment.to()], words(comment));
+            String content = Origin.hashOf(comparison.snapshot.origin.hash(), comment.name(), places[comment.to()],
+                    words(comment));
             String id = Origin.hashOf(content, repetitions.merge(content, 1, Integer::sum));
-            String thread = threads.getOrDefault(comment.parent(), ranges.getOrDefault(List.of(comment.from(), comment.to()), id));
+            String thread = threads.getOrDefault(comment.parent(),
+                    ranges.getOrDefault(List.of(comment.from(), comment.to()), id));
             threads.put(comment.id(), thread);
             added.add(new Added(thread, id, comment, thread.equals(id)));
         }

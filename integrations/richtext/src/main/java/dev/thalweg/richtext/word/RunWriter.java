@@ -62,7 +62,8 @@ final class RunWriter {
                 xml.append(comments.take(from, true));
                 int to = Math.min(end, comments.next());
                 if (!block.shows(run)) {
-                    omissions.add("element", (run.embed() + " " + Attributes.string(run.attributes(), Schema.TEXT, "")).strip());
+                    omissions.add("element",
+                            (run.embed() + " " + Attributes.string(run.attributes(), Schema.TEXT, "")).strip());
                 } else if (run.isMarker()) {
                     xml.append(object(run.embed(), block.shown(run).embedAttributes(), marks, from, room));
                 } else {
@@ -91,7 +92,8 @@ final class RunWriter {
         } else if (!type.equals("mention")) {
             omissions.add("element", type + " " + label);
         }
-        JsonObject linked = source.startsWith("http") ? marks.with("link", JsonObject.of("href", JsonValue.of(source))) : marks;
+        JsonObject linked = source.startsWith("http") ? marks.with("link", JsonObject.of("href", JsonValue.of(source)))
+                : marks;
         return run(words(label.isBlank() ? source : label, at), linked, at, at + 1);
     }
 

@@ -41,7 +41,8 @@ record Settings(DocumentType<Container> type, Function<Container, SharedString> 
     /** Reads a document that receives no edits. */
     Snapshot snapshot(SharedDocument<Container> document, int point, boolean withSuggestions, boolean withComments) {
         return new Snapshot(document.id(), point, contents(document), withSuggestions, !withComments ? null
-                : document.read(container -> Objects.requireNonNull(comments).apply(container).threads(text.apply(container))));
+                : document.read(
+                        container -> Objects.requireNonNull(comments).apply(container).threads(text.apply(container))));
     }
 
     void edit(Draft<Container> draft, List<TextEdit> edits, NewThreads threads) {

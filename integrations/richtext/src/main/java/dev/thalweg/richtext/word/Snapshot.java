@@ -38,13 +38,15 @@ final class Snapshot {
         for (CommentThread thread : comments == null ? List.<CommentThread>of() : comments) {
             int from = position(sources, thread.from());
             int to = position(sources, thread.to());
-            (IntStream.range(from, to).allMatch(shown::isBoundary) ? unplaced : threads).add(new CommentThread(thread.id(),
-                    thread.text(), thread.quote(), from, to, thread.resolved(), thread.comments()));
+            (IntStream.range(from, to).allMatch(shown::isBoundary) ? unplaced : threads)
+                    .add(new CommentThread(thread.id(),
+                            thread.text(), thread.quote(), from, to, thread.resolved(), thread.comments()));
         }
         Stream<String> bodies = threads.stream().flatMap(thread -> thread.comments().stream()).map(Comment::body)
                 .map(Snapshot::quotable).sorted();
         origin = new Origin(document, point, suggestions, comments != null, Origin
-                .hashOf(Stream.concat(Stream.of(document, point, shown.substring(0, shown.length())), bodies).toArray()));
+                .hashOf(Stream.concat(Stream.of(document, point, shown.substring(0, shown.length())), bodies)
+                        .toArray()));
     }
 
     /** Returns a comment up to its first mention, whose name changes when that user is replaced. */

@@ -83,7 +83,9 @@ final class StoredPaths {
                     stored.add(withSpans(stored.removeLast(), entry));
                 } else {
                     JsonValue id = columns.getOrDefault(Entries.id(entry), entry).get("id");
-                    stored.add(id == null ? Entries.first(Attributes.without(entry, "id"), Container.first(entry) || depth < cellDepth)
+                    stored.add(id == null
+                            ? Entries.first(Attributes.without(entry, "id"),
+                                    Container.first(entry) || depth < cellDepth)
                             : entry.with("id", id));
                 }
             }
@@ -96,11 +98,13 @@ final class StoredPaths {
         // A paragraph without containers could follow a list whose last block is a heading or code.
         return !previousStored.isEmpty() && (!path.isEmpty() || !Entries.is(previousStored.getLast(), Kind.ITEM))
                 && path.size() == previous.size() && IntStream.range(0, path.size()).allMatch(
-                        i -> Entries.is(path.get(i), Kind.ITEM) || path.get(i).equals(Entries.first(previous.get(i), false)));
+                        i -> Entries.is(path.get(i), Kind.ITEM)
+                                || path.get(i).equals(Entries.first(previous.get(i), false)));
     }
 
     private static JsonObject withSpans(JsonObject stored, JsonObject returned) {
-        JsonObject values = Attributes.changed(Attributes.filter(Entries.values(stored), name -> !name.endsWith("span")),
+        JsonObject values = Attributes.changed(
+                Attributes.filter(Entries.values(stored), name -> !name.endsWith("span")),
                 Entries.values(returned));
         return values.size() == 0 ? Attributes.without(stored, "attrs") : stored.with("attrs", values);
     }

@@ -120,7 +120,8 @@ final class Template {
 
     private String relate(String kind, String name) {
         String id = "rIdTemplate" + copies.size();
-        copies.add(out -> out.relate(PackageWriter.MAIN, id, new Relationship(Xml.RELATIONSHIPS + "/" + kind, name, false)));
+        copies.add(out -> out.relate(PackageWriter.MAIN, id,
+                new Relationship(Xml.RELATIONSHIPS + "/" + kind, name, false)));
         return id;
     }
 
@@ -148,7 +149,8 @@ final class Template {
 
     private void copyRelated(PackageReader file, Element types, String part, String name) {
         file.relationships(part).forEach((id, to) -> {
-            Relationship moved = to.external() ? to : new Relationship(to.type(), copy(file, types, to.target()), false);
+            Relationship moved = to.external() ? to
+                    : new Relationship(to.type(), copy(file, types, to.target()), false);
             copies.add(out -> out.relate("word/" + name, id, moved));
         });
     }
@@ -177,7 +179,9 @@ final class Template {
         out.addRelated("styles", styles);
         out.addRelated("numbering", String.join(lists, numbering));
         out.addRelated("settings", Xml.root("w:settings", "<w:trackRevisions/>"
-                + (evenAndOddHeaders ? "<w:evenAndOddHeaders/>" : "") + Xml.element("w:compat", Xml.empty("w:compatSetting",
-                        "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val", 15))));
+                + (evenAndOddHeaders ? "<w:evenAndOddHeaders/>" : "")
+                + Xml.element("w:compat", Xml.empty("w:compatSetting",
+                        "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val",
+                        15))));
     }
 }

@@ -120,8 +120,9 @@ public final class WordFiles<T> {
      */
     public static <T> WordFiles<T> of(DocumentType<T> type, Function<? super T, SharedString> text) {
         Objects.requireNonNull(text, "text");
-        return new WordFiles<>(type, new Settings(DocumentType.of(type.schema()), container -> text.apply(type.in(container)),
-                null, name -> new Author("word:" + name, name), true, Template.STANDARD));
+        return new WordFiles<>(type,
+                new Settings(DocumentType.of(type.schema()), container -> text.apply(type.in(container)),
+                        null, name -> new Author("word:" + name, name), true, Template.STANDARD));
     }
 
     /**
@@ -161,7 +162,8 @@ public final class WordFiles<T> {
 
     private WordFiles<T> with(@Nullable Function<Container, Comments> comments, Function<String, Author> authors,
             boolean suggestions, Template template) {
-        return new WordFiles<>(type, new Settings(settings.type(), settings.text(), comments, authors, suggestions, template));
+        return new WordFiles<>(type,
+                new Settings(settings.type(), settings.text(), comments, authors, suggestions, template));
     }
 
     /**
@@ -189,7 +191,8 @@ public final class WordFiles<T> {
         return CompletableFuture.supplyAsync(() -> {
             try (Draft<Container> document = client.draft(id, settings.type()).join()) {
                 int point = document.sequenceNumber();
-                Snapshot snapshot = settings.snapshot(document, point, settings.suggestions(), settings.comments() != null);
+                Snapshot snapshot = settings.snapshot(document, point, settings.suggestions(),
+                        settings.comments() != null);
                 return new Export(new byte[0], point,
                         BodyWriter.write(snapshot, settings.template(), path -> attachment(document, path), out));
             }

@@ -26,7 +26,8 @@ class BadWordFilesTest extends WordFixture {
     private static final byte[] GOOD = TestFiles.file(paragraph("", run("Lease")));
 
     private void refuses(byte[] file, String cause) {
-        assertThatThrownBy(() -> WORD.create(client, id, file).join()).cause().isInstanceOf(IllegalArgumentException.class)
+        assertThatThrownBy(() -> WORD.create(client, id, file).join()).cause()
+                .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(cause);
         assertThatThrownBy(this::html).hasMessageContaining("no document");
     }
@@ -39,7 +40,8 @@ class BadWordFilesTest extends WordFixture {
         refuses(Arrays.copyOf(GOOD, GOOD.length - 30), "truncated");
         refuses(TestFiles.zip(Map.of("content.xml", "<a/>")), "without a Word document");
         refuses(edited(GOOD, "</w:body>", ""), "text/main.xml is not well-formed");
-        refuses(TestFiles.file("<w:sdt>".repeat(300) + "</w:sdt>".repeat(300)), "levels of elements, and the limit is 256");
+        refuses(TestFiles.file("<w:sdt>".repeat(300) + "</w:sdt>".repeat(300)),
+                "levels of elements, and the limit is 256");
         // Reading this one would cause another error.
         Path definitions = Files.writeString(folder.resolve("broken.dtd"), "<!");
         refuses(edited(GOOD, "<w:document", "<!DOCTYPE d SYSTEM '" + definitions.toUri() + "'>$0"), "has a DTD");
@@ -54,10 +56,13 @@ class BadWordFilesTest extends WordFixture {
                 "elements and attributes", TestFiles.file(paragraph("", "<w:t>x</w:t>".repeat(2_000_000))),
                 "characters", TestFiles.file(paragraph("", run("x".repeat(10_000))).repeat(200)),
                 "paragraphs", TestFiles.file("<w:p/>".repeat(1_000_000)),
-                "different names", TestFiles.file(IntStream.range(0, 9_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining())),
-                "entries", TestFiles.zip(IntStream.range(0, 10_001).boxed().collect(Collectors.toMap(i -> "e" + i, i -> "")))));
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                "-Xmx128m", "-cp", System.getProperty("java.class.path"), getClass().getName()));
+                "different names",
+                TestFiles.file(IntStream.range(0, 9_000).mapToObj(i -> "<a" + i + "/>").collect(Collectors.joining())),
+                "entries",
+                TestFiles.zip(IntStream.range(0, 10_001).boxed().collect(Collectors.toMap(i -> "e" + i, i -> "")))));
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Xmx128m", "-cp", System.getProperty("java.class.path"), getClass().getName()));
         for (var file : files.entrySet()) {
             command.add(Files.write(folder.resolve(file.getKey()), file.getValue()).toString());
         }

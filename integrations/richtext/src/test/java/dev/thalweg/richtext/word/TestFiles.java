@@ -77,7 +77,8 @@ final class TestFiles {
 
     /** Returns the file with a tracked replacement. */
     static byte[] replaced(byte[] file, String author, String words, String replacement) {
-        return edited(file, words, inRun(tracked("del", author, run(words)) + tracked("ins", author, run(replacement))));
+        return edited(file, words,
+                inRun(tracked("del", author, run(words)) + tracked("ins", author, run(replacement))));
     }
 
     static String inRun(String xml) {

@@ -76,7 +76,9 @@ class WordExportTest extends WordFixture {
 
     @Test
     void aTemplateGivesItsStylesAndHeaders() {
-        var word = WORD.withStyles(TestFiles.file(paragraph("", run("Sample")) + """
+        var word = WORD.withStyles(TestFiles.file(
+                paragraph("", run("Sample"))
+                        + """
                 <w:sectPr><w:headerReference w:type='default' r:id='header'/><w:pgSz w:w='12240' w:h='15840'/></w:sectPr>""",
                 "styles", "<w:style w:styleId='Titre1'><w:name w:val='heading 1'/><w:rPr><w:i/></w:rPr></w:style>",
                 "header", paragraph("", run("Letterhead"))));
@@ -103,7 +105,9 @@ class WordExportTest extends WordFixture {
     }
 
     private static String pandoc(Path file, String decision) throws IOException {
-        return new String(new ProcessBuilder("pandoc", "--track-changes=" + decision, "-t", "gfm", file.toString()).start()
-                .getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new String(
+                new ProcessBuilder("pandoc", "--track-changes=" + decision, "-t", "gfm", file.toString()).start()
+                        .getInputStream().readAllBytes(),
+                StandardCharsets.UTF_8);
     }
 }

@@ -96,7 +96,8 @@ abstract class WordFixture {
 
     List<String> suggestions() {
         return read(page -> Suggestions.list(page.text())).stream()
-                .map(each -> each.author().id() + " -" + each.deleted() + " +" + each.inserted() + String.join("", each.formatted()))
+                .map(each -> each.author().id() + " -" + each.deleted() + " +" + each.inserted()
+                        + String.join("", each.formatted()))
                 .toList();
     }
 

@@ -76,9 +76,11 @@ class WordRandomTest extends WordFixture {
 
     /* A paragraph follows each container, because a file cannot tell where adjacent quotes or lists end. */
     private static String block(Random random) {
-        List<String> forms = List.of("w w w w w", "w **w** w w", "## w w", "- w w\n- w\n  - w w\n\nw", "1. w w\n2. w\n\nw", "> w w\n\nw",
+        List<String> forms = List.of("w w w w w", "w **w** w w", "## w w", "- w w\n- w\n  - w w\n\nw",
+                "1. w w\n2. w\n\nw", "> w w\n\nw",
                 "| w | w |\n| - | - |\n| w w | w |\n| w | |\n\nw");
-        return Pattern.compile("w").matcher(forms.get(random.nextInt(forms.size()))).replaceAll(word -> "w" + random.nextInt(30));
+        return Pattern.compile("w").matcher(forms.get(random.nextInt(forms.size())))
+                .replaceAll(word -> "w" + random.nextInt(30));
     }
 
     private static void change(List<String> blocks, Random random) {
@@ -111,7 +113,8 @@ class WordRandomTest extends WordFixture {
                     WORD.create(client, id + "-" + round, file).join();
                     review(file);
                 } catch (CompletionException e) {
-                    assertThat(e.getCause()).as(id).isExactlyInstanceOf(IllegalArgumentException.class).hasMessageContaining("the file");
+                    assertThat(e.getCause()).as(id).isExactlyInstanceOf(IllegalArgumentException.class)
+                            .hasMessageContaining("the file");
                     assertThat(suggestions()).as(id).isEqualTo(before);
                     refused++;
                 }
@@ -127,11 +130,13 @@ class WordRandomTest extends WordFixture {
             return file;
         }
         List<String> values = List.of("\"\"", "\"-1\"", "\"0\"", "\"999999999\"", "\"Normal\"");
-        Pattern pieces = Pattern.compile("(?<=w:\\w{1,9}=)\"[^\"]*\"|<(w:(?:" + List.of("r", "p", "tc", "tr", "pPr").get(random.nextInt(5))
-                + "))>.*?</\\1>");
+        Pattern pieces = Pattern.compile(
+                "(?<=w:\\w{1,9}=)\"[^\"]*\"|<(w:(?:" + List.of("r", "p", "tc", "tr", "pPr").get(random.nextInt(5))
+                        + "))>.*?</\\1>");
         Map<String, String> parts = TestFiles.parts(export);
         parts.replaceAll((name, xml) -> pieces.matcher(xml).replaceAll(piece -> random.nextInt(6) > 0 ? "$0"
-                : piece.group(1) == null ? values.get(random.nextInt(values.size())) : "$0".repeat(2 * random.nextInt(2))));
+                : piece.group(1) == null ? values.get(random.nextInt(values.size()))
+                        : "$0".repeat(2 * random.nextInt(2))));
         return TestFiles.zip(parts);
     }
 }

@@ -36,7 +36,8 @@ class WordReviewTest extends WordFixture {
         assertThat(suggestions()).containsExactly("word:Rita -Monday +Friday", "sam -thirty +ninety");
         assertThat(accepted()).isEqualTo("# Lease\n\nBoth keys come on Friday.\n\nPay within ninety days.");
         assertThat(WORD.review(client, id, file, ADA).join()).isEqualTo(NOTHING);
-        edit(page -> Suggestions.decline(page.text(), Suggestions.list(page.text()).stream().map(Suggestion::id).toList()));
+        edit(page -> Suggestions.decline(page.text(),
+                Suggestions.list(page.text()).stream().map(Suggestion::id).toList()));
         assertThat(review(replaced(file, "Rita", "days", "hours")).suggestions()).isOne();
         assertThat(suggestions()).containsExactly("word:Rita -days +hours");
     }
@@ -53,7 +54,8 @@ class WordReviewTest extends WordFixture {
     void twoReviewersMergeAndTheirConflictIsReported() {
         byte[] sent = sent(TEXT);
         review(replaced(sent, "Rita", "Monday", "Friday"));
-        List<Conflict> conflicts = review(replaced(replaced(sent, "Bo", "Monday", "Sunday"), "Bo", "thirty", "ten")).conflicts();
+        List<Conflict> conflicts = review(replaced(replaced(sent, "Bo", "Monday", "Sunday"), "Bo", "thirty", "ten"))
+                .conflicts();
         assertThat(suggestions()).containsExactlyInAnyOrder("word:Rita -Monday +Friday", "word:Bo -Monday +Sunday",
                 "word:Bo -thirty +ten");
         assertThat(conflicts).extracting(Conflict::after).containsExactly("Sunday");
@@ -84,7 +86,8 @@ class WordReviewTest extends WordFixture {
         suggest(TEXT.replace("thirty", "ten"));
         edit(page -> page.comments().add(page.text(), "Keys", ADA, "How many?"));
         byte[] sent = export();
-        var review = review(edited(sent, "<w:del .*?</w:del><w:ins [^>]*>(.*?)</w:ins>", "$1", "<w:comment .*</w:comment>", ""));
+        var review = review(
+                edited(sent, "<w:del .*?</w:del><w:ins [^>]*>(.*?)</w:ins>", "$1", "<w:comment .*</w:comment>", ""));
         assertThat(describe(review.omissions())).containsExactly("decision: accepted: thirtyten",
                 "decision: deleted the comment: How many?");
         String signature = "\"Ada\" w:date=\"[^\"]*\"";
@@ -97,7 +100,8 @@ class WordReviewTest extends WordFixture {
     void repliesJoinTheirThreadOnce() {
         write(TEXT);
         edit(page -> page.comments().add(page.text(), "Keys", ADA, "How many?"));
-        byte[] file = edited(export(), "</w:comments>", tracked("comment", "Rita", "<w:p w14:paraId='A'>" + run("Two") + "</w:p>") + "$0",
+        byte[] file = edited(export(), "</w:comments>",
+                tracked("comment", "Rita", "<w:p w14:paraId='A'>" + run("Two") + "</w:p>") + "$0",
                 "</w15:commentsEx>", "<w15:commentEx w15:paraId='A' w15:paraIdParent='00000001'/>$0");
         assertThat(review(file).comments()).isOne();
         assertThat(review(file)).isEqualTo(NOTHING);
@@ -129,7 +133,8 @@ class WordReviewTest extends WordFixture {
         review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" full working")))));
         assertThat(review(edited(sent, "thirty", "$0 full working"))).isEqualTo(NOTHING);
         assertThat(review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" full"))
-                + tracked("ins", "Bo", run(" Swiss")) + tracked("ins", "Rita", run(" working"))))).conflicts()).isEmpty();
+                + tracked("ins", "Bo", run(" Swiss")) + tracked("ins", "Rita", run(" working"))))).conflicts())
+                .isEmpty();
         assertThat(accepted()).endsWith("thirty full Swiss working days.");
     }
 
@@ -138,12 +143,14 @@ class WordReviewTest extends WordFixture {
         byte[] sent = sent(TEXT);
         review(edited(sent, "thirty", "sixty"));
         String second = review(edited(sent, "thirty", "ninety")).conflicts().getFirst().suggestion();
-        assertThat(suggestions()).containsExactlyInAnyOrder("sam -thirty +sixty", "word:" + second + " -thirty +ninety");
+        assertThat(suggestions()).containsExactlyInAnyOrder("sam -thirty +sixty",
+                "word:" + second + " -thirty +ninety");
     }
 
     @Test
     void changesFollowParagraphsThatWereMovedOrBroughtBack() {
-        byte[] file = replaced(replaced(sent("Pets\n\nEnd\n\n" + TEXT), "Rita", "Pets", "Cats"), "Rita", "thirty", "ten");
+        byte[] file = replaced(replaced(sent("Pets\n\nEnd\n\n" + TEXT), "Rita", "Pets", "Cats"), "Rita", "thirty",
+                "ten");
         write("End\n\nKeys come on Monday.");
         write("Pets\n\nEnd\n\nPay within thirty days.\n\nKeys come on Monday.");
         assertThat(review(file).conflicts()).isEmpty();
@@ -155,7 +162,8 @@ class WordReviewTest extends WordFixture {
         byte[] sent = sent("| oak | elm |\n| --- | --- |\n| ash | fir |");
         review(edited(sent, ">oak.*?</w:tc>", "$0" + cell("", "yew"), ">ash.*?</w:tc>", "$0" + cell("", "box")));
         assertThat(suggestions()).hasSize(1);
-        assertThat(accepted()).isEqualToIgnoringWhitespace("| oak | yew | elm |\n| --- | --- | --- |\n| ash | box | fir |");
+        assertThat(accepted())
+                .isEqualToIgnoringWhitespace("| oak | yew | elm |\n| --- | --- | --- |\n| ash | box | fir |");
     }
 
     @Test
@@ -178,7 +186,8 @@ class WordReviewTest extends WordFixture {
             assertThatThrownBy(() -> review(edited(export.bytes(), "(ThalwegPoint\"><vt:lpwstr)>\\d+", "$1>" + point)))
                     .hasRootCauseMessage("the properties of the file do not match the document at the point " + point);
         }
-        assertThatThrownBy(() -> review(edited(export.bytes(), ">lease<", ">other<"))).hasMessageContaining("another document");
+        assertThatThrownBy(() -> review(edited(export.bytes(), ">lease<", ">other<")))
+                .hasMessageContaining("another document");
         byte[] cleaned = edited(export.bytes(), "<property .*</property>", "", "Monday", "Friday");
         assertThatThrownBy(() -> review(cleaned)).hasMessageContaining("properties were removed");
         assertThat(suggestions()).isEmpty();

@@ -98,7 +98,8 @@ class CallObservationsTest {
             assertThat(log.getAll()).contains("The rule noSecrets objects", "Rejected the creation of test/new",
                     "Rejected an edit of test/plan by the user backend with the code private");
         });
-        assertThat(log.getAll().lines().filter(line -> line.contains("DEBUG"))).noneMatch(line -> line.contains("swordfish"));
+        assertThat(log.getAll().lines().filter(line -> line.contains("DEBUG")))
+                .noneMatch(line -> line.contains("swordfish"));
         assertThat(meters.getMeters()).flatExtracting(meter -> meter.getId().getTags())
                 .noneMatch(tag -> Set.of("plan", "backend").contains(tag.getValue()));
     }

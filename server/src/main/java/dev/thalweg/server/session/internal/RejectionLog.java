@@ -24,7 +24,8 @@ public final class RejectionLog {
 
     /** Logs which rule is the cause of the rejection that follows. */
     public static void rule(String name, DocumentKey document, String user) {
-        LOG.log(System.Logger.Level.DEBUG, () -> "The rule " + name + " objects to an edit of " + subject(document, user));
+        LOG.log(System.Logger.Level.DEBUG,
+                () -> "The rule " + name + " objects to an edit of " + subject(document, user));
     }
 
     private static String subject(DocumentKey document, String user) {

@@ -76,7 +76,8 @@ public final class WordBenchmark implements Callable<Integer> {
                 .tenant("bench", UUID.randomUUID().toString()).start()) {
             ThalwegClient client = service.client("backend");
             byte[] returned;
-            try (var document = client.open("sent", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), contract(pages))).join()) {
+            try (var document = client
+                    .open("sent", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), contract(pages))).join()) {
                 returned = reviewed(word.export(client, "sent").join().bytes());
                 document.edit(text -> text.insertText(1, "New: "));
                 document.synced().join();
@@ -96,7 +97,8 @@ public final class WordBenchmark implements Callable<Integer> {
     /* A page has a heading, seven paragraphs and three items, with about 2,900 characters. */
     private static String contract(int pages) {
         Random random = new Random(pages);
-        List<String> words = List.of("the tenant shall keep all rooms in good order and give notice of any damage".split(" ", -1));
+        List<String> words = List
+                .of("the tenant shall keep all rooms in good order and give notice of any damage".split(" ", -1));
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < pages * CHANGES_PER_PAGE; i++) {
             text.append(i % CHANGES_PER_PAGE == 0 ? "## Section " + i / CHANGES_PER_PAGE + "\n\n" : "")
@@ -125,7 +127,8 @@ public final class WordBenchmark implements Callable<Integer> {
 
     private static void pandoc(Path from, Path to) {
         try {
-            int status = new ProcessBuilder("pandoc", "--track-changes=all", from.toString(), "-o", to.toString()).inheritIO()
+            int status = new ProcessBuilder("pandoc", "--track-changes=all", from.toString(), "-o", to.toString())
+                    .inheritIO()
                     .start().onExit().join().exitValue();
             if (status != 0) {
                 throw new IllegalStateException("pandoc has ended with the status " + status);
