@@ -46,6 +46,7 @@ final class Comparison {
         for (int i = 0, at = decided.nextClearBit(0); at < sent.length(); i++, at = decided.nextClearBit(at + 1)) {
             sentToReturned[at] = old.source(alignment.matching[i]);
         }
+        matchStruckCharacters();
         for (int from = 0; from < sent.length();) {
             int to = DecidedText.stretchEnd(sent, from, sent.length());
             if (Tags.insertsOrDeletes(sent.attributes(from))
@@ -139,6 +140,18 @@ final class Comparison {
                 Arrays.fill(sentToReturned, from, to, Diff.NONE);
             }
             from = to;
+        }
+    }
+
+    /* A deletion and its replacement are compared as one word, so an edit of the latter leaves both unmatched. */
+    private void matchStruckCharacters() {
+        for (Diff.Gap gap : Diff.gaps(sentToReturned, returned.length())) {
+            int at = gap.from();
+            int other = gap.otherFrom();
+            while (at < gap.to() && other < gap.otherTo() && Tags.deletion(sent.attributes(at)) != null
+                    && isStruck(other) && !sent.isBoundary(at) && sent.charAt(at) == returned.charAt(other)) {
+                sentToReturned[at++] = other++;
+            }
         }
     }
 

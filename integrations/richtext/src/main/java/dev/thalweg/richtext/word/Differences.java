@@ -81,7 +81,7 @@ final class Differences {
         int at = 0;
         while (at < returned.length() || nextSent < sent.length()) {
             if (nextSent < sent.length() && comparison.sentToReturned[nextSent] == Diff.NONE) {
-                missing(nextSent++);
+                missing(nextSent++, at);
             } else if (comparison.returnedToSent[at] == Diff.NONE) {
                 at += inserted(at);
             } else {
@@ -121,16 +121,29 @@ final class Differences {
         return source;
     }
 
-    private void missing(int sentAt) {
+    private void missing(int sentAt, int at) {
         int source = pass(sentAt);
         enterColumn(sent, sentAt);
         if (Tags.deletion(sent.attributes(sentAt)) != null) {
             note(accepted, sentAt);
+        } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null && isNewWord(at)) {
+            // The reviewer has put other words in the place of a suggested insertion.
+            JsonObject tag = Tags.insertion(returned.attributes(at));
+            add(comparison.isNew(tag) ? tag : null, new Proposal.Delete(source, source + 1));
         } else if (comparison.decided.get(sentAt)) {
             note(declined, sentAt);
         } else if (source != FlatText.NONE) {
             add(null, new Proposal.Delete(source, source + 1));
         }
+    }
+
+    private boolean isNewWord(int at) {
+        return at < returned.length() && comparison.returnedToSent[at] == Diff.NONE && !returned.isBoundary(at);
+    }
+
+    /* A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
+    private static boolean isOwn(JsonObject deletion, @Nullable JsonObject exported) {
+        return exported == null || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(exported)));
     }
 
     /* Returns the number of returned characters that it has used. */
@@ -193,7 +206,7 @@ final class Differences {
         Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
                 : before.equals(after) || boundary || stored.startsBlock(source) ? null
                         : markFormat(source, before, after);
-        if (deletion != null && Tags.deletion(before) == null && (!boundary || comparison.isNew(deletion))) {
+        if (deletion != null && isOwn(deletion, Tags.deletion(before)) && (!boundary || comparison.isNew(deletion))) {
             add(deletion, new Proposal.Delete(source, source + 1));
         } else if (format instanceof Proposal.Format change && deletion == null) {
             format(change, sentAt, Tags.first(after, SuggestionKeys.FORMAT));

@@ -29,6 +29,8 @@ import java.util.stream.IntStream;
  * earlier values of formats from the present text, so the base stays as it is.
  */
 final class Rebase {
+    private static final int MAX_WORD = 20;
+
     private record Insertion(int position, Insert step, JsonObject attributes) {}
 
     final List<WordFiles.Conflict> conflicts = new ArrayList<>();
@@ -155,7 +157,7 @@ final class Rebase {
     private boolean delete(Delete step, JsonObject tag) {
         JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
         int keptEnd = Diff.NONE;
-        boolean conflict = false;
+        boolean conflict = isRestOfWordGone(step.from(), -1) || isRestOfWordGone(step.to() - 1, 1);
         for (int at = step.from(); at < step.to(); at++) {
             conflict |= isGone(at) || (at > step.from() && positions[at] != positions[at - 1] + 1);
             if (exported.startsBlock(at) && exported.lineEnd(at) < step.to() && hasNewWords(at)) {
@@ -170,6 +172,15 @@ final class Rebase {
             }
         }
         return conflict;
+    }
+
+    private boolean isRestOfWordGone(int start, int direction) {
+        return IntStream.iterate(start, this::isInWord, at -> at + direction).limit(MAX_WORD).anyMatch(this::isGone);
+    }
+
+    private boolean isInWord(int at) {
+        char character = at >= 0 && at < exported.length() ? exported.charAt(at) : ' ';
+        return Character.isLetterOrDigit(character) && !Character.isIdeographic(character);
     }
 
     /* If others have replaced exactly the same words, the reviewer's replace theirs. */

@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +14,7 @@ import java.util.stream.IntStream;
 /** Recognizes proposals that the present text already has under another id, as from a redline and its clean copy. */
 final class Repetitions {
     private static final int MAX_PARAGRAPH = 5_000;
+    private static final int ANCHORS = 3;
 
     private final FlatText exported;
     private final FlatText returned;
@@ -76,26 +78,39 @@ final class Repetitions {
 
     /* A comparison of words can divide a change differently than its author did. */
     private boolean hasSameParagraphs(Proposal proposal) {
-        int from = commonBoundary(proposal.steps.getFirst().from() - 1, -1);
-        int to = commonBoundary(proposal.steps.getLast().to(), 1);
-        if (to - from > 2 * MAX_PARAGRAPH) {
+        List<Integer> starts = anchors(proposal.steps.getFirst().from() - 1, -1);
+        List<Integer> ends = anchors(proposal.steps.getLast().to(), 1);
+        if (starts.isEmpty() || ends.isEmpty() || ends.getFirst() - starts.getFirst() > MAX_PARAGRAPH
+                || !hasChanged(starts.getLast(), ends.getLast())) {
             return false;
         }
-        String now = accepted(present, at -> positions[at], from, to);
-        return !now.equals(accepted(exported, at -> at, from, to))
-                && now.equals(accepted(returned, at -> exportedToReturned[at], from, to));
+        return starts.stream().anyMatch(from -> ends.stream().anyMatch(to -> isAsReturned(from, to)));
     }
 
-    /* Returns the nearest start or end of a block that all three texts have, or a position outside of the text. */
-    private int commonBoundary(int start, int direction) {
-        for (int at = start; at >= 0 && at < exported.length()
-                && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
-            if (exported.isBoundary(at) && remaining.get(at) && exportedToReturned[at] != Diff.NONE
-                    && Tags.deletion(present.attributes(positions[at])) == null) {
-                return at;
+    private boolean hasChanged(int from, int to) {
+        return !accepted(present, at -> positions[at], from, to).equals(accepted(exported, at -> at, from, to));
+    }
+
+    private boolean isAsReturned(int from, int to) {
+        String now = accepted(present, at -> positions[at], from, to);
+        return now.equals(accepted(returned, at -> exportedToReturned[at], from, to)) && hasChanged(from, to);
+    }
+
+    /* Returns the nearest characters that all three texts have, and then the nearest such bounds of blocks. */
+    private List<Integer> anchors(int start, int direction) {
+        List<Integer> found = new ArrayList<>();
+        for (int at = start; found.size() < 2 * ANCHORS && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
+            if (at < 0 || at == exported.length()) {
+                found.add(at);
+                break;
+            }
+            boolean common = remaining.get(at) && exportedToReturned[at] != Diff.NONE
+                    && Tags.deletion(present.attributes(positions[at])) == null;
+            if (common && (found.size() < ANCHORS || exported.isBoundary(at))) {
+                found.add(at);
             }
         }
-        return direction < 0 ? -1 : exported.length();
+        return found;
     }
 
     private String accepted(FlatText text, IntUnaryOperator position, int after, int before) {

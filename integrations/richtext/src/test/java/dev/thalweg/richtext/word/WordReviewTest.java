@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import static dev.thalweg.richtext.word.TestFiles.cell;
 import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.inRun;
+import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.replaced;
 import static dev.thalweg.richtext.word.TestFiles.run;
 import static dev.thalweg.richtext.word.TestFiles.tracked;
@@ -155,6 +156,34 @@ class WordReviewTest extends WordFixture {
         write("Pets\n\nEnd\n\nPay within thirty days.\n\nKeys come on Monday.");
         assertThat(review(file).conflicts()).isEmpty();
         assertThat(accepted()).isEqualTo("Cats\n\nEnd\n\nPay within ten days.\n\nKeys come on Monday.");
+    }
+
+    @Test
+    void aCounterOfferReplacesAnExportedSuggestion() {
+        write(TEXT);
+        suggest(TEXT.replace("thirty", "sixty"));
+        byte[] sent = export();
+        String offer = tracked("del", "Bo", run("thirty")) + tracked("ins", "Bo", run("forty"));
+        review(edited(sent, "<w:del .*</w:ins>", offer));
+        assertThat(accepted()).endsWith("within forty days.");
+        assertThat(review(edited(sent, "sixty", "fifty")).omissions()).isEmpty();
+        assertThat(suggestions()).contains("word:Bo -thirtysixty +forty", "sam -sixty +fifty");
+    }
+
+    @Test
+    void aCleanCopyDoesNotRepeatANewParagraph() {
+        byte[] sent = sent(TEXT);
+        String mark = "<w:rPr>" + tracked("ins", "Bo", "") + "</w:rPr>";
+        String clause = paragraph("", tracked("ins", "Bo", run("No pets.")));
+        review(edited(sent, "<w:body><w:p>(.*?)</w:p>", "<w:body>" + paragraph(mark, "$1") + clause));
+        assertThat(review(edited(sent, "Monday.*?</w:p>", "$0" + paragraph("", run("No pets."))))).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void changesOfDifferentLettersOfAWordConflict() {
+        byte[] sent = sent("Pay 987 now.");
+        review(replaced(sent, "Rita", "Pay 9", "Pay 1"));
+        assertThat(review(replaced(sent, "Bo", "7 now", "0 now")).conflicts()).hasSize(1);
     }
 
     @Test
