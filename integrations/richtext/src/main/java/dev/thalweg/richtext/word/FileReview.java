@@ -43,6 +43,7 @@ final class FileReview {
     private final Map<String, Proposal> proposals = new LinkedHashMap<>();
     private final List<ReturnedComments.Added> comments;
     private final Comparison comparison;
+    private final String wording;
     private final Uploads uploads;
     private final Instant now = Instant.now();
 
@@ -66,6 +67,7 @@ final class FileReview {
         returned.omissions.list().stream().filter(each -> !exported.contains(each))
                 .forEach(each -> omissions.add(each.kind(), each.content()));
         comparison = new Comparison(snapshot, sent.text, returned.text);
+        wording = Repetitions.wording(comparison);
         for (Proposal proposal : Differences.find(comparison, omissions)) {
             String key = proposal.id(snapshot.origin, returned.text);
             while (proposals.putIfAbsent(key, proposal) != null) {
@@ -152,9 +154,14 @@ final class FileReview {
                 comparison.snapshot.stored.length());
     }
 
+    private boolean wasUploaded(Map.Entry<String, Proposal> proposal, LaterEdits later) {
+        return later.ids.contains(proposal.getKey())
+                || (later.ids.contains(wording) && !proposal.getValue().isFormat());
+    }
+
     /* Returns whether there were any. */
     private boolean uploadPictures(LaterEdits later) {
-        List<JsonObject> pictures = proposals.entrySet().stream().filter(each -> !later.ids.contains(each.getKey()))
+        List<JsonObject> pictures = proposals.entrySet().stream().filter(each -> !wasUploaded(each, later))
                 .flatMap(each -> each.getValue().insertions()).map(Proposal.Insert::attributes)
                 .filter(uploads::lacks).toList();
         if (!pictures.isEmpty()) {
@@ -177,7 +184,7 @@ final class FileReview {
                 ReinsertedText.find(comparison.snapshot.stored, present, later.positions));
         Map<String, Proposal> fresh = new LinkedHashMap<>(proposals);
         fresh.values().removeIf(rebase.repetitions::recognize);
-        fresh.keySet().removeAll(later.ids);
+        fresh.entrySet().removeIf(each -> wasUploaded(each, later));
         fresh.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal, rebase), attributes -> {
             JsonObject deletion = Tags.deletion(attributes);
             JsonObject stored = uploads.attached(Tags.without(attributes));
@@ -205,9 +212,10 @@ final class FileReview {
 
     /* An author can delete a character only once, but a sender can upload the untracked changes of several people. */
     private JsonObject tag(String key, Proposal proposal, Rebase rebase) {
+        String whole = key + LaterEdits.ID_SEPARATOR + wording;
         return proposal.tag == null && rebase.overlapsDeletionOf(sender, proposal)
-                ? Tags.of(key, new Author("word:" + key, "Another reviewer"), now.toEpochMilli())
-                : tag(key, proposal.tag);
+                ? Tags.of(whole, new Author("word:" + whole, "Another reviewer"), now.toEpochMilli())
+                : tag(whole, proposal.tag);
     }
 
     private JsonObject tag(String key, @Nullable JsonObject tracked) {

@@ -19,7 +19,10 @@ final class LaterEdits {
     /** @param origin the position of its first character at the export, or {@link Diff#NONE} */
     private record Piece(int origin, int length) {}
 
-    /** The ids of the suggestions and comments that were stored, also if they have been removed again. */
+    /** Joins the two parts of a suggestion's id: that of its proposal, and the wording of its file. */
+    static final String ID_SEPARATOR = "_";
+
+    /** The ids of the stored comments and the parts of those of suggestions, also if they have been removed again. */
     final Set<String> ids = new HashSet<>();
     /** For each exported character, its present position or {@link Diff#NONE}. */
     final int[] positions;
@@ -66,7 +69,8 @@ final class LaterEdits {
                 : JsonObject.EMPTY;
         JsonObject attributes = Attributes.object(content, "properties");
         Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
-                .forEach(key -> ids.add(SuggestionKeys.id(Attributes.object(attributes, key))));
+                .map(key -> SuggestionKeys.id(Attributes.object(attributes, key)))
+                .forEach(id -> ids.addAll(List.of(id.split(ID_SEPARATOR, -1))));
         int length = Attributes.string(content, "text", Schema.MARKER).length();
         if (removes) {
             moveTo(change.position());

@@ -58,6 +58,10 @@ final class Proposal {
         }
     }
 
+    boolean isFormat() {
+        return steps.getFirst() instanceof Format;
+    }
+
     Stream<Insert> insertions() {
         return steps.stream().filter(Insert.class::isInstance).map(Insert.class::cast);
     }

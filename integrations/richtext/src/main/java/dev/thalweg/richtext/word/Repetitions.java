@@ -35,6 +35,18 @@ final class Repetitions {
         returnedToPresent = Diff.unmatched(returned.length());
     }
 
+    /** Returns a hash of the words of a file with all changes accepted, which a redline and its clean copy share. */
+    static String wording(Comparison comparison) {
+        FlatText text = comparison.returned;
+        StringBuilder words = new StringBuilder();
+        for (int at = 0; at < text.length(); at++) {
+            if (!text.startsBlock(at) && Tags.deletion(text.attributes(at)) == null) {
+                words.append(text.charAt(at)).append(Attributes.string(text.attributes(at), ObjectReader.NAME, ""));
+            }
+        }
+        return Origin.hashOf(comparison.snapshot.origin.hash(), words).substring(0, 12);
+    }
+
     /** Returns where the present text has a character of a recognized insertion, or {@link Diff#NONE}. */
     int positionOf(int returnedAt) {
         return returnedAt < 0 ? Diff.NONE : returnedToPresent[returnedAt];
@@ -42,7 +54,7 @@ final class Repetitions {
 
     boolean recognize(Proposal proposal) {
         // Only characters are compared, which tell nothing about formats and pictures.
-        if (proposal.steps.getFirst() instanceof Proposal.Format || proposal.insertions()
+        if (proposal.isFormat() || proposal.insertions()
                 .anyMatch(step -> step.attributes().has(ObjectReader.SOURCE)
                         || Tags.deletion(step.attributes()) != null)) {
             return false;

@@ -187,6 +187,29 @@ class WordReviewTest extends WordFixture {
     }
 
     @Test
+    void aCleanCopyAddsNoWordsEvenAfterItsRedlineWasDeclined() {
+        byte[] sent = sent(TEXT);
+        review(replaced(sent, "Rita", "Mond", "Frid"));
+        declineFirst();
+        assertThat(review(edited(sent, "Monday", "Friday"))).isEqualTo(NOTHING);
+    }
+
+    /* A known fault; see docs/known-faults.md. */
+    @Test
+    void theSameChangeOfTwoReviewersIsDeclinedForBoth() {
+        byte[] sent = sent(TEXT);
+        review(replaced(sent, "Rita", "Monday", "Friday"));
+        byte[] second = replaced(replaced(sent, "Bo", "Monday", "Friday"), "Bo", "thirty", "ten");
+        assertThat(review(second).conflicts()).isEmpty();
+        declineFirst();
+        assertThat(suggestions()).containsExactly("word:Bo -thirty +ten");
+    }
+
+    private void declineFirst() {
+        edit(page -> Suggestions.decline(page.text(), Suggestions.list(page.text()).getFirst().id()));
+    }
+
+    @Test
     void aNewColumnIsOneSuggestion() {
         byte[] sent = sent("| oak | elm |\n| --- | --- |\n| ash | fir |");
         review(edited(sent, ">oak.*?</w:tc>", "$0" + cell("", "yew"), ">ash.*?</w:tc>", "$0" + cell("", "box")));
