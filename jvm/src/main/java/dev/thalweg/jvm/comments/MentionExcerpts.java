@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the words around the new mentions of one string. It reads the string once for all of them. */
 final class MentionExcerpts {
     private static final int MAX_SIDE = 100;
-    /* Each edit shifts all positions. Further equal mentions are taken in the order of the text. */
+    /* Each edit shifts all positions. Equal mentions are matched in document order. */
     private static final int MAX_FOLLOWED = 100;
 
     /** A mention at a position of the string, and its range in the words. */

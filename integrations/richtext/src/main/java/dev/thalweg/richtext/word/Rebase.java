@@ -103,7 +103,7 @@ final class Rebase {
         }
     }
 
-    /* Returns whether a character has been deleted since the export, or somebody has suggested that. */
+    /* Returns whether a character has been deleted since the export, or a user has suggested that. */
     private boolean isGone(int at) {
         return at >= 0 && at < positions.length && Tags.deletion(exported.attributes(at)) == null
                 && (!remaining.get(at) || Tags.deletion(present.attributes(positions[at])) != null);

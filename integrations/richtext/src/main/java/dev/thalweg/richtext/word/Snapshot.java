@@ -21,7 +21,7 @@ final class Snapshot {
     /** The threads whose words are not exported. */
     final List<CommentThread> unplaced = new ArrayList<>();
     /**
-     * Its hash covers all that a review can quote, so only somebody who knows that can name this point. It leaves out
+     * Its hash covers all that a review can quote, so only a sender who knows that can name this point. It leaves out
      * users, because they can be replaced in the history.
      */
     final Origin origin;

@@ -97,7 +97,7 @@ public final class WordFiles<T> {
     }
 
     /**
-     * A change in a returned file at a place that somebody else has changed since the export.
+     * A change in a returned file at a place that another user has changed since the export.
      *
      * @param suggestion its id, or null if nothing could be suggested, for example because the words are gone
      * @param before     the exported words that it deletes or formats
