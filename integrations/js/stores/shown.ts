@@ -1,0 +1,69 @@
+// What forms and threads share with the elements for the status and the history, so that a page shows each problem once.
+
+import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
+import type { Unsubscribe } from "./store.js";
+
+/** How a control shows a rejected edit. */
+export interface Shown {
+    /** Whether it also shows what the user has entered, and not only the reason. */
+    readonly withWork: boolean;
+    /** Returns whether the user has corrected or discarded that since, so that its returned work is obsolete. */
+    readonly settled?: () => boolean;
+}
+
+const MAX_EDITS = 1000;
+
+/* Each listener of a container receives its own copy of an edit. */
+const keyOf = ({ path, operation, reason }: UnsentEdit) => JSON.stringify([path, reason, operation]);
+
+class Displays {
+    readonly #edits = new Map<string, Shown>();
+    #statuses = 0;
+    /** Called when `hasStatus` may have changed. */
+    onStatus: (() => void) | undefined;
+    /** Returns the bound controls of the field with a name. */
+    controlsOf: ((part: string, name: string) => readonly Element[] | undefined) | undefined;
+
+    /** Whether an element `thalweg-status` shows the problems that belong to no control. */
+    get hasStatus(): boolean {
+        return this.#statuses > 0;
+    }
+
+    addStatus(): Unsubscribe {
+        const count = (change: number) => {
+            this.#statuses += change;
+            this.onStatus?.();
+        };
+        count(1);
+        return () => count(-1);
+    }
+
+    mark(edit: UnsentEdit, shown: Shown): void {
+        this.#edits.set(keyOf(edit), shown);
+        if (this.#edits.size > MAX_EDITS) {
+            this.#edits.delete(this.#edits.keys().next().value!);
+        }
+    }
+
+    shown(edit: UnsentEdit): Shown | undefined {
+        return this.#edits.size > 0 ? this.#edits.get(keyOf(edit)) : undefined;
+    }
+
+    /** Removes the mark of an edit, because an equal one can be rejected later without a control that shows it. */
+    forget(edit: UnsentEdit): void {
+        this.#edits.delete(keyOf(edit));
+    }
+}
+
+const displays = new WeakMap<object, Displays>();
+
+export function displaysOf(document: object): Displays {
+    const found = displays.get(document) ?? new Displays();
+    displays.set(document, found);
+    return found;
+}
+
+/** Keeps `thalweg-status` from repeating a rejection. Call it in a listener of `onRejectedEdit`. */
+export function markShown(document: object, { edits }: Pick<RejectedEdit, "edits">, shown: Shown = { withWork: true }): void {
+    edits.forEach((edit) => displaysOf(document).mark(edit, shown));
+}
