@@ -3,15 +3,15 @@
 
 import type { CollaborativeText, Edit, JsonValue, Session } from "../thalweg-local.js";
 import type { EditedContainer } from "./binding.js";
+import { colorOf, MAX_NAME_LENGTH } from "./colors.js";
 import { transformPosition } from "./edits.js";
 import { isObject } from "./json.js";
-import { hash, randomId } from "./hash.js";
+import { randomId } from "./hash.js";
 import { safeColor } from "./safe.js";
 
 const NAMESPACE = "thalweg";
 const NAME = "selection";
 const REQUESTS = "unresolved";
-const MAX_NAME_LENGTH = 100;
 const SEND_DELAY_MILLIS = 40;
 const CHECK_DELAY_MILLIS = 1000;
 /* The edits that a cursor refers to usually arrive within this time. */
@@ -19,8 +19,6 @@ const REQUEST_DELAY_MILLIS = 250;
 const ID_LENGTH = 8;
 /* So many ids fit into a value of presence. */
 const MAX_REQUESTS = 1000;
-/* White text on each has a contrast of at least 4.5. */
-const COLORS = ["#1d63c9", "#b8391f", "#18794e", "#8440b8", "#9a5b00", "#0c7489", "#b52a70", "#56631a"];
 
 /** How other users see this one. */
 export interface User {
@@ -348,7 +346,7 @@ export class Cursors {
             return undefined;
         }
         const name = typeof value.name === "string" ? value.name.slice(0, MAX_NAME_LENGTH) : "";
-        const color = safeColor(value.color) ?? COLORS[parseInt(hash(name).slice(-6), 16) % COLORS.length]!;
+        const color = safeColor(value.color) ?? colorOf(name);
         return { id, name, color, anchor, head };
     }
 

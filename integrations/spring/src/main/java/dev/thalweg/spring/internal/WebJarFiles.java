@@ -14,7 +14,7 @@ import org.springframework.web.servlet.resource.ResourceResolverChain;
 
 /**
  * Serves {@code thalweg-webjar}. Its modules are in a folder that is named after their content, so browsers can keep them.
- * Only the script with the import map, which has that name, is requested for each page.
+ * Only the script with the import map, which has that name, and the stylesheet are requested for each page.
  */
 final class WebJarFiles implements WebMvcConfigurer {
     static final String LOCATION = "classpath:/META-INF/resources/webjars/thalweg/";
@@ -22,7 +22,7 @@ final class WebJarFiles implements WebMvcConfigurer {
     @Override
     public void addResourceHandlers(ResourceHandlerRegistry registry) {
         // The files of all releases have the same date, so a browser that asked with it would keep an outdated script.
-        registry.addResourceHandler("/webjars/thalweg/*.js").addResourceLocations(LOCATION)
+        registry.addResourceHandler("/webjars/thalweg/*.js", "/webjars/thalweg/*.css").addResourceLocations(LOCATION)
                 .setCacheControl(CacheControl.noCache()).setUseLastModified(false);
         registry.addResourceHandler("/webjars/thalweg/**").addResourceLocations(LOCATION)
                 .setCacheControl(CacheControl.maxAge(Duration.ofDays(365)).cachePublic().immutable())

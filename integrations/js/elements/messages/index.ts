@@ -1,0 +1,32 @@
+import * as common from "./common.js";
+import * as threads from "./threads.js";
+
+const en = { ...common.en, ...threads.en };
+const de = { ...common.de, ...threads.de };
+
+/** All texts of the elements. Later releases add texts, so give a translation the type `Partial<Messages>`. */
+export type Messages = typeof en;
+
+/**
+ * The texts by language. An element uses those of the nearest `lang` attribute: for `de-CH` first that entry, then `de`, then
+ * `en`. Change or add texts before the elements get their properties.
+ */
+export const messages: { en: Partial<Messages>; de: Partial<Messages>; [language: string]: Partial<Messages> } = { en: { ...en }, de };
+
+export function messagesFor(language: string): Messages {
+    return { ...en, ...messages.en, ...messages[language.split("-")[0]!], ...messages[language] };
+}
+
+export function languageOf(element: Element): string {
+    const tag = element.closest("[lang]")?.getAttribute("lang");
+    const root = element.getRootNode();
+    if (!tag) {
+        return root instanceof ShadowRoot ? languageOf(root.host) : "en";
+    }
+    try {
+        // Java writes a locale as de_CH.
+        return Intl.getCanonicalLocales(tag.replaceAll("_", "-"))[0]!;
+    } catch {
+        return "en";
+    }
+}
