@@ -72,6 +72,11 @@ public final class AuditLog {
         return perform(action(kind), key, user, arguments, request);
     }
 
+    /** Records that the application has changed, exported or imported a tenant. */
+    public static void tenant(String action, String tenantId) {
+        write(action + " tenant", JsonObject.builder().put("actor", "application").put("tenant", tenantId));
+    }
+
     /** Records that the application has revoked tokens. */
     public static void revoked(Revocation.Target target) {
         write("revoke", JsonObject.builder().put("actor", "application").put("tenant", target.tenant())
