@@ -21,11 +21,9 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerException;
-import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
-import dev.thalweg.server.auth.Tenants;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.postgres.PostgresDatabase;
@@ -80,7 +78,7 @@ public final class EmbeddedService implements AutoCloseable {
     private final AtomicReference<@Nullable Thread> closer = new AtomicReference<>();
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
-    private EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
+    EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
             OwnClients clients, @Nullable EmbeddedNode node, Shutdown shutdown) {
         this.node = node;
         this.clients = clients;
@@ -210,7 +208,7 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /* They have a client of their own, so that loading documents delays no client of the application. */
-    private void project(Collection<Projection<?>> all, List<CallObserver> calls) {
+    void project(Collection<Projection<?>> all, List<CallObserver> calls) {
         if (!all.isEmpty()) {
             ThalwegClient client = client("thalweg-projections");
             for (Projection<?> projection : all) {
@@ -299,7 +297,7 @@ public final class EmbeddedService implements AutoCloseable {
         private static final int MIN_KEY_BYTES = 32;
         private static final String FLYWAY = "org.flywaydb.database.postgresql.PostgreSQLDatabaseType";
 
-        private interface Data {
+        interface Data {
             ServiceParts open(Shutdown shutdown, ResourceLimits limits) throws StoreException, IOException;
         }
 
@@ -307,23 +305,23 @@ public final class EmbeddedService implements AutoCloseable {
             Storage open() throws StoreException;
         }
 
-        private final List<Consumer<? super DocumentEdited>> listeners = new ArrayList<>();
-        private final Map<String, Projection<?>> projections = new LinkedHashMap<>();
-        private ServerSettings base = ServerSettings.of(ServerOptions.DEFAULT.withEntries(ServiceParts.ENTRIES));
-        private final List<NamedRule<?>> rules = new ArrayList<>();
-        private final List<CallObserver> callObservers = new ArrayList<>();
-        private Function<ServerSettings, ServerSettings> changes = Function.identity();
+        final List<Consumer<? super DocumentEdited>> listeners = new ArrayList<>();
+        final Map<String, Projection<?>> projections = new LinkedHashMap<>();
+        ServerSettings base = ServerSettings.of(ServerOptions.DEFAULT.withEntries(ServiceParts.ENTRIES));
+        final List<NamedRule<?>> rules = new ArrayList<>();
+        final List<CallObserver> callObservers = new ArrayList<>();
+        Function<ServerSettings, ServerSettings> changes = Function.identity();
         private @Nullable Data data;
-        private @Nullable ClusterAddress cluster;
-        private ClusterTimes clusterTimes = new ClusterTimes(null, null);
+        @Nullable ClusterAddress cluster;
+        ClusterTimes clusterTimes = new ClusterTimes(null, null);
         private boolean postgres;
         private @Nullable String tenant;
-        private String key = "";
-        private @Nullable String previousKey;
-        private @Nullable Duration retention;
-        private @Nullable Duration collectAfter;
-        private Duration listenerTime = Duration.ofSeconds(10);
-        private Duration closeTime = Duration.ofSeconds(30);
+        String key = "";
+        @Nullable String previousKey;
+        @Nullable Duration retention;
+        @Nullable Duration collectAfter;
+        Duration listenerTime = Duration.ofSeconds(10);
+        Duration closeTime = Duration.ofSeconds(30);
 
         private Builder() {}
 
@@ -608,53 +606,7 @@ public final class EmbeddedService implements AutoCloseable {
             if (cluster != null && !postgres) {
                 throw new IllegalStateException("the instances of a cluster share a database: call postgres");
             }
-            Libraries.requireVersions(Builder.class.getClassLoader());
-            List<String> keys = previousKey == null ? List.of(key) : List.of(key, previousKey);
-            ServerSettings settings = changes.apply(base.withBriefHealth()
-                    .withOptions(base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
-            List<CallObserver> calls = List.copyOf(callObservers);
-            Observers observers = new Observers(listenerTime, calls);
-            Consumer<Throwable> crashed = observers::crashed;
-            // The summaries log errors, which the default monitor would repeat.
-            // Afterwards, so that a function that returns other settings cannot drop them.
-            for (NamedRule<?> rule : rules) {
-                settings = settings.withRule(rule.observed(tenant, calls));
-            }
-            settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
-                    .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers
-                            : ServerMonitor.of(List.of(observers, settings.monitor())));
-            Shutdown shutdown = new Shutdown();
-            shutdown.add(Part.LISTENERS, observers::stop);
-            EmbeddedService started = null;
-            try {
-                for (Consumer<? super DocumentEdited> listener : listeners) {
-                    var unused = observers.add(listener);
-                }
-                if (cluster != null) {
-                    require("a cluster", Map.of(ClusterAddress.CLASS, ClusterAddress.ARTIFACT));
-                }
-                ServiceParts parts = data.open(shutdown, settings.limits());
-                parts.collectAfter(collectAfter);
-                DataSource tables = parts.tables();
-                EmbeddedNode node = cluster == null || tables == null ? null
-                        : new EmbeddedNode(cluster, clusterTimes, tables, settings, shutdown);
-                ThalwegServer server = parts.start(node == null ? settings : node.addTo(settings), retention,
-                        observers::deleted);
-                if (node != null) {
-                    node.join();
-                }
-                started = new EmbeddedService(tenant, server, parts.summaries(), observers, new OwnClients(closeTime),
-                        node, shutdown);
-                started.project(projections.values(), calls);
-                return started;
-            } catch (StoreException | IOException e) {
-                throw new ServerException(String.valueOf(e.getMessage()), e);
-            } finally {
-                if (started == null) {
-                    shutdown.run(
-                            error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
-                }
-            }
+            return ServiceStart.run(this, tenant, data);
         }
     }
 }

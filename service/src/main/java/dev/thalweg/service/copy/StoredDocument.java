@@ -6,6 +6,7 @@ import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.dds.ChannelType;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.loopback.LoopbackTimers;
@@ -98,7 +99,7 @@ public final class StoredDocument implements AutoCloseable {
      */
     public static StoredDocument at(DocumentStore store, DocumentKey document, int sequenceNumber)
             throws StoreException, ProtocolException {
-        DocumentExport.Position position = DocumentExport.position(store, document, sequenceNumber);
+        ExportWriter.Position position = ExportWriter.position(store, document, sequenceNumber);
         return new StoredDocument(store, document, position.summary(),
                 sequenceNumber < 0 ? Integer.MAX_VALUE : sequenceNumber);
     }

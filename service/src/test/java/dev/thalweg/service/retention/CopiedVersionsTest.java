@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.embedded.internal.export.AlreadyImportedException;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.server.storage.DocumentKey;
@@ -19,7 +20,6 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.DocumentImport;
-import dev.thalweg.service.copy.internal.AlreadyImportedException;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.SummaryStore;

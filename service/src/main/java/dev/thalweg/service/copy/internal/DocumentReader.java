@@ -1,5 +1,6 @@
 package dev.thalweg.service.copy.internal;
 
+import dev.thalweg.embedded.internal.export.ObjectGraph;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;

@@ -2,11 +2,11 @@ package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Storage;
+import dev.thalweg.embedded.internal.export.AlreadyImportedException;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.DocumentImport;
-import dev.thalweg.service.copy.internal.AlreadyImportedException;
 import dev.thalweg.service.settings.internal.UnicodeText;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package dev.thalweg.service.copy.internal;
+package dev.thalweg.embedded.internal.export;
 
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
@@ -41,7 +41,7 @@ public final class ObjectGraph {
     }
 
     /** Adds a blob that was not read. */
-    void addBlob(String id) {
+    public void addBlob(String id) {
         parts.putIfAbsent(id, List.of());
     }
 

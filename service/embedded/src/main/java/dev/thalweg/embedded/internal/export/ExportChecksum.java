@@ -1,4 +1,4 @@
-package dev.thalweg.service.copy;
+package dev.thalweg.embedded.internal.export;
 
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonValue;

@@ -1,4 +1,4 @@
-package dev.thalweg.service.copy.internal;
+package dev.thalweg.embedded.internal.export;
 
 /** Thrown if the document of an import exists, is the same as in the file, and has not been edited. */
 public final class AlreadyImportedException extends IllegalArgumentException {

@@ -1,0 +1,82 @@
+package dev.thalweg.embedded;
+
+import static dev.thalweg.embedded.Libraries.require;
+
+import dev.thalweg.embedded.internal.ClusterAddress;
+import dev.thalweg.embedded.internal.EmbeddedNode;
+import dev.thalweg.embedded.internal.ServiceParts;
+import dev.thalweg.embedded.internal.Shutdown;
+import dev.thalweg.embedded.internal.Shutdown.Part;
+import dev.thalweg.jvm.CallObserver;
+import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.Tenants;
+import dev.thalweg.server.storage.StoreException;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+
+/** Starts the parts of an embedded service, and stops them again if one fails. */
+final class ServiceStart {
+    private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
+
+    private ServiceStart() {}
+
+    static EmbeddedService run(EmbeddedService.Builder builder, String tenant, EmbeddedService.Builder.Data data)
+            throws ServerException {
+        ClusterAddress cluster = builder.cluster;
+        Libraries.requireVersions(ServiceStart.class.getClassLoader());
+        List<String> keys = builder.previousKey == null ? List.of(builder.key) : List.of(builder.key, builder.previousKey);
+        ServerSettings settings = builder.changes.apply(builder.base.withBriefHealth()
+                .withOptions(builder.base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
+        List<CallObserver> calls = List.copyOf(builder.callObservers);
+        Observers observers = new Observers(builder.listenerTime, calls);
+        Consumer<Throwable> crashed = observers::crashed;
+        // The summaries log errors, which the default monitor would repeat.
+        // Afterwards, so that a function that returns other settings cannot drop them.
+        for (NamedRule<?> rule : builder.rules) {
+            settings = settings.withRule(rule.observed(tenant, calls));
+        }
+        settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
+                .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers
+                        : ServerMonitor.of(List.of(observers, settings.monitor())));
+        Shutdown shutdown = new Shutdown();
+        shutdown.add(Part.LISTENERS, observers::stop);
+        EmbeddedService started = null;
+        try {
+            for (Consumer<? super DocumentEdited> listener : builder.listeners) {
+                var unused = observers.add(listener);
+            }
+            if (cluster != null) {
+                require("a cluster", Map.of(ClusterAddress.CLASS, ClusterAddress.ARTIFACT));
+            }
+            ServiceParts parts = data.open(shutdown, settings.limits());
+            parts.collectAfter(builder.collectAfter);
+            DataSource tables = parts.tables();
+            EmbeddedNode node = cluster == null || tables == null ? null
+                    : new EmbeddedNode(cluster, builder.clusterTimes, tables, settings, shutdown);
+            ThalwegServer server = parts.start(node == null ? settings : node.addTo(settings), builder.retention,
+                    observers::deleted);
+            if (node != null) {
+                node.join();
+            }
+            started = new EmbeddedService(tenant, server, parts.summaries(), observers, new OwnClients(builder.closeTime),
+                    node, shutdown);
+            started.project(builder.projections.values(), calls);
+            return started;
+        } catch (StoreException | IOException e) {
+            throw new ServerException(String.valueOf(e.getMessage()), e);
+        } finally {
+            if (started == null) {
+                shutdown.run(
+                        error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
+            }
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** The files to which documents and tenants are exported. Not API. */
+@NullMarked
+package dev.thalweg.embedded.internal.export;
+
+import org.jspecify.annotations.NullMarked;
