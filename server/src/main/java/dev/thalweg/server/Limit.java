@@ -94,7 +94,7 @@ public enum Limit {
     TENANT_SOCKETS(Unit.COUNT, Limit.NONE),
     /** Service documents of one tenant. */
     TENANT_DOCUMENTS(Unit.COUNT, Limit.NONE),
-    /** Bytes of the operations and summaries in the service documents of one tenant. */
+    /** Bytes of the operations, summaries and attachments in the service documents of one tenant. */
     TENANT_BYTES(Unit.BYTES, Limit.NONE),
     /** Messages and signals of all clients of one tenant per second, on average; twice as many without a pause. */
     TENANT_RATE(Unit.COUNT, Limit.NONE),

@@ -42,6 +42,7 @@ import dev.thalweg.server.session.internal.Replicas;
 import dev.thalweg.server.session.internal.RuleCheck;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.PrivateFolder;
 import dev.thalweg.server.storage.SqliteStore;
@@ -54,6 +55,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -325,6 +327,16 @@ public final class ThalwegServer implements AutoCloseable {
             Thread.currentThread().interrupt();
             throw new ServerException("interrupted while revoking the tokens of " + target.user(), e);
         }
+    }
+
+    /** Replaces the quotas of a tenant on this node; the settings apply to those that are missing. Not API. */
+    public void setQuota(String tenantId, Map<Limit, Long> quotas) {
+        committer.usage().setQuota(tenantId, quotas);
+    }
+
+    /** Measures what a tenant has stored. Blocks. Not API. */
+    public ManagedStore.Usage usage(String tenantId) throws StoreException {
+        return committer.usage().measure(tenantId);
     }
 
     /** Returns the connections of this node to documents of both kinds. Not API. */

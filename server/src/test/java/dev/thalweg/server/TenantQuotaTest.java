@@ -58,7 +58,10 @@ class TenantQuotaTest {
             try (RawClient client = RawClient.write(server, id)) {
                 client.submit(1, "x".repeat(100_000));
                 client.ops(2);
+                // Edits have a margin.
                 client.submit(1, "y");
+                client.ops(3);
+                client.submit(1, "z".repeat(300_000));
                 JsonObject nack = client.nack();
                 assertThat(nack.string("message")).contains("bytes; its quota is 100,000");
                 assertThat(nack.number("retryAfter")).isPositive();

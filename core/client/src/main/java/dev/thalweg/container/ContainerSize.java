@@ -96,6 +96,12 @@ final class ContainerSize implements ReplicaSize {
         due = replica.bytes + Math.max((limit - replica.bytes) / EXPANSION, limit / TOLERANCE);
     }
 
+    @Override
+    public long content() {
+        var unused = measure();
+        return content(Set.of());
+    }
+
     private long content(Set<Channel> except) {
         long total = 0;
         for (Map.Entry<Channel, Sizes> entry : channels.entrySet()) {

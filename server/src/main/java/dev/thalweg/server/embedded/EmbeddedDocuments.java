@@ -172,7 +172,8 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
             failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
                     e.retrySeconds() * 1000.0);
         } catch (Refusal e) {
-            failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()), 0);
+            failure = new Failure(e.status(), String.valueOf(e.getMessage()), !RetryPolicy.isPermanent(e.status()),
+                    e.retrySeconds() * 1000.0);
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {

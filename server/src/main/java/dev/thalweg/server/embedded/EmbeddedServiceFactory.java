@@ -58,7 +58,6 @@ final class EmbeddedServiceFactory implements ServiceFactory {
     private void create(String documentId, Outcome<String> outcome, Creation creation) {
         documents.request(grant, documentId, timers, outcome, () -> {
             grant.require(Scopes.WRITE);
-            documents.stored().requireQuota(grant.access().tenantId());
             String id = StoredDocuments.idFor(documentId);
             DocumentKey key = new DocumentKey(grant.access().tenantId(), id);
             creation.run(key, new EditAuthor(grant.access().user(), grant.access().scopes()));

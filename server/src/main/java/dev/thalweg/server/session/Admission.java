@@ -67,6 +67,7 @@ final class Admission {
     private final DocumentReplica replica;
     private final long checkMillis;
     private final RefusalBudget budget;
+    private final EditQuota quota;
     /* These two are guarded by this object. */
     private final Map<String, Integer> late = new HashMap<>();
     private @Nullable Call running;
@@ -77,6 +78,7 @@ final class Admission {
         this.replica = replica;
         checkMillis = context.replicas().limits().getInt(Limit.CHECK_TIME);
         budget = new RefusalBudget(context.replicas().limits().get(Limit.REFUSAL_TIME), System::nanoTime);
+        quota = new EditQuota(context.committer().usage(), key.tenantId());
     }
 
     /**
@@ -113,9 +115,9 @@ final class Admission {
                 decision = member.rebases() ? new Decision.Defer(Rebasing.MISSING_BYTES, RETRY_SECONDS)
                         : new Decision.Reject(Rebasing.MISSING_BYTES);
             } else {
-                decision = judge(
-                        new Submission(key, member.clientId(), member.client(), claims, messages, edit, unreadable),
-                        user);
+                Submission submission = new Submission(key, member.clientId(), member.client(), claims, messages, edit,
+                        unreadable);
+                decision = quota.decide(edit, messages, unwritten, () -> judge(submission, user));
             }
         } catch (GivenUp e) {
             throw e;

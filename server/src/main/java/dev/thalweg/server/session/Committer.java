@@ -84,6 +84,11 @@ public final class Committer {
         return full == null ? usage.full(tenantId, creates) : full;
     }
 
+    /** Returns the quotas and the usage of tenants. Not API. */
+    public TenantUsage usage() {
+        return usage;
+    }
+
     /** Tells the monitor that a document is about to be created. The monitor may block. */
     public void creating(DocumentKey document) {
         monitor.creating(document);

@@ -181,7 +181,7 @@ final class DocumentSession implements Ordering.Results {
         if (stopped != null || !members.containsKey(member.clientId())) {
             return;
         }
-        String full = context.committer().full(key.tenantId(), false);
+        String full = context.committer().full();
         if (full != null) {
             // Only the update is rejected. Clients keep it and try again later.
             send(member, ServerFrames.nack(key.documentId(), List.of(Nack.throttled(full, FULL_RETRY_SECONDS, null))));

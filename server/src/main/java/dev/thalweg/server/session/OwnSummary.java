@@ -95,7 +95,8 @@ final class OwnSummary {
             return new SummaryResult.Unreadable(String.valueOf(unreadable));
         }
         ReplicaSummaries replica = Objects.requireNonNull(document.replica()).summaries();
-        String notNow = context.committer().full(key.tenantId(), false);
+        // No quota applies, because old operations and unused attachments are deleted only after a summary.
+        String notNow = context.committer().full();
         notNow = notNow == null ? replica.prepare(latest.sequenceNumber()) : notNow;
         if (notNow != null) {
             return new SummaryResult.Postponed(notNow);

@@ -10,6 +10,9 @@ public interface ReplicaSize {
     /** Corrects {@link Replica#bytes}, which also counts what later operations have overwritten, and returns it. */
     long measure();
 
+    /** Measures the document, and returns the estimated bytes of what users see in it. */
+    long content();
+
     /** Returns whether so much has been added with a batch that the document must be measured again. */
     boolean mayExceed(Replica.Batch batch);
 

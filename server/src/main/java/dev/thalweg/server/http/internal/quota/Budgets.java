@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.quota;
 
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.session.internal.TenantLimits;
 
 /** The amounts that all clients of a service share. */
 public final class Budgets {
@@ -14,12 +15,12 @@ public final class Budgets {
     private final Quota anonymousMemory;
 
     /** @param several whether there are several tenants, each of which gets only a part */
-    public Budgets(ResourceLimits limits, boolean several) {
+    public Budgets(ResourceLimits limits, TenantLimits quotas, boolean several) {
         this.limits = limits;
         share = several ? Math.min(100, limits.get(Limit.TENANT_SHARE)) : 100;
         long open = Math.min(limits.get(Limit.MAX_SOCKETS), OpenFiles.forConnections() / 4 * 3);
-        sockets = new Quota(open, part(open), tenant -> limits.get(Limit.TENANT_SOCKETS, tenant));
-        rates = new TenantRates(limits);
+        sockets = new Quota(open, part(open), tenant -> quotas.get(Limit.TENANT_SOCKETS, tenant));
+        rates = new TenantRates(quotas);
         requests = quota(limits.get(Limit.MAX_REQUESTS));
         memory = quota(limits.get(Limit.REQUEST_MEMORY));
         long anonymous = limits.get(Limit.ANONYMOUS_MEMORY);

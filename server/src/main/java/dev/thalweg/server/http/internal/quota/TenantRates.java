@@ -1,16 +1,18 @@
 package dev.thalweg.server.http.internal.quota;
 
 import dev.thalweg.server.Limit;
-import dev.thalweg.server.ResourceLimits;
+import dev.thalweg.server.session.internal.TenantLimits;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /** Limits the messages per second of all clients of a tenant together. Thread-safe. */
 public final class TenantRates {
-    private final ResourceLimits limits;
-    private final ConcurrentMap<String, TokenBucket> buckets = new ConcurrentHashMap<>();
+    private record Rate(long perSecond, TokenBucket bucket) {}
 
-    TenantRates(ResourceLimits limits) {
+    private final TenantLimits limits;
+    private final ConcurrentMap<String, Rate> rates = new ConcurrentHashMap<>();
+
+    TenantRates(TenantLimits limits) {
         this.limits = limits;
     }
 
@@ -20,8 +22,9 @@ public final class TenantRates {
         if (rate >= Integer.MAX_VALUE) {
             return 0;
         }
-        TokenBucket bucket = buckets.computeIfAbsent(tenantId,
-                absent -> new TokenBucket((int) rate, (int) Math.min(Integer.MAX_VALUE, 2 * rate), now()));
+        TokenBucket bucket = rates.compute(tenantId, (id, known) -> known != null && known.perSecond() == rate ? known
+                : new Rate(rate, new TokenBucket((int) rate, (int) Math.min(Integer.MAX_VALUE, 2 * rate), now())))
+                .bucket();
         synchronized (bucket) {
             return bucket.takeOrOwe(count, now()) ? 0 : bucket.retryAfterSeconds(1);
         }

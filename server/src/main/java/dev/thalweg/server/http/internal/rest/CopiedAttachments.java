@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.rest;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.session.Committer;
+import dev.thalweg.server.session.TenantUsage;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -37,13 +38,15 @@ final class CopiedAttachments {
         documents.requireExisting(source);
     }
 
-    /** Creates the document with them. */
-    void create(StoreWrite.Create create, Committer committer) throws StoreException {
+    /** Creates the document with them, if all of it fits into the quota. */
+    void create(StoreWrite.Create create, Committer committer) throws Refusal, StoreException {
         // An attachment can have the same bytes as a part of the summary.
         create.objects().forEach(object -> sizes.remove(object.id()));
+        Writes writes = new Writes(committer);
         if (store instanceof CopyingStore.Provider provider) {
-            committer.createCopy(provider.copies(), create, source, sizes.keySet(),
-                    sizes.values().stream().mapToLong(Integer::longValue).sum());
+            long bytes = sizes.values().stream().mapToLong(Integer::longValue).sum();
+            writes.withinQuota(create.document().tenantId(), TenantUsage.size(create) + bytes, 1,
+                    () -> committer.createCopy(provider.copies(), create, source, sizes.keySet(), bytes));
             return;
         }
         // In a store in memory, both documents then share the bytes.
@@ -55,6 +58,6 @@ final class CopiedAttachments {
             }
             objects.add(object);
         }
-        new Writes(committer).make(new StoreWrite.Create(create.document(), objects, create.ref(), create.now()));
+        writes.withinQuota(new StoreWrite.Create(create.document(), objects, create.ref(), create.now()));
     }
 }

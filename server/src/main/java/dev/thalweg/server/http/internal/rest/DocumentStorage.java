@@ -108,7 +108,7 @@ public final class DocumentStorage {
      * Creates a document.
      *
      * @param summary its content
-     * @throws Refusal if it exists, or if a rule does not accept it
+     * @throws Refusal if it exists or does not fit into the quota, or if a rule does not accept it
      */
     public void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author)
             throws Refusal, ProtocolException, StoreException {
@@ -129,6 +129,7 @@ public final class DocumentStorage {
     private void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author,
             @Nullable CopiedAttachments copied) throws Refusal, ProtocolException, StoreException {
         requireMissing(key);
+        writes.requireStore();
         double now = now();
         StagedObjects objects = new StagedObjects(store, key);
         SummaryStore summaries = new SummaryStore(objects);
@@ -148,11 +149,11 @@ public final class DocumentStorage {
         try {
             StoreWrite.Create create = new StoreWrite.Create(key, objects.objects(), scribe.latest(), now);
             if (copied == null) {
-                writes.make(create);
+                writes.withinQuota(create);
             } else {
                 copied.create(create, committer);
             }
-        } catch (StoreException e) {
+        } catch (StoreException | Refusal e) {
             requireMissing(key);
             throw e;
         }
@@ -167,7 +168,6 @@ public final class DocumentStorage {
     /** Creates an empty document unless it exists. */
     public void createIfMissing(DocumentKey key) throws Refusal, ProtocolException, StoreException {
         if (store.header(key) == null) {
-            requireQuota(key.tenantId());
             try {
                 create(key, SummaryNode.Tree.EMPTY, ProtocolState.initial(),
                         new EditAuthor(JsonObject.EMPTY, List.of()));
@@ -289,12 +289,12 @@ public final class DocumentStorage {
         requireWritable(key, false);
         StagedObjects staged = new StagedObjects(store, key);
         String id = new SummaryStore(staged).write(tree, parent);
-        writes.make(new StoreWrite.Put(key, staged.objects()));
+        writes.withinQuota(new StoreWrite.Put(key, staged.objects()));
         return id;
     }
 
     /**
-     * Throws if a document is missing or locked, or if its tenant has no space.
+     * Throws if a document is missing or locked, or if the store is full.
      *
      * @param attachment whether the write is one, which the parts that a lock exempts may need
      */
@@ -308,7 +308,7 @@ public final class DocumentStorage {
         } catch (ProtocolException e) {
             throw new StoreException("the checkpoint of " + key + " is damaged", e);
         }
-        writes.requireQuota(key.tenantId(), false);
+        writes.requireStore();
     }
 
     /** Throws if the store is full, or if a tenant has no space. */
@@ -350,11 +350,20 @@ public final class DocumentStorage {
         return keep(key, blob);
     }
 
-    /** Stores a blob without checks, and returns its id. */
-    String keep(DocumentKey key, GitBlob blob) throws StoreException {
+    /** Stores a blob if it fits into the quota, and returns its id. */
+    String keep(DocumentKey key, GitBlob blob) throws Refusal, StoreException {
         // It is hashed first, because the writes of all documents would otherwise wait for that.
         String id = blob.id();
-        writes.make(new StoreWrite.Put(key, List.of(blob)));
+        Writes.Action write = () -> writes.make(new StoreWrite.Put(key, List.of(blob)));
+        try {
+            writes.withinQuota(key.tenantId(), blob.body().length, 0, write);
+        } catch (Refusal full) {
+            // A restore or a repeated upload needs no space. The write keeps the bytes from being deleted as unused.
+            if (store.objectInfo(key, id) == null) {
+                throw full;
+            }
+            write.run();
+        }
         return id;
     }
 }

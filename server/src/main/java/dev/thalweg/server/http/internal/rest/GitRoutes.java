@@ -153,7 +153,7 @@ final class GitRoutes {
         }
     }
 
-    /* Returns the document of the token, if it exists and has space for what a route writes. */
+    /* Returns the document of the token, if it exists and permits what a route writes. */
     private DocumentKey document(RestCall call) throws Refusal, ProtocolException, StoreException {
         TokenClaims claims = call.claims();
         String tenantId = call.parameter("tenant");
@@ -275,7 +275,7 @@ final class GitRoutes {
             entries.add(entry.id().startsWith("/") ? taken(objects, key, entry) : entry);
         }
         GitTree tree = objects.putIncompleteTree(entries);
-        writes.make(new StoreWrite.Put(key, staged.objects()));
+        writes.withinQuota(new StoreWrite.Put(key, staged.objects()));
         List<SummaryStore.Listed> parts = new ArrayList<>();
         for (GitTree.Entry entry : tree.entries()) {
             ObjectInfo part = entry.folder() ? null : staged.info(entry.id());
@@ -302,7 +302,7 @@ final class GitRoutes {
         } catch (IllegalArgumentException e) {
             throw new ProtocolException(String.valueOf(e.getMessage()));
         }
-        writes.make(new StoreWrite.Put(key, List.of(commit)));
+        writes.withinQuota(new StoreWrite.Put(key, List.of(commit)));
         return RestResponse.created(commit(key, commit.id(), commit));
     }
 
@@ -380,7 +380,7 @@ final class GitRoutes {
         if (LeveeDialect.of(call.request()) && store.ref(key, wished(name)) != null) {
             throw new Refusal(409, "Reference already exists");
         }
-        writes.make(new StoreWrite.SetRef(key, wished(name), target));
+        writes.withinQuota(new StoreWrite.SetRef(key, wished(name), target));
         return RestResponse.created(ref(name, target));
     }
 
@@ -388,7 +388,7 @@ final class GitRoutes {
         DocumentKey key = document(call);
         String name = call.parameter("ref");
         String target = target(key, name, call.request().json());
-        writes.make(new StoreWrite.SetRef(key, wished(name), target));
+        writes.withinQuota(new StoreWrite.SetRef(key, wished(name), target));
         return RestResponse.ok(ref(LeveeDialect.of(call.request()) ? FULL + name : name, target));
     }
 

@@ -171,7 +171,6 @@ public final class RestRoutes {
         RestRequest request = call.request();
         TokenClaims claims = call.claims();
         String tenantId = call.parameter("tenant");
-        documents.requireQuota(tenantId);
         JsonObject body = request.json();
         String wished = body.optionalString("id");
         String id = DocumentStorage.idFor(wished == null ? "" : wished);
