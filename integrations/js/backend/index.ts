@@ -10,6 +10,14 @@ export interface BackendRequestOptions {
     readonly fetch?: (url: string, init: RequestInit) => Promise<Response>;
 }
 
+export interface BackendTenantOptions extends BackendRequestOptions {
+    /**
+     * The tenant whose documents the page shows. By default, the backend names that of the user. If the backend has several
+     * tenants, a page needs this option to start while the backend is unreachable.
+     */
+    readonly tenant?: string | undefined;
+}
+
 /** Options for `new ThalwegClient` and for `openText`, `openList` and `openTables`. */
 export interface BackendOptions {
     readonly url: string;
@@ -24,6 +32,14 @@ const PATIENCE_MILLIS = 2_000;
 const PRELOAD_MILLIS = 30_000;
 
 const usedLinks = new Set<string>();
+
+type Body = Record<string, unknown>;
+
+/** A request without a tenant, which the page may have preloaded. Its response is for the user's current tenant. */
+interface Early {
+    readonly url: string;
+    readonly fits: (body: Body) => boolean;
+}
 
 /** An error in the form that clients expect of token providers. */
 class BackendError extends Error {
@@ -46,17 +62,29 @@ class BackendError extends Error {
  * @param base the URL below which the backend has the routes `service` and `token`; absolute outside of browsers
  * @throws an error with `status` and `retryable`; the status is 401 if the user has to log in first
  */
-export async function backendOptions(base = "/thalweg", options: BackendRequestOptions = {}): Promise<BackendOptions> {
-    const url = route(base, "service");
-    const known = recall(url);
+export async function backendOptions(base = "/thalweg", options: BackendTenantOptions = {}): Promise<BackendOptions> {
+    const { tenant } = options;
+    if (tenant !== undefined && (typeof tenant !== "string" || !tenant)) {
+        throw new TypeError(`tenant must be a string that is not empty, was ${JSON.stringify(tenant)}`);
+    }
+    const plain = route(base, "service");
+    const url = tenant ? `${plain}?tenant=${encodeURIComponent(tenant)}` : plain;
+    const last = recall(plain);
+    // The user may have switched since the last answer, and would then edit the documents of the previous tenant.
+    const known = last && (tenant ? { ...last, tenant } : last.multiTenant ? undefined : last);
     let service: Service;
     try {
-        const answer = parse(await get(url, options, known ? PATIENCE_MILLIS : TIMEOUT_MILLIS));
+        const early = { url: plain, fits: (body: Body) => !tenant || body.tenant === tenant };
+        const answer = parse(await get(url, options, known ? PATIENCE_MILLIS : TIMEOUT_MILLIS, early));
         if (!answer) throw new BackendError(`${url} did not respond with a url and a tenant`, 0, true);
+        if (tenant && answer.tenant !== tenant) {
+            throw new BackendError(`the backend serves the tenant ${answer.tenant}, not ${tenant}`, 403, false);
+        }
         service = answer;
-        remember(url, service);
+        remember(plain, service);
     } catch (error) {
-        if (!known || (error instanceof BackendError && !error.retryable)) throw error;
+        if (!last || !(error instanceof BackendError) || !error.retryable) throw error;
+        if (!known) throw new BackendError(`${error.message}; to start offline, pass the option tenant`, error.status, true);
         service = known;
     }
     return { url: new URL(service.url, url).href, tenant: service.tenant, tokenProvider: backendTokens(base, options) };
@@ -70,14 +98,29 @@ export async function backendOptions(base = "/thalweg", options: BackendRequestO
 export function backendTokens(base = "/thalweg", options: BackendRequestOptions = {}): TokenProvider {
     const url = route(base, "token");
     return {
-        async fetchToken({ documentId }) {
+        async fetchToken({ tenantId, documentId }) {
             // Such a token could create any document. After this refusal, `open` asks for that of its id.
             if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
-            const { token } = await get(`${url}?document=${encodeURIComponent(documentId)}`, options, TIMEOUT_MILLIS);
+            const plain = `${url}?document=${encodeURIComponent(documentId)}`;
+            const fits = (body: Body) => !tenantId || (tenantOf(String(body.token)) ?? tenantId) === tenantId;
+            const named = tenantId ? `${plain}&tenant=${encodeURIComponent(tenantId)}` : plain;
+            const { token } = await get(named, options, TIMEOUT_MILLIS, { url: plain, fits });
             if (typeof token !== "string") throw new BackendError(`${url} did not respond with a token`, 0, true);
+            // The service would refuse it with 403, after which a store hands its edits over.
+            if (!fits({ token })) throw new BackendError(`the user is not logged in to the tenant ${tenantId}`, 401, false);
             return token;
         },
     };
+}
+
+/** Returns the tenant that a token names, unless it is no JWT. */
+function tenantOf(token: string): unknown {
+    try {
+        const claims = atob((token.split(".")[1] ?? "").replaceAll("-", "+").replaceAll("_", "/"));
+        return object(new TextDecoder().decode(Uint8Array.from(claims, (character) => character.charCodeAt(0))))?.tenantId;
+    } catch {
+        return undefined;
+    }
 }
 
 function route(base: string, name: string): string {
@@ -89,14 +132,14 @@ function route(base: string, name: string): string {
     }
 }
 
-async function get(url: string, options: BackendRequestOptions, timeout: number): Promise<Record<string, unknown>> {
+async function get(url: string, options: BackendRequestOptions, timeout: number, early: Early): Promise<Body> {
     const send = options.fetch ?? fetch;
     let response: Response;
     let text: string;
     try {
         const signal = AbortSignal.timeout(timeout);
-        const early = options.fetch ? undefined : await preloaded(url, signal);
-        if (early) return early;
+        const ready = options.fetch ? undefined : await preloaded(url, signal) ?? await preloaded(early.url, signal);
+        if (ready && early.fits(ready)) return ready;
         response = await send(url, {
             // With these, Spring Security shows no password dialog, and does not return to this URL after a login.
             headers: { Accept: "application/json", "X-Requested-With": "XMLHttpRequest" },
@@ -151,10 +194,12 @@ function object(text: string): Record<string, unknown> | undefined {
 interface Service {
     readonly url: string;
     readonly tenant: string;
+    /** Whether the tenant depends on the user. */
+    readonly multiTenant: boolean;
 }
 
-function parse({ url, tenant }: Record<string, unknown> = {}): Service | undefined {
-    return typeof url === "string" && typeof tenant === "string" ? { url, tenant } : undefined;
+function parse({ url, tenant, multiTenant }: Record<string, unknown> = {}): Service | undefined {
+    return typeof url === "string" && typeof tenant === "string" ? { url, tenant, multiTenant: multiTenant === true } : undefined;
 }
 
 // Workers and Node.js have no storage, and a browser's may be blocked or full. Then the backend has to respond.

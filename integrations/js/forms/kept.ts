@@ -6,6 +6,7 @@ import type { Container } from "../thalweg.js";
 
 /* A container with a store has the beginning of its keys in the local storage under this name. */
 const PREFIX = Symbol.for("thalweg.typed");
+const TENANT = Symbol.for("thalweg.tenant");
 /* The reason with which `clearStore` closes containers. */
 const CLEARED = "the store was cleared";
 /* A page that has just ended may still have its lock. */
@@ -36,9 +37,11 @@ function parse(record: string | null): Kept[] {
     }
 }
 
+const tabPrefix = (...names: unknown[]) => `thalweg/typed/${JSON.stringify(names)}/`;
+
 export const hasStore = (container: Container): boolean => typeof Reflect.get(container, PREFIX) === "string";
 
-/** The record of one container. Without a store, it lasts as long as the tab, and belongs to the user of the token. */
+/** The record of one container. Without a store, it lasts as long as the tab, and belongs to the user and the tenant of the token. */
 export class KeptValues {
     readonly #id = randomId();
     #prefix: string | undefined;
@@ -64,18 +67,20 @@ export class KeptValues {
         return (this.#userId ??= this.container.disposed ? undefined : this.container.audience.myself()?.id);
     }
 
-    /** Whether an earlier container may have another user. If it has the same one after all, `take` finds its values. */
+    /** Whether an earlier container may have another user or tenant. If it has the same one after all, `take` finds its values. */
     isForeign(other: KeptValues): boolean {
         const differ = (read: (each: KeptValues) => unknown) => new Set([read(this), read(other)].filter(Boolean)).size > 1;
         const isUnknown = !hasStore(this.container) && this.#user() === undefined && other.#user() !== undefined;
-        return isUnknown || differ((each) => each.#user()) || differ(({ container }) => Reflect.get(container, PREFIX));
+        return isUnknown || differ((each) => each.#user())
+            || [PREFIX, TENANT].some((name) => differ(({ container }) => Reflect.get(container, name)));
     }
 
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
         const stored = hasStore(container);
         const user = this.#user();
-        this.#prefix ??= stored ? Reflect.get(container, PREFIX) as string : user && `thalweg/typed/${JSON.stringify([user, container.id])}/`;
+        this.#prefix ??= stored ? Reflect.get(container, PREFIX) as string
+            : user && tabPrefix(user, container.id, Reflect.get(container, TENANT));
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
             return storage && this.#prefix ? action(storage, this.#prefix) : undefined;
@@ -127,7 +132,10 @@ export class KeptValues {
      */
     take(inUse: () => readonly (KeptValues | undefined)[] | undefined, receive: (value: Kept) => void): boolean {
         return this.#use((storage, prefix) => {
-            for (const key of Object.keys(storage).filter((each) => each.startsWith(prefix) && each !== prefix + this.#id)) {
+            // Earlier releases did not record the tenant in the storage of a tab.
+            const earlier = tabPrefix(this.#user(), this.container.id);
+            const isOther = (key: string) => key.startsWith(earlier) || key.startsWith(prefix) && key !== prefix + this.#id;
+            for (const key of Object.keys(storage).filter(isOther)) {
                 const take = () => {
                     if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {
                         const values = parse(storage.getItem(key));

@@ -11,6 +11,7 @@ import { uploadsOf, type Uploads } from "../internal/uploads.js";
 import { key as collaborationKey } from "../prosemirror/connection.js";
 import { isRemote } from "../prosemirror/index.js";
 import { waitingImagesOf } from "../stores/uploads.js";
+import { fullQuota } from "../stores/quota.js";
 import type { Container } from "../thalweg.js";
 import { Display, handleOf, isAttachment } from "./display.js";
 import { fromDataUrl, imageType, toDataUrl } from "./files.js";
@@ -136,6 +137,7 @@ function imageFiles(data: DataTransfer | null, { content }: Slice): File[] {
 /* The message of a failed request has its address, and perhaps the page of a proxy. */
 function reasonOf({ message, status }: Error & { status?: number }): string {
     return !/^(GET|POST) /.test(message) ? message
+        : fullQuota({ message, status }) ? "the storage is full"
         : status === 413 ? "it is too large for the server"
         : status ? `the server has refused it with the status ${status}` : "the server cannot be reached";
 }

@@ -3,6 +3,7 @@
 export { documentStore, textStore, type DocumentOptions, type Opening, type OpenText } from "./documents.js";
 export { blobUrlStore, structureStore, type BlobUrl } from "./handles.js";
 export { presenceStore, type OtherValue } from "./presence.js";
+export { fullQuota, type FullQuota, type QuotaName } from "./quota.js";
 export { statusStore, type Status } from "./status.js";
 export { affectedBy, returnedWorkStore, type Affected } from "./returned.js";
 export type { Store } from "./store.js";

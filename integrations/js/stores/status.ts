@@ -1,5 +1,6 @@
 import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
+import { fullQuotaOf, type FullQuota } from "./quota.js";
 import { all, storeOf, type Store } from "./store.js";
 import { typedValuesOf, type ReturnedValue } from "./typed.js";
 import { waitingImagesOf } from "./uploads.js";
@@ -27,6 +28,8 @@ export interface Status {
     readonly rejected?: RejectedEdit | undefined;
     /** The edit that the service defers, while it waits. See `Container.onDeferredEdit`. */
     readonly deferred?: DeferredEdit | undefined;
+    /** The tenant's quota for which an edit, an upload or the connection waits, or because of which the last upload failed. */
+    readonly full?: FullQuota | undefined;
     /** Typed values that could not be written and have lost their control, for example with its row. A bound `form` shows them. */
     readonly returnedValues?: readonly ReturnedValue[];
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
@@ -83,12 +86,14 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
     let edits = 0;
     let storedEdits = -1;
     let deferred: DeferredEdit | undefined;
+    let refusal: string | undefined;
     return storeOf<Status>((changed) => {
         const waits = new AbortController();
         let syncing = false;
         let storing = -1;
         const update = () => {
             const state = link.connectionState;
+            refusal = state === "connected" || state === "closed" ? undefined : refusal;
             // A session has no event for acknowledgements.
             if (link.dirty && !syncing && state === "connected" && contents !== link) {
                 syncing = true;
@@ -124,8 +129,12 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             deferred = edit;
             changed();
         }) : undefined;
+        const stopRefusals = "onDeferredEdit" in link ? link.on("reconnectScheduled", ({ reason }) => {
+            refusal = reason;
+            changed();
+        }) : undefined;
         const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, stopUploads, images.subscribe(changed),
+        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, images.subscribe(changed),
             typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
@@ -136,6 +145,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),
         deferred,
+        full: fullQuotaOf(link, deferred?.reason, refusal),
         returnedValues: typed.returned,
         closed: link.connectionState === "closed" ? closings.get(link) : undefined,
         replaced: replacements.get(link),

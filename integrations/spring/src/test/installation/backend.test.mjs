@@ -11,7 +11,7 @@ const offline = { fetch: () => Promise.reject(new TypeError("Failed to fetch")) 
 
 test("the id of the document is encoded", async () => {
     const tokens = backendTokens(BASE, { fetch: async (url) => Response.json({ token: url }) });
-    assert.equal(await tokens.fetchToken(REQUEST), "http://127.0.0.1:1/app/thalweg/token?document=a%26b");
+    assert.equal(await tokens.fetchToken(REQUEST), "http://127.0.0.1:1/app/thalweg/token?document=a%26b&tenant=acme");
 });
 
 test("a token does not come from the browser's cache", async () => {
@@ -65,6 +65,34 @@ test("a page remembers the service for when the backend is unreachable", async (
 
     assert.deepEqual([url, tenant], ["http://127.0.0.1:1/documents", "acme"]);
     await assert.rejects(backendOptions(BASE, responding(401, "")), { status: 401 });
+});
+
+test("with several tenants, only a page that names its tenant starts without the backend", async (t) => {
+    const items = new Map();
+    globalThis.window = { localStorage: { getItem: (key) => items.get(key), setItem: (key, value) => items.set(key, value) } };
+    t.after(() => delete globalThis.window);
+    const acme = responding(200, '{"url":"/documents","tenant":"acme","multiTenant":true}');
+    await backendOptions(BASE, acme);
+
+    await assert.rejects(backendOptions(BASE, offline), { retryable: true, message: /pass the option tenant/ });
+    assert.equal((await backendOptions(BASE, { ...offline, tenant: "globex" })).tenant, "globex");
+    await assert.rejects(backendOptions(BASE, { ...acme, tenant: "globex" }), { status: 403, retryable: false });
+    await assert.rejects(backendOptions(BASE, { ...acme, tenant: "" }), TypeError);
+});
+
+const tokenOf = (tenantId) => `e30.${Buffer.from(JSON.stringify({ tenantId })).toString("base64url")}.signature`;
+
+test("a token of another tenant counts as a missing login", async () => {
+    const tokens = backendTokens(BASE, responding(200, JSON.stringify({ token: tokenOf("müller") })));
+    await assert.rejects(tokens.fetchToken(REQUEST), { status: 401, retryable: false });
+    assert.equal(await tokens.fetchToken({ ...REQUEST, tenantId: "müller" }), tokenOf("müller"));
+});
+
+test("a preloaded token of another tenant is not used", async (t) => {
+    t.after(() => delete globalThis.document);
+    globalThis.document = { querySelectorAll: () => [{ href: `${BASE}token?document=d` }] };
+    t.mock.method(globalThis, "fetch", async (url) => Response.json({ token: tokenOf(new URL(url).searchParams.get("tenant") ?? "globex") }));
+    assert.equal(await backendTokens(BASE).fetchToken({ ...REQUEST, documentId: "d" }), tokenOf("acme"));
 });
 
 test("outside of a browser, the URL must be absolute", () => {

@@ -185,17 +185,17 @@ public final class JsClient {
         void open(DocumentUrl url, ContainerServices services, Consumer<Outcome<Container>> online,
                 Outcome<JsContainer> outcome) {
             if (store == null) {
-                online.accept(Outcome.then(outcome, container -> outcome.succeeded(end(container, null))));
+                online.accept(Outcome.then(outcome, container -> outcome.succeeded(end(url, container, null))));
             } else {
                 JsStore.open(store, url, services, schema.structures(), online,
-                        Outcome.then(outcome, opened -> outcome.succeeded(end(opened.container(), opened))));
+                        Outcome.then(outcome, opened -> outcome.succeeded(end(url, opened.container(), opened))));
             }
         }
 
-        private JsContainer end(Container container, @Nullable JsStore opened) {
+        private JsContainer end(DocumentUrl url, Container container, @Nullable JsStore opened) {
             JsContainer made = created;
             JsContainer result = made != null && made.container() == container ? made : wrap(container, schema);
-            JsStore.assign(opened, result);
+            JsStore.assign(opened, result, url.endpoint().tenant());
             return result.recordingEdits(undoAll);
         }
     }
@@ -441,6 +441,7 @@ public final class JsClient {
 
     private JsContainer wrap(Container container, Structures.Schema schema) {
         JsContainer made = new JsContainer(container, platform, schema.typed());
+        JsStore.assign(null, made, endpoint == null ? "" : endpoint.tenant());
         opened.accept(made);
         return made;
     }

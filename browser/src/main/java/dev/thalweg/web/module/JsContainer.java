@@ -42,6 +42,7 @@ public class JsContainer {
     private static final int GONE = 410;
 
     final PendingWrites writes;
+    final RunningUploads uploads = new RunningUploads();
     @Nullable
     JsStore store;
     private final Container container;
@@ -53,7 +54,6 @@ public class JsContainer {
     private final JsListeners listeners = new JsListeners();
     private final PendingPromises pending = new PendingPromises();
     private final DocumentChanges changes;
-    private final RunningUploads uploads = new RunningUploads();
     private @Nullable UndoRedoStackManager undo;
     private JsUnsentEdits unsent = new JsUnsentEdits();
     /* Whether the application has closed the container, or has received one that replaces it. */
@@ -518,7 +518,7 @@ public class JsContainer {
         JSObject function = Js.function(listener, "listener");
         container.replaceWhenOutdated(replacement -> {
             JsContainer next = sibling(replacement.container());
-            JsStore.assign(store, next);
+            JsStore.assign(store, next, JsStore.tenant(this));
             next.unsent = unsent;
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;

@@ -50,6 +50,11 @@ final class JsStore {
         JSObject list(String name);
     }
 
+    @JSFunctor
+    private interface Refusals extends JSObject {
+        JSObject get();
+    }
+
     /** Opens a document; see {@link StoredContainer#open}. */
     static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
@@ -138,9 +143,14 @@ final class JsStore {
         return store;
     }
 
-    /** Makes a store, or none, that of a container. */
-    static void assign(@Nullable JsStore store, JsContainer container) {
+    /** Makes a store, or none, that of a container of a tenant. */
+    static void assign(@Nullable JsStore store, JsContainer container, String tenant) {
         container.store = store;
+        tellBindings(container, tenant, () -> {
+            Failure waiting = store == null ? null : store.stored.refusedBlob();
+            return Js.array(List.of(JsonValue.of(waiting == null ? "" : waiting.message()),
+                    JsonValue.of(container.uploads.refusal)));
+        });
         if (store != null && store.typed != null) {
             tellForms(container, store.typed);
         }
@@ -162,6 +172,15 @@ final class JsStore {
 
     @JSBody(params = {"container", "prefix"}, script = "container[Symbol.for('thalweg.typed')] = prefix;")
     private static native void tellForms(Object container, String prefix);
+
+    /* For forms/kept.ts and stores/quota.ts. */
+    @JSBody(params = {"container", "tenant", "refusals"}, script = """
+            container[Symbol.for('thalweg.tenant')] = tenant;
+            container[Symbol.for('thalweg.uploadRefusals')] = refusals;""")
+    private static native void tellBindings(Object container, String tenant, Refusals refusals);
+
+    @JSBody(params = "container", script = "return container[Symbol.for('thalweg.tenant')] || '';")
+    static native String tenant(Object container);
 
     Container container() {
         return stored.container();

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 final class RunningUploads {
     /** Receive each new result of {@link #any}. */
     final Listeners<Boolean> listeners = new Listeners<>();
+    /** Why an upload has failed since the last one began, or an empty text. */
+    String refusal = "";
     private final Set<Outcome<Handle>> running = new HashSet<>();
     private boolean reported;
 
@@ -21,6 +23,7 @@ final class RunningUploads {
 
     void run(Consumer<Outcome<Handle>> upload, Outcome<Handle> outcome) {
         running.add(outcome);
+        refusal = "";
         try {
             upload.accept(new Outcome<>() {
                 @Override
@@ -31,6 +34,7 @@ final class RunningUploads {
 
                 @Override
                 public void failed(Failure failure) {
+                    refusal = failure.message();
                     outcome.failed(failure);
                     ended(outcome);
                 }

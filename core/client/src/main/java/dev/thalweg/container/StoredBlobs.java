@@ -163,7 +163,7 @@ final class StoredBlobs {
             @Override
             public void failed(Failure failure) {
                 boolean connected = container.connectionState() == ConnectionState.CATCHING_UP;
-                if (isRefusal(failure) || connected && ++failures >= MAX_FAILURES) {
+                if (isRefusal(failure) || exceedsQuota(failure) || connected && ++failures >= MAX_FAILURES) {
                     refusals.put(localId, failure);
                     next();
                     return;
@@ -243,6 +243,11 @@ final class StoredBlobs {
     /* A new connection changes neither the rights nor a full disk. */
     private static boolean isRefusal(Failure failure) {
         return isFinal(failure) || failure.code() == 403 || failure.code() == 507;
+    }
+
+    /* Later edits must not wait for such a blob. The status alone can also mean too many requests. */
+    private static boolean exceedsQuota(Failure failure) {
+        return failure.code() == 429 && failure.message().contains(" bytes; its quota is ");
     }
 
     /** Returns the content of an unsent blob in Base64, or null if the edit is no stored blob. */
