@@ -105,8 +105,7 @@ class ConformanceIT {
     /** Returns random scenarios, and the first scripts of the large corpus if it is there. */
     private static List<String> trees() throws IOException {
         List<String> names = seeds("trees");
-        Path corpus = ROOT.resolve(System.getProperty("thalweg.data", "../shared/data"))
-                .resolve("fluid-corpora/sharedTree.jsonl.gz");
+        Path corpus = CorpusFiles.folder().resolve("fluid-corpora/sharedTree.jsonl.gz");
         if (Files.exists(corpus)) {
             try (BufferedReader lines = CorpusFiles.open(corpus)) {
                 lines.lines().limit(Integer.getInteger("thalweg.tree.scripts", 20))

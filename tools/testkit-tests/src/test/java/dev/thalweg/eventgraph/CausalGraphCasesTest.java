@@ -7,7 +7,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.testkit.Repository;
+import dev.thalweg.testkit.CorpusFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Test;
 /** Compares queries on causal graphs with the results of diamond-types. */
 class CausalGraphCasesTest {
     private static List<JsonObject> cases(String name) throws IOException, ProtocolException {
-        Path file = Repository.data().resolve("eg-walker/causal_graph").resolve(name);
+        Path file = CorpusFiles.folder().resolve("eg-walker/causal_graph").resolve(name);
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; -Dthalweg.data says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         List<JsonObject> cases = new ArrayList<>();

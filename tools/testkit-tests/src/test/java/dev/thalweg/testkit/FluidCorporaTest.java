@@ -20,9 +20,9 @@ class FluidCorporaTest {
         "taskManager", "pactMap", "sharedString", "sharedStringIntervals", "sharedStringNewSnapshot",
         "sharedStringObliterate", "matrix", "matrixPolicies", "sharedTree"})
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
-        Path file = Repository.data().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
+        Path file = CorpusFiles.folder().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; -Dthalweg.data says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         List<String> differences = new ArrayList<>();

@@ -51,7 +51,7 @@ class ReplicaCorporaTest {
     @Test
     @Tag("slow")
     void noOperationOfTheLargeCorporaIsRefused() throws Exception {
-        Path folder = Repository.data().resolve("fluid-corpora");
+        Path folder = CorpusFiles.folder().resolve("fluid-corpora");
         assumeTrue(Files.isDirectory(folder), "there is no " + folder);
         assertThat(follow(folder)).isGreaterThan(10_000);
     }

@@ -11,9 +11,4 @@ public final class Repository {
         String root = System.getProperty("thalweg.root");
         return root == null ? Path.of("").toAbsolutePath() : Path.of(root);
     }
-
-    /** Returns the folder of the shared data, which may not exist. */
-    public static Path data() {
-        return root().resolve(System.getProperty("thalweg.data", "../shared/data")).normalize();
-    }
 }

@@ -49,7 +49,7 @@ public final class StructuresBenchmark implements Callable<Integer> {
     private Part part = Part.all;
 
     @Option(names = "--history", paramLabel = "FILE", description = "A sequential editing history, whose first edits are typed (${DEFAULT-VALUE}).")
-    private Path recorded = Path.of("../shared/data/editing-traces/automerge-paper-sequential.json.gz");
+    private Path recorded = CorpusFiles.folder().resolve("editing-traces/automerge-paper-sequential.json.gz");
 
     @Option(names = "--operations", defaultValue = "30000", description = "Operations per round (${DEFAULT-VALUE}).")
     private int operations;

@@ -8,6 +8,7 @@ import dev.thalweg.eventgraph.TextOperation;
 import dev.thalweg.eventgraph.TextRun;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.testkit.Repository;
 import dev.thalweg.testkit.Rng;
 import java.io.IOException;
@@ -25,9 +26,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Checks that recorded and generated histories yield their text, in any order and portions. */
 class HistoriesTest {
     private static Path data(String name) {
-        Path file = Repository.data().resolve(name);
+        Path file = CorpusFiles.folder().resolve(name);
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; -Dthalweg.data says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         return file;
