@@ -17,6 +17,8 @@
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
     <thalweg.module>dev.thalweg.released</thalweg.module>
+    <!-- The module e2e waits for this one, whose tests mostly wait for services and databases. -->
+    <thalweg.test.forks>2</thalweg.test.forks>
   </properties>
 
   <dependencies>
