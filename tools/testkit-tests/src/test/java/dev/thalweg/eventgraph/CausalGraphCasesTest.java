@@ -21,7 +21,7 @@ class CausalGraphCasesTest {
     private static List<JsonObject> cases(String name) throws IOException, ProtocolException {
         Path file = CorpusFiles.folder().resolve("eg-walker/causal_graph").resolve(name);
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; LARGE_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         List<JsonObject> cases = new ArrayList<>();

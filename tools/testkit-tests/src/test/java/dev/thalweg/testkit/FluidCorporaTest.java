@@ -22,7 +22,7 @@ class FluidCorporaTest {
     void allScriptsBehaveAsRecorded(String structure) throws IOException {
         Path file = CorpusFiles.folder().resolve("fluid-corpora").resolve(structure + ".jsonl.gz");
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; LARGE_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         List<String> differences = new ArrayList<>();

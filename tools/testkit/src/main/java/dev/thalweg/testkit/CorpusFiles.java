@@ -35,11 +35,11 @@ public final class CorpusFiles {
 
     /**
      * Returns the folder of the large corpora, which may not exist. It is the system property {@code thalweg.data}, or
-     * else the environment variable {@code THALWEG_CORPORA}, or else {@code target/corpora}. A relative path starts at
+     * else the environment variable {@code LARGE_CORPORA}, or else {@code target/corpora}. A relative path starts at
      * the root of the repository.
      */
     public static Path folder() {
-        String fallback = System.getenv().getOrDefault("THALWEG_CORPORA", "target/corpora");
+        String fallback = System.getenv().getOrDefault("LARGE_CORPORA", "target/corpora");
         return Path.of(System.getProperty("thalweg.root", "")).resolve(System.getProperty("thalweg.data", fallback))
                 .normalize();
     }

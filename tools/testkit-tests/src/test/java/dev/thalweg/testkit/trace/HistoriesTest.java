@@ -28,7 +28,7 @@ class HistoriesTest {
     private static Path data(String name) {
         Path file = CorpusFiles.folder().resolve(name);
         if (!Files.exists(file)) {
-            System.out.println("Skipped: there is no " + file + "; THALWEG_CORPORA says where the large corpora are.");
+            System.out.println("Skipped: there is no " + file + "; LARGE_CORPORA says where the large corpora are.");
             Assumptions.abort("no " + file);
         }
         return file;
