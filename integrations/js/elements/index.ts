@@ -1,18 +1,34 @@
 // Custom elements for threads, history, status and connected users. Importing this module defines them.
 
+import { BaseElement } from "./base.js";
+import { HistoryElement } from "./history/element.js";
+import type { HistoryProperties } from "./history/types.js";
+import { PeopleElement } from "./people.js";
+import { StatusElement } from "./status/element.js";
+import type { PeopleProperties, StatusProperties } from "./status/types.js";
 import type { ThreadsProperties } from "./threads/types.js";
 import type { JsxProperties } from "./types.js";
 
 export { messages, type Messages } from "./messages/index.js";
+export type { HistoryProperties, PeopleProperties, StatusProperties };
 export type { FindUsers, ThreadsProperties } from "./threads/types.js";
 export type { Person } from "./types.js";
 
+BaseElement.define("thalweg-history", HistoryElement);
+BaseElement.define("thalweg-people", PeopleElement);
+BaseElement.define("thalweg-status", StatusElement);
+
 declare global {
     interface HTMLElementTagNameMap {
+        "thalweg-history": HTMLElement & HistoryProperties;
+        "thalweg-people": HTMLElement & PeopleProperties;
+        "thalweg-status": HTMLElement & StatusProperties;
         "thalweg-threads": HTMLElement & ThreadsProperties;
     }
 
     interface HTMLElementEventMap {
+        /** The user has chosen a point in `thalweg-history`, or none any more. */
+        "thalweg-preview": CustomEvent<{ readonly sequenceNumber: number | undefined }>;
         "thalweg-select": CustomEvent<{ readonly id: string | undefined }>;
     }
 }
@@ -20,6 +36,9 @@ declare global {
 declare module "react" {
     namespace JSX {
         interface IntrinsicElements {
+            "thalweg-history": JsxProperties<HistoryProperties> & { "onthalweg-preview"?: (event: HTMLElementEventMap["thalweg-preview"]) => void };
+            "thalweg-people": JsxProperties<PeopleProperties>;
+            "thalweg-status": JsxProperties<StatusProperties>;
             "thalweg-threads": JsxProperties<ThreadsProperties> & { "onthalweg-select"?: (event: HTMLElementEventMap["thalweg-select"]) => void };
         }
     }

@@ -194,7 +194,7 @@ export class ControlField extends Field {
         return isChoice(this.#control);
     }
 
-    protected override get string(): string | undefined {
+    override get string(): string | undefined {
         return this.#text?.text.id;
     }
 

@@ -48,7 +48,7 @@ export abstract class Field {
     protected abstract get chosen(): boolean;
 
     /** The controls, as far as they are known. */
-    protected abstract readonly controls: readonly Element[];
+    abstract readonly controls: readonly Element[];
 
     /** Returns the typed value in the type of the field; undefined if it is what the control showed before. */
     protected abstract parse(slot: Slot): Parsed | undefined;
@@ -65,7 +65,7 @@ export abstract class Field {
     abstract setEditors(names: readonly string[]): void;
 
     /** The id of the string, if the user types directly into one. */
-    protected get string(): string | undefined {
+    get string(): string | undefined {
         return undefined;
     }
 

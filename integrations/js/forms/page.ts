@@ -1,6 +1,7 @@
 // What all forms of one container share: presence, rejections and rights.
 
 import { watchPresence } from "../stores/presence.js";
+import { displaysOf, markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
@@ -50,10 +51,15 @@ export class Page {
     #focused: Field | undefined;
     #published: string | undefined;
     #scheduled = false;
+    #writes = 0;
     #unsubscribe: Unsubscribe | undefined;
 
     constructor(private readonly container: Container) {
         this.unsaved = new Unsaved(container, this.#fields);
+        const displays = displaysOf(container);
+        displays.onStatus = () => this.#showReturnedSoon();
+        displays.controlsOf = (part, name) => [...this.#fields].find((field) => name.endsWith(field.name) && field.paths()
+            .some((path) => path.replaceAll(/\.\d+(?=\.)/g, "") === `${part}.${name}`))?.controls;
     }
 
     /** Adds a scope whose fields are there, because the container passes on earlier rejections at once. */
@@ -123,6 +129,7 @@ export class Page {
 
     /** Records an edit of the user, after which earlier rejections are outdated. */
     wrote(field: Field | undefined): void {
+        this.#writes++;
         this.#rejected.forEach((each) => each !== field && this.#rejected.delete(each) && each.clearRejection());
         this.#clearReport();
         if (field) {
@@ -138,6 +145,7 @@ export class Page {
         // The service will decide on the corrected value.
         if (takenBack.length === 0 && !isDraft(this.container) && [...this.#pending].some((field) => field.hasCorrected(rejected))) {
             this.corrections++;
+            markShown(this.container, rejected, { withWork: rejected.edits.length === 1, settled: () => true });
             return;
         }
         const problem = problemOf(rejected);
@@ -148,7 +156,14 @@ export class Page {
             field.reject(problem, takenBack.includes(field));
             this.#rejected.add(field);
         }
-        if (takenBack.length + named.length === 0) {
+        if (takenBack.length + named.length > 0) {
+            const [typed, writes] = [takenBack.filter((field) => field.typed), this.#writes];
+            markShown(this.container, rejected, {
+                // What was typed into a string does not return to its control.
+                withWork: rejected.edits.length <= takenBack.filter((field) => field.string === undefined).length,
+                settled: () => (typed.length > 0 ? !typed.some((field) => field.typed) : this.#writes > writes),
+            });
+        } else if (!displaysOf(this.container).hasStatus) {
             this.report(problem);
         }
     }
@@ -195,7 +210,7 @@ export class Page {
 
     #showReturned(): void {
         const form = this.#reporter();
-        const values = form ? typedValuesOf(this.container).returned : [];
+        const values = form && !displaysOf(this.container).hasStatus ? typedValuesOf(this.container).returned : [];
         for (const [value, note] of this.#returned) {
             if (!values.includes(value) || !form?.root.contains(note)) {
                 this.#returned.delete(value);

@@ -52,7 +52,7 @@ class ValueField extends Field {
         super(scope, name);
     }
 
-    protected override get controls(): readonly Element[] {
+    override get controls(): readonly Element[] {
         return this.element ? [segmentsOf(this.element) ?? this.element] : [];
     }
 

@@ -21,7 +21,7 @@ class Displays {
     #statuses = 0;
     /** Called when `hasStatus` may have changed. */
     onStatus: (() => void) | undefined;
-    /** Returns the bound controls of the field with a name. */
+    /** Returns the bound controls of a field, whose name is its path without the indexes of rows. */
     controlsOf: ((part: string, name: string) => readonly Element[] | undefined) | undefined;
 
     /** Whether an element `thalweg-status` shows the problems that belong to no control. */

@@ -1,8 +1,10 @@
 import * as common from "./common.js";
+import * as history from "./history.js";
+import * as status from "./status.js";
 import * as threads from "./threads.js";
 
-const en = { ...common.en, ...threads.en };
-const de = { ...common.de, ...threads.de };
+const en = { ...common.en, ...history.en, ...status.en, ...threads.en };
+const de = { ...common.de, ...history.de, ...status.de, ...threads.de };
 
 /** All texts of the elements. Later releases add texts, so give a translation the type `Partial<Messages>`. */
 export type Messages = typeof en;

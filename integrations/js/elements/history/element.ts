@@ -1,0 +1,280 @@
+import { all, type Unsubscribe } from "../../stores/store.js";
+import type { Container, ThalwegError } from "../../thalweg.js";
+import { BaseElement } from "../base.js";
+import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
+import type { Messages } from "../messages/index.js";
+import { reasonKeyOf } from "../reasons.js";
+import { inWords } from "../values.js";
+import { Names } from "./names.js";
+import { RESTORE, Row, type Host } from "./row.js";
+import { Timeline } from "./timeline.js";
+import type { HistoryProperties } from "./types.js";
+
+/* The history has no events, so it is loaded again after a pause in the edits, or this long after the first of them. */
+const PAUSE_MILLIS = 1000;
+const MAX_DELAY_MILLIS = 15_000;
+const SYNC_MILLIS = 10_000;
+const DAY = 86_400_000;
+
+function dayOf(time: Date, language: string): string {
+    const days = Math.round((new Date(time).setHours(0, 0, 0, 0) - new Date().setHours(0, 0, 0, 0)) / DAY);
+    return days === 0 || days === -1 ? inWords(new Intl.RelativeTimeFormat(language, { numeric: "auto" }).format(days, "day"))
+        : time.toLocaleDateString(language, { dateStyle: "full" });
+}
+
+/* Returns what a user reads about a failed request, and logs what a developer needs. */
+function failureOf(error: unknown, texts: Messages): string {
+    console.warn("Thalweg:", error);
+    const { status = -1, message: reason = "" } = error as Partial<ThalwegError>;
+    const key = reasonKeyOf({ reason });
+    // Unless it is about the token, such a refusal has the text of a rule.
+    if (!key && status === 403 && !/token|scope/i.test(reason)) {
+        return reason;
+    }
+    return key ? texts[key] : {
+        0: texts.reasonOffline, 401: texts.reasonSignedOut, 403: texts.reasonForbidden, 410: texts.historyGone, 413: texts.reasonTooLarge,
+        503: texts.historyUncertain, 507: texts.reasonStorageFull,
+    }[status] ?? texts.reasonFailed;
+}
+
+/* Each omission begins with the name of its part. The rest is for developers. */
+function resultOf(omitted: readonly string[], texts: Messages): string {
+    const others = omitted.filter((line) => !line.endsWith(": comments, which stay as they are"));
+    others.forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
+    const parts = new Set(others.map((line) => inWords(line.split(/: | at \//)[0]!)));
+    return [texts.historyRestored, others.length < omitted.length && texts.historyCommentsStay, parts.size > 0 && texts.historyOmitted([...parts].join(", "))]
+        .filter(Boolean).join(" ");
+}
+
+/** The element `thalweg-history`. */
+export class HistoryElement extends BaseElement implements HistoryProperties {
+    static override readonly properties = ["client", "container", "describe", "parts", "text"];
+    static override readonly observedAttributes = ["text"];
+
+    declare client: HistoryProperties["client"];
+    declare container: HistoryProperties["container"];
+    declare describe: HistoryProperties["describe"];
+    declare parts: HistoryProperties["parts"];
+    declare text: HistoryProperties["text"];
+    readonly #name = h("input", "input", { maxlength: "200", autocomplete: "off", dir: "auto" });
+    readonly #save = button("", () => void this.#saveVersion());
+    /* It is no form, because the element may be inside one. */
+    readonly #naming = h("div", "actions", {}, this.#name, this.#save);
+    readonly #onlyNamed = h("input", "", { type: "checkbox" });
+    readonly #filter = h("label", "muted", {}, this.#onlyNamed, h("span"));
+    readonly #result = h("div", "result", { role: "status", tabindex: "-1", dir: "auto" });
+    readonly #list = h("ol", "periods");
+    readonly #emptyIcon = icon(RESTORE);
+    readonly #emptyText = h("div", "", { role: "status" });
+    readonly #empty = h("div", "empty");
+    readonly #retry = button("", () => this.#refresh());
+    readonly #earlier = button("", () => void this.#showEarlier());
+    #host: (Host & { readonly container: Container }) | undefined;
+    #rows = new Map<string, Row>();
+    #open: Row | undefined;
+    #point: number | undefined;
+    #failure: string | undefined;
+    #visible = false;
+    /* When the first edit was made that the list lacks. */
+    #outdatedSince: number | undefined;
+    #timer: ReturnType<typeof setTimeout> | undefined;
+    /* Requests for periods run one after the other, because each continues the list of the previous one. */
+    #requests = Promise.resolve();
+    #refreshWaits = false;
+
+    constructor() {
+        super();
+        this.#onlyNamed.addEventListener("change", this.update);
+        this.#name.addEventListener("keydown", (event) => {
+            if (event.key === "Enter" && !event.isComposing) {
+                event.preventDefault();
+                void this.#saveVersion();
+            }
+        });
+    }
+
+    protected subscribe(): Unsubscribe | undefined {
+        const { client, container, ownerDocument: page } = this;
+        if (client !== this.#host?.timeline.client || container !== this.#host?.container) {
+            this.#start();
+        }
+        if (!container) {
+            return undefined;
+        }
+        const resume = () => this.#visible && !page.hidden && this.#outdatedSince !== undefined && this.#refresh();
+        const edited = () => {
+            this.#outdatedSince ??= Date.now();
+            clearTimeout(this.#timer);
+            this.#timer = setTimeout(resume, Math.min(PAUSE_MILLIS, this.#outdatedSince + MAX_DELAY_MILLIS - Date.now()));
+        };
+        // An element has no width in a closed dialog or a hidden tab. In closed details, it may keep its width.
+        const look = () => {
+            const visible = this.checkVisibility?.() ?? this.offsetWidth > 0;
+            if (visible !== this.#visible) {
+                // Saving a version is no edit, so other users may have done that unnoticed.
+                [this.#visible, this.#outdatedSince] = [visible, 0];
+                resume();
+            }
+        };
+        const observer = new ResizeObserver(look);
+        const listening = new AbortController();
+        this.#visible = false;
+        observer.observe(this);
+        page.addEventListener("toggle", look, { capture: true, signal: listening.signal });
+        page.addEventListener("visibilitychange", resume, { signal: listening.signal });
+        return all(
+            ...(["changed", "saved", "connected"] as const).map((event) => container.on(event, edited)),
+            container.on("attached", () => this.#start()),
+            container.on("connectionStateChanged", this.update),
+            container.onReadOnlyChanged(this.update),
+            () => {
+                observer.disconnect();
+                listening.abort();
+                clearTimeout(this.#timer);
+            },
+        );
+    }
+
+    protected render(): void {
+        const { texts, language, container, parts } = this;
+        const host = this.#host;
+        const timeline = host?.timeline;
+        const everything = Object.keys(container?.initialObjects ?? {});
+        const mayEdit = (some: readonly string[]) => parts?.length !== 0 && !container?.disposed && some.every((part) => container?.canEdit(part));
+        const entries = timeline?.entries(this.#onlyNamed.checked) ?? [];
+        const names = container && new Names(container, texts, language);
+        this.#rows = new Map(entries.map((entry) => [entry.key, Object.assign(this.#rows.get(entry.key) ?? new Row(entry, host!), { entry })]));
+        if (this.#open && this.#rows.get(this.#open.entry.key) !== this.#open) {
+            this.#select();
+        }
+        setChildren(this.#list, [...this.#rows.values()].flatMap((row, i) => {
+            const { time } = row.entry;
+            row.render(names!, row === this.#open, mayEdit(parts ?? everything));
+            return [time && time.toDateString() !== entries[i - 1]?.time?.toDateString() && h("li", "muted name", {}, dayOf(time, language)), row.element];
+        }));
+        const loaded = timeline?.loaded === true;
+        const failed = this.#failure !== undefined;
+        setAttributes(this.#name, { "aria-label": texts.historyName, "placeholder": texts.historyName });
+        setText(this.#save, texts.historySave);
+        setText(this.#filter.lastElementChild!, texts.historyOnlyNamed);
+        setText(this.#retry, texts.historyRetry);
+        setText(this.#earlier, texts.historyEarlier);
+        setText(this.#emptyText, this.#failure ?? (!loaded ? texts.loading : this.#onlyNamed.checked ? texts.historyNoVersions : texts.historyEmpty));
+        setChildren(this.#empty, [entries.length === 0 && this.#emptyIcon, this.#emptyText, failed && this.#retry]);
+        setChildren(this, [
+            loaded && mayEdit(everything) && this.#naming,
+            loaded && (this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter,
+            this.#result,
+            (failed || entries.length === 0) && this.#empty,
+            entries.length > 0 && this.#list,
+            timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
+        ]);
+    }
+
+    #start(): void {
+        const { client, container } = this;
+        this.#host = client && container?.id ? {
+            element: this,
+            container,
+            timeline: new Timeline(client, container.id, this.update),
+            select: (row, point) => this.#select(row, point),
+            restore: (point) => this.#restore(point),
+        } : undefined;
+        [this.#failure, this.#requests, this.#refreshWaits] = [undefined, Promise.resolve(), false];
+        this.#rows.clear();
+        this.#report("");
+    }
+
+    #select(row?: Row, point?: number): void {
+        const sequenceNumber = row && point;
+        this.#open = row;
+        this.update();
+        if (sequenceNumber !== this.#point) {
+            this.#point = sequenceNumber;
+            this.emit("thalweg-preview", { sequenceNumber });
+        }
+    }
+
+    #report(text: string, failed = false): void {
+        setText(this.#result, text);
+        this.#result.classList.toggle("thalweg-error", failed);
+    }
+
+    #request(load: (timeline: Timeline) => Promise<void>): Promise<void> {
+        const host = this.#host;
+        return this.#requests = this.#requests.then(async () => {
+            const { texts } = this;
+            const failure = host && await load(host.timeline).then(() => undefined, (error: Partial<ThalwegError>) => {
+                const reason = failureOf(error, texts);
+                return [0, 401, 403].includes(error.status!) ? `${texts.historyFailed} ${reason}` : texts.historyFailed;
+            });
+            if (host === this.#host) {
+                this.#failure = failure;
+                this.update();
+            }
+        });
+    }
+
+    #refresh(): void {
+        // Offline edits are not in the history yet, and the next connection leads here again.
+        if (!this.#refreshWaits && this.#host && (!this.#host.timeline.loaded || this.#failure || this.container?.connectionState === "connected")) {
+            this.#refreshWaits = true;
+            void this.#request((timeline) => {
+                [this.#refreshWaits, this.#outdatedSince] = [false, undefined];
+                return timeline.refresh();
+            });
+        }
+    }
+
+    async #showEarlier(): Promise<void> {
+        const count = this.#rows.size;
+        setAttributes(this.#earlier, { "aria-disabled": "true" });
+        await this.#request((timeline) => timeline.loadEarlier());
+        setAttributes(this.#earlier, { "aria-disabled": false });
+        if ([this.#earlier, this.ownerDocument.body].includes(this.ownerDocument.activeElement as HTMLElement)) {
+            (this.#failure ? this.#retry : [...this.#rows.values()][count])?.focus();
+        }
+    }
+
+    /* Runs a request after the service has the edits of this page, and resolves with the text of a failure. */
+    async #write(request: (timeline: Timeline) => Promise<string>): Promise<string | undefined> {
+        const { container, timeline } = this.#host!;
+        this.#report("");
+        if (container.connectionState === "disconnected") {
+            return this.texts.reasonOffline;
+        }
+        try {
+            await container.synced({ signal: AbortSignal.timeout(SYNC_MILLIS) });
+            this.#report(await request(timeline));
+            return undefined;
+        } catch (error) {
+            return failureOf(error, this.texts);
+        } finally {
+            this.#refresh();
+        }
+    }
+
+    async #saveVersion(): Promise<void> {
+        const name = this.#name.value.trim();
+        if (name === "") {
+            return this.#name.focus();
+        }
+        const failure = await this.#write(async ({ client, id }) => {
+            await client.saveVersion(id, name);
+            this.#name.value = "";
+            return this.texts.historySaved;
+        });
+        if (failure) {
+            this.#report(failure, true);
+        }
+    }
+
+    async #restore(point: number): Promise<string | undefined> {
+        const failure = await this.#write(async ({ client, id }) => resultOf((await client.restore(id, point, { parts: this.parts })).omitted, this.texts));
+        if (!failure) {
+            this.#result.focus();
+            this.#select();
+        }
+        return failure;
+    }
+}

@@ -1,0 +1,107 @@
+// Names the fields and values of changes as the user knows them from the page.
+
+import { originOf } from "../../forms/origin.js";
+import { displaysOf } from "../../stores/shown.js";
+import type { Container, StoredChange } from "../../thalweg.js";
+import type { Messages } from "../messages/index.js";
+import { inWords, memberOf, titleOf } from "../values.js";
+
+const MAX_QUOTE_LENGTH = 120;
+
+const isIndex = (key: string) => /^\d+$/.test(key);
+/* Returns the keys after the last index, which are the name of a control in its row. */
+const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).join(".");
+
+/** It caches what it reads from the document and the page, so use it for one update only. */
+export class Names {
+    readonly #rows = new Map<string, Map<unknown, object>>();
+    readonly #controls = new Map<string, readonly Element[]>();
+
+    constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string) {}
+
+    /** Returns some words in quotation marks, or the empty string if there are none. */
+    quote(text = ""): string {
+        const words = text.replaceAll(/\s+/g, " ").trim();
+        return words && this.texts.valueQuoted(words.length > MAX_QUOTE_LENGTH ? `${words.slice(0, MAX_QUOTE_LENGTH).replace(/\p{Surrogate}/u, "")}…` : words);
+    }
+
+    /** Names the place with a path, which is that of the change or of its list. */
+    field({ part, path: whole, identifiers = [] }: StoredChange, path = whole): string {
+        const index = path.findLastIndex(isIndex);
+        const name = nameOf(path);
+        const label = originOf(this.#controlsOf(part, path)).label?.replace(/[\s:*]+$/, "") ?? inWords(name || part);
+        if (index < 0) {
+            return label;
+        }
+        const number = Number(path[index]) + 1;
+        if (!name && isIndex(path[index - 1] ?? "")) {
+            return this.texts.valueField(this.texts.valueCell(Number(path[index - 1]) + 1, number), label);
+        }
+        const key = path[index + 1] ?? "";
+        const node = identifiers.map((id) => this.#rowsOf(part).get(id)).findLast((row) => row && (path === whole || key in row));
+        const title = titleOf(node);
+        if (title !== undefined && title === memberOf(node, key)) {
+            // The values of the change name the row.
+            return label;
+        }
+        const row = this.quote(title) || `${inWords(nameOf(path.slice(0, index)) || part)} ${number}`;
+        return name ? this.texts.valueField(label, row) : row;
+    }
+
+    /** Returns a value in words, or the empty string if it is empty or has none. */
+    value(value: unknown, part: string, path: readonly string[]): string {
+        const controls = this.#controlsOf(part, path);
+        if (originOf(controls).secret) {
+            return "";
+        }
+        if (Array.isArray(value)) {
+            return value.slice(0, 10).map((each) => this.value(each, part, path)).filter(Boolean).join(", ") + (value.length > 10 ? ", …" : "");
+        }
+        if (typeof value === "boolean") {
+            return value ? this.texts.valueYes : this.texts.valueNo;
+        }
+        if (typeof value !== "string" && typeof value !== "number") {
+            return this.quote(titleOf(value));
+        }
+        const text = String(value);
+        const choice = controls.flatMap((control) => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+            .find((each) => text !== "" && memberOf(each, "value") === text) as HTMLInputElement | undefined;
+        if (choice) {
+            return this.quote((choice.labels?.[0] ?? choice).textContent || text);
+        }
+        if (typeof value === "number" || /^-?\d+\.\d+$/.test(text) && controls[0]?.matches("[inputmode=decimal], [type=number]")) {
+            // As in the controls of forms, digits are not grouped: the number may be a year.
+            return text.replace(".", (1.5).toLocaleString(this.language).charAt(1));
+        }
+        if (/^\d{4}-\d\d-\d\d(T[\d:.+Z-]+)?$/.test(text) && !Number.isNaN(Date.parse(text))) {
+            return new Date(text).toLocaleString(this.language, { dateStyle: "medium", ...text.includes("T") ? { timeStyle: "short" } : { timeZone: "UTC" } });
+        }
+        return this.quote(text);
+    }
+
+    #controlsOf(part: string, path: readonly string[]): readonly Element[] {
+        const name = path.filter((each) => !isIndex(each)).join(".");
+        const key = `${part}/${name}`;
+        return this.#controls.get(key) ?? this.#controls.set(key, displaysOf(this.container).controlsOf?.(part, name) ?? []).get(key)!;
+    }
+
+    /* Returns the objects that the arrays of a tree have now, by each string that may be their identifier. */
+    #rowsOf(part: string): Map<unknown, object> {
+        let rows = this.#rows.get(part);
+        if (!rows) {
+            const found = rows = new Map<unknown, object>();
+            const visit = (value: unknown, isRow: boolean) => {
+                for (const [key, member] of Object.entries(typeof value === "object" ? value ?? {} : {})) {
+                    // Another row can refer to the identifier.
+                    if (isRow && typeof member === "string" && (key === "id" || !("id" in (value as object)) && !found.has(member))) {
+                        found.set(member, value as object);
+                    }
+                    visit(member, Array.isArray(value));
+                }
+            };
+            visit((memberOf(this.container.initialObjects, part) as { toJson?(): unknown } | undefined)?.toJson?.(), false);
+            this.#rows.set(part, rows);
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,192 @@
+// One entry in the list of thalweg-history.
+
+import { same } from "../../stores/store.js";
+import type { StoredEdit } from "../../thalweg.js";
+import { avatar } from "../avatar.js";
+import { button, h, icon, iconButton, setAttributes, setChildren, setText } from "../dom.js";
+import type { Messages } from "../messages/index.js";
+import { relativeTime } from "../time.js";
+import { changedBlocks } from "./comparison.js";
+import type { Names } from "./names.js";
+import { stepsOf, type Step } from "./steps.js";
+import { hasEdits, type Entry, type Timeline } from "./timeline.js";
+import type { HistoryProperties } from "./types.js";
+
+const FOLDED_STEPS = 4;
+const PAGE_STEPS = 50;
+const MAX_AVATARS = 3;
+const HOUR = 3_600_000;
+const CHEVRON = "M4 6l4 4 4-4";
+export const RESTORE = "M2.5 2.5v3h3M2.6 5.5A6 6 0 1 1 2 8.5M8 5v3l2 1.5";
+
+/** What a row needs of its element. */
+export interface Host {
+    readonly element: HistoryProperties & { readonly language: string; readonly texts: Messages; readonly update: () => void };
+    readonly timeline: Timeline;
+    /** Opens a row and reports a point of it, or closes the open one. */
+    select(row?: Row, point?: number): void;
+    /** Resolves with the text of a failure. */
+    restore(point: number): Promise<string | undefined>;
+}
+
+export class Row {
+    readonly element = h("li", "period");
+    readonly #head = button("", () => this.host.select(this.#open ? undefined : this, this.entry.sequenceNumber), "quiet");
+    readonly #list = h("ul", "steps");
+    readonly #more = button("", () => this.#showMore(), "quiet muted");
+    readonly #comparison = h("div", "comparison", { role: "group", tabindex: "0", dir: "auto" });
+    readonly #note = h("div", "muted", { role: "status" });
+    readonly #restore = button("", () => this.#ask(this.entry.sequenceNumber, this.#restore));
+    #items = new Map<string, HTMLElement>();
+    #confirmation: HTMLElement | undefined;
+    #open = false;
+    #limit = FOLDED_STEPS;
+    #steps: readonly Step[] = [];
+    #described: readonly unknown[] = [];
+    #shownHead: unknown;
+    /* What the latest request for details was about. */
+    #requested: unknown;
+    #details: "loading" | "loaded" | "failed" = "loaded";
+
+    constructor(public entry: Entry, private readonly host: Host) {}
+
+    render(names: Names, open: boolean, mayRestore: boolean): void {
+        const { entry, host: { timeline } } = this;
+        const { texts } = names;
+        if (open !== this.#open) {
+            [this.#open, this.#limit, this.#confirmation] = [open, open ? PAGE_STEPS : FOLDED_STEPS, undefined];
+            this.#requested = this.#details === "failed" ? undefined : this.#requested;
+        }
+        if (open) {
+            void this.#load();
+        }
+        this.#renderHead(texts);
+        this.#describe(timeline.editsOf(entry), names);
+        this.#renderSteps(texts, open && mayRestore);
+        const hidden = this.#steps.length - this.#limit;
+        setText(this.#more, texts.historyMore(hidden));
+        setText(this.#note, this.#details === "failed" ? texts.historyChangesFailed : texts.loading);
+        setText(this.#restore, texts.historyRestore);
+        setAttributes(this.#comparison, { "aria-label": texts.historyText });
+        setChildren(this.element, [this.#head, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
+            this.#details !== "loaded" && this.#note,
+            this.#comparison.hasChildNodes() && this.#comparison,
+            mayRestore && (this.#confirmation ?? (entry.sequenceNumber < timeline.current && this.#restore)),
+        ] : []]);
+    }
+
+    focus(): void {
+        this.#head.focus();
+    }
+
+    #renderHead(texts: Messages): void {
+        const { language, avatarOf } = this.host.element;
+        const { users, names, time, sequenceNumber } = this.entry;
+        const current = sequenceNumber >= this.host.timeline.current;
+        const shown = [users, names, time?.getTime(), current, language, users.map((user) => avatarOf?.(user))];
+        setAttributes(this.#head, { "aria-expanded": String(this.#open) });
+        if (!same(shown, this.#shownHead)) {
+            this.#shownHead = shown;
+            const authors = users.map(({ name }) => name || texts.unknownUser).join(", ");
+            // The heading above the row has the day.
+            const when = time && (Date.now() - time.getTime() < HOUR ? relativeTime(time.getTime(), language)
+                : h("time", "muted", { datetime: time.toISOString() }, time.toLocaleTimeString(language, { timeStyle: "short" })));
+            setChildren(this.#head, [
+                h("span", "faces", {}, ...users.slice(0, MAX_AVATARS).map((user) => avatar(user, avatarOf))),
+                h("span", "", {}, h("bdi", "name", {}, authors || texts.historyEarliest), " ", when, " ",
+                    ...names.map((name) => h("bdi", "tag name", {}, name)), " ", current && h("span", "tag", {}, texts.historyCurrent)),
+                icon(CHEVRON),
+            ]);
+        }
+    }
+
+    #describe(edits: readonly StoredEdit[] | undefined, names: Names): void {
+        const { describe, language } = this.host.element;
+        const { users: [user], sequenceNumber: point, restore } = this.entry;
+        const inputs = [edits, describe, language];
+        if (inputs.some((input, i) => input !== this.#described[i])) {
+            this.#described = inputs;
+            this.#steps = user && (restore || point === 0) ? [{ user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]
+                : stepsOf(edits ?? [], names, describe);
+        }
+    }
+
+    #renderSteps(texts: Messages, mayRestore: boolean): void {
+        this.#items = new Map(this.#steps.slice(0, this.#limit).map(({ user, point, text }, i, steps) => {
+            // The button of the row restores its last step.
+            const restorable = mayRestore && i > 0 && point !== steps[i - 1]!.point;
+            const key = JSON.stringify([point, text, restorable]);
+            const create = () => {
+                const restore: HTMLElement = iconButton(RESTORE, texts.historyRestoreStep, () => this.#ask(point, restore));
+                return h("li", "", {}, h("span", "", {}, h("bdi", "", {}, user.name || texts.unknownUser), " ", h("bdi", "", {}, text)), restorable && restore);
+            };
+            return [key, this.#items.get(key) ?? create()];
+        }));
+        setChildren(this.#list, [...this.#items.values()]);
+    }
+
+    #showMore(): void {
+        if (this.#open) {
+            this.#limit += PAGE_STEPS;
+        }
+        this.#head.focus({ preventScroll: true });
+        this.host.select(this, this.entry.sequenceNumber);
+    }
+
+    async #load(): Promise<void> {
+        const { entry, host: { timeline, element } } = this;
+        const { from, sequenceNumber } = entry;
+        const { text } = element;
+        const request = [sequenceNumber, text];
+        if (from === sequenceNumber || same(request, this.#requested)) {
+            return;
+        }
+        if (!this.#requested && (text || hasEdits(entry) && !timeline.editsOf(entry))) {
+            this.#details = "loading";
+        }
+        this.#requested = request;
+        try {
+            const [html] = await Promise.all([
+                // The status 400 means that the text did not exist yet.
+                text && timeline.client.changesHtml(timeline.id, from, sequenceNumber, text)
+                    .catch((error: Error & { status?: number }) => (error.status === 400 ? console.warn("Thalweg:", error) : Promise.reject(error))),
+                timeline.loadEdits([entry]).then(element.update),
+            ]);
+            if (this.#requested === request) {
+                setChildren(this.#comparison, html ? changedBlocks(html, element.texts) : []);
+                this.#details = "loaded";
+            }
+        } catch (error) {
+            console.warn("Thalweg:", error);
+            this.#details = "failed";
+        }
+        element.update();
+    }
+
+    #ask(point: number, origin: HTMLElement): void {
+        const { texts, update } = this.host.element;
+        const mark = (chosen?: Element) => this.#items.forEach((item) => setAttributes(item, { "aria-current": item.contains(chosen ?? null) && "true" }));
+        const failure = h("div", "error", { role: "alert", dir: "auto" });
+        const cancel = button(texts.cancel, () => {
+            this.#confirmation = undefined;
+            mark();
+            this.host.select(this, this.entry.sequenceNumber);
+            queueMicrotask(() => origin.focus());
+        });
+        const restore = async () => {
+            // A disabled button would lose the focus.
+            if (!confirm.hasAttribute("aria-disabled")) {
+                setAttributes(confirm, { "aria-disabled": "true" });
+                setText(failure, await this.host.restore(point) ?? "");
+                setAttributes(confirm, { "aria-disabled": false });
+                update();
+            }
+        };
+        const confirm = button(texts.historyConfirm, () => void restore(), "primary");
+        this.#confirmation = h("div", "card", { "role": "group", "aria-label": texts.historyQuestion },
+            h("div", "", { dir: "auto" }, texts.historyQuestion), failure, h("div", "actions", {}, cancel, confirm));
+        mark(origin);
+        this.host.select(this, point);
+        queueMicrotask(() => cancel.focus());
+    }
+}

@@ -1,0 +1,176 @@
+// Decides which notices a user gets about a document.
+
+import { hasStore } from "../../forms/kept.js";
+import type { Problem } from "../../forms/options.js";
+import { displaysOf, type Shown } from "../../stores/shown.js";
+import type { Status } from "../../stores/status.js";
+import { all, type Unsubscribe } from "../../stores/store.js";
+import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
+import type { Messages } from "../messages/index.js";
+import { plainReason, reasonKeyOf } from "../reasons.js";
+import { inWords } from "../values.js";
+import type { Notice } from "./notices.js";
+import type { StatusProperties } from "./types.js";
+import { wordsOf, type Work } from "./words.js";
+
+/* The service accepts most deferred edits at the next attempt. */
+const REPORTED_ATTEMPTS = 3;
+
+/* These outlast an element, and work also outlasts a container. */
+const inControls = new WeakMap<ReturnedWork, { readonly marks: readonly (Shown | undefined)[]; readonly rest: Work }>();
+const dismissedReplacements = new WeakSet<object>();
+const problems = new WeakMap<Container, Problems>();
+
+export function problemsOf(container: Container): Problems {
+    return problems.get(container) ?? problems.set(container, new Problems(container)).get(container)!;
+}
+
+/** Returns the notice for a document that an error has closed. A local-first one has no container. */
+export function closedNotice({ closed, dirty, connectionState }: Status, texts: Messages, container?: Container): Notice | false {
+    const status = closed?.status ?? 0;
+    if (connectionState !== "closed" || status < 400 && !dirty) {
+        return false;
+    }
+    const final = { 403: texts.reasonNoAccess, 404: texts.reasonDeleted }[status];
+    const kept = dirty && status === 401 && container !== undefined && hasStore(container);
+    return {
+        key: "closed",
+        title: texts.noticeClosed,
+        text: final ?? (status === 401 ? texts.reasonSignedOut : texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
+        words: container && !kept ? wordsOf([{ document: container, edits: container.unsentEdits }]) : [],
+        reload: !final,
+    };
+}
+
+/** The rejections and the returned work of a container. */
+class Problems {
+    #arrived: RejectedEdit[] = [];
+    /* The reasons of the rejections that no control shows, until they are dismissed. */
+    readonly #rejected = new Set<string>();
+    /* The codes by reason, because returned work has none. */
+    readonly #codes = new Map<string, string | undefined>();
+    #work: readonly ReturnedWork[] = [];
+    /* The pending edits while the user may not edit, and so cannot add any. */
+    #blocked: Work | undefined;
+
+    constructor(private readonly container: Container) {}
+
+    subscribe(changed: () => void): Unsubscribe {
+        const { container } = this;
+        return all(
+            displaysOf(container).addStatus(),
+            container.onRejectedEdit((rejected) => {
+                this.#arrived.push(rejected);
+                this.#codes.set(rejected.reason, rejected.code);
+                changed();
+            }),
+            container.watchReturnedWork((work) => {
+                this.#work = work;
+                changed();
+            }),
+        );
+    }
+
+    notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
+        const { returnedValues = [], replaced } = status;
+        const explain = (problem: Problem) => {
+            const reason = plainReason(problem, texts);
+            return describe?.({ ...problem, reason }) ?? reason;
+        };
+        return [
+            this.#waiting(status, texts),
+            replaced !== undefined && replaced.unsentEdits.length > 0 && !dismissedReplacements.has(replaced) && {
+                key: "replaced",
+                title: texts.noticeCheck,
+                text: texts.reasonOutdated,
+                words: wordsOf([{ document: replaced.previous, edits: replaced.unsentEdits }]),
+                dismiss: () => dismissedReplacements.add(replaced),
+            },
+            ...this.#returned(texts, explain),
+            returnedValues.length > 0 && {
+                key: "values",
+                title: texts.noticeNotSaved,
+                text: texts.reasonFieldChanged,
+                words: returnedValues.map(({ name, label, text }) => ({ label: label ?? inWords(name), text })),
+                dismiss: () => returnedValues.forEach((value) => value.dismiss()),
+            },
+        ];
+    }
+
+    #waiting({ deferred, readOnly, dirty, locked, connectionState }: Status, texts: Messages): Notice | false {
+        const { container } = this;
+        // A draft is read-only while it is being merged.
+        if (readOnly && dirty && connectionState !== "closed" && !("merge" in container)) {
+            return {
+                key: "blocked",
+                title: texts.noticeWaiting,
+                text: `${locked ? texts.reasonLocked : texts.reasonForbidden} ${texts.noticeRetrying}`,
+                words: wordsOf([this.#blocked ??= { document: container, edits: container.unsentEdits }]),
+                discard: locked || hasStore(container) ? () => container.discardPending() : undefined,
+            };
+        }
+        this.#blocked = undefined;
+        const full = deferred !== undefined && reasonKeyOf(deferred) === "reasonStorageFull";
+        return deferred !== undefined && (full || deferred.attempts >= REPORTED_ATTEMPTS) && {
+            key: "deferred",
+            title: texts.noticeWaiting,
+            text: `${full ? texts.reasonStorageFull : texts.reasonBusy} ${texts.noticeRetrying}`,
+            words: [],
+            discard: deferred.discard,
+        };
+    }
+
+    /* Returns one notice for each reason, however many rejections and pieces of work have it. */
+    #returned(texts: Messages, explain: (problem: Problem) => string): Notice[] {
+        const displays = displaysOf(this.container);
+        for (const rejected of this.#arrived.splice(0).filter(({ edits }) => !edits.some((edit) => displays.shown(edit)))) {
+            if (reasonKeyOf(rejected)) {
+                console.warn(`Thalweg: ${rejected.reason}`);
+            }
+            this.#rejected.add(rejected.reason);
+        }
+        const textOf = (reason: string) => explain({ reason, code: this.#codes.get(reason) });
+        const groups = new Map<string, { reasons: Set<string>; work: ReturnedWork[] }>();
+        const add = (reasons: readonly string[], ...work: ReturnedWork[]) => {
+            const text = [...new Set(reasons.map(textOf))].join("\n");
+            const group = groups.get(text) ?? groups.set(text, { reasons: new Set(), work: [] }).get(text)!;
+            reasons.forEach((reason) => group.reasons.add(reason));
+            group.work.push(...work);
+        };
+        for (const work of this.#work) {
+            const { marks, rest } = this.#split(work);
+            if (rest.edits.length > 0) {
+                add([...new Set(work.edits.filter((_, i) => !marks[i]).map(({ reason }) => reason))], work);
+            } else if (marks.every((mark) => mark?.settled?.())) {
+                // The user has corrected or discarded it in its control. It would otherwise return after each reload.
+                work.dismiss();
+            }
+        }
+        this.#rejected.forEach((reason) => [...groups.values()].some(({ reasons }) => reasons.has(reason)) || add([reason]));
+        return [...groups].map(([text, { reasons, work }]) => {
+            // Such an edit was saved, but may have had another effect than its author intended.
+            const doubtful = reasons.size > 0 && [...reasons].every((reason) => reasonKeyOf({ reason }) === "reasonConflict");
+            return {
+                key: `returned ${text}`,
+                title: doubtful ? texts.noticeCheck : texts.noticeNotSaved,
+                text,
+                words: wordsOf(work.map((each) => this.#split(each).rest).filter(({ edits }) => !doubtful || edits.some(({ operation }) => operation))),
+                dismiss: () => {
+                    reasons.forEach((reason) => this.#rejected.delete(reason));
+                    work.forEach((each) => each.dismiss());
+                },
+            };
+        });
+    }
+
+    /* Separates the edits whose values are back in their controls from the rest. */
+    #split(work: ReturnedWork) {
+        if (!inControls.has(work)) {
+            const displays = displaysOf(this.container);
+            const marks = work.edits.map((edit) => displays.shown(edit));
+            work.edits.forEach((edit) => displays.forget(edit));
+            inControls.set(work, { marks, rest: { document: work.document, edits: work.edits.filter((_, i) => !marks[i]?.withWork) } });
+        }
+        return inControls.get(work)!;
+    }
+}
