@@ -9,6 +9,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.TokenProvider;
+import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Platform;
@@ -40,6 +41,15 @@ record ClientSettings(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTyp
     /** Returns the id of the tenant, or an empty text if that is unknown. */
     String tenantId() {
         return service == null ? endpoint.tenant() : service instanceof LocalFirstService own ? own.tenantId() : "";
+    }
+
+    boolean addedTenant() {
+        return service instanceof LocalFirstService own && own.addedTenant();
+    }
+
+    @Nullable
+    AllTenants allTenants() {
+        return service instanceof LocalFirstService own ? own.allTenants() : null;
     }
 
     /** Returns a copy whose provider can deliver tokens on any thread. */

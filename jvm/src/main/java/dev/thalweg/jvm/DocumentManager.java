@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.platform.Failure;
@@ -105,6 +106,21 @@ final class DocumentManager {
                 }).documents(after, limit, outcome);
             }
         })));
+    }
+
+    /** Deletes a feed in the tenants that the client covers, and completes with whether there was one. */
+    CompletableFuture<Boolean> deleteFeed(String name) {
+        AllTenants all = settings.allTenants();
+        return all != null ? all.deleteFeeds(name) : ofTenant(ManagementRequest.DELETE_FEED, name, JsonObject.EMPTY,
+                result -> result.optionalBool("deleted", false));
+    }
+
+    /** Starts a migration in the tenants that the client covers. */
+    CompletableFuture<MigrationProgress> migrate(Migration<?> migration, DocumentOpener documents) {
+        platform.requireOpen();
+        AllTenants all = settings.allTenants();
+        return all != null ? new TenantMigrations(migration, all, platform.future()).start()
+                : new MigrationRun(migration, this, documents, platform.future()).start();
     }
 
     /** Replaces a user in one page of documents after the other. */

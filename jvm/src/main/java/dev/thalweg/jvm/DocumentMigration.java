@@ -115,7 +115,7 @@ final class DocumentMigration<T> {
     }
 
     private void apply(Container container) {
-        migration.function.accept(id, migration.type.in(container));
+        migration.function.migrate(documents.settings().tenantId(), id, migration.type.in(container));
     }
 
     private static void whenConnected(Container container, Outcome<Boolean> outcome) {
@@ -204,7 +204,7 @@ final class DocumentMigration<T> {
         // The type gives trees their initial values, which is no change.
         T parts = migration.type.in(container);
         List<Object> before = content(container);
-        migration.function.accept(id, parts);
+        migration.function.migrate(documents.settings().tenantId(), id, parts);
         return !content(container).equals(before);
     }
 

@@ -62,6 +62,14 @@ final class DocumentOpener {
         states = new KeptStates(platform.platform().timers());
     }
 
+    ClientSettings settings() {
+        return settings;
+    }
+
+    KeptStates states() {
+        return states;
+    }
+
     /**
      * Opens a document. If there is none and {@code first} is not null, creates it.
      *

@@ -156,8 +156,9 @@ final class EditReplay {
             // The point is a named version, but the messages after it are gone.
             throw gone(point);
         }
-        return new Followed(replica, follower.start(key.documentId(), Instant.ofEpochMilli((long) created),
-                replica.container(), point, gap), created, naming, latest);
+        EditFollower.Source source = new EditFollower.Source(settings.tenantId(), settings.addedTenant(),
+                key.documentId(), Instant.ofEpochMilli((long) created));
+        return new Followed(replica, follower.start(source, replica.container(), point, gap), created, naming, latest);
     }
 
     private Replica replicaAt(int point, List<SequencedMessage> naming) throws Exception {

@@ -9,6 +9,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -36,14 +37,17 @@ class EventLoop implements Timers {
     }
 
     EventLoop(String name, System.Logger log) {
+        this(Thread.ofPlatform().name(name).daemon().factory(), log);
+    }
+
+    EventLoop(ThreadFactory threads, System.Logger log) {
         this.log = log;
         origin = System.currentTimeMillis();
         started = System.nanoTime();
         owner = null;
         following = new ArrayDeque<>();
         executor = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread created = new Thread(task, name);
-            created.setDaemon(true);
+            Thread created = threads.newThread(task);
             thread = created;
             return created;
         });
@@ -191,6 +195,10 @@ class EventLoop implements Timers {
                 } catch (Throwable e) {
                     log.log(System.Logger.Level.ERROR, "a task of the client failed", e);
                 }
+            }
+            if (Thread.currentThread().isVirtual()) {
+                // Virtual threads are not preempted, so a busy client would keep its carrier from the others.
+                Thread.yield();
             }
         };
     }

@@ -5,42 +5,16 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.FeedReader;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
-/**
- * One consumer of a feed, in which the service lists the documents that have changed since they were reported as handled.
- * One consumer of a name is active at a time. Thread-safe.
- */
-final class Feed {
+/** Reads a feed of the client's tenant with requests to its service. */
+final class Feed implements FeedReader {
     private static final int MAX_NAME = 100;
-
-    /** A document in the feed, and how far it has been handled. */
-    record Entry(String id, double mark, double created, int sequenceNumber) {
-        JsonValue toJson() {
-            return JsonObject.builder().put("id", id).put("mark", mark).put("created", created)
-                    .put("sequenceNumber", sequenceNumber).build();
-        }
-    }
-
-    /** @param backlog negative if the service has not counted it */
-    record Page(boolean active, List<Entry> entries, @Nullable String next, long backlog) {
-        static Page read(JsonObject json) throws ProtocolException {
-            List<Entry> entries = new ArrayList<>();
-            for (JsonValue value : json.array("documents").values()) {
-                JsonObject entry = JsonCasts.object(value, "document");
-                entries.add(new Entry(entry.string("id"), entry.number("mark"), entry.number("created"),
-                        entry.integer("sequenceNumber", 0, Integer.MAX_VALUE)));
-            }
-            return new Page(json.optionalBool("active", false), entries, json.optionalString("next"),
-                    json.has("backlog") ? (long) json.number("backlog") : -1);
-        }
-    }
 
     private final DocumentManager manager;
     private final String name;
@@ -69,20 +43,27 @@ final class Feed {
         return "migration:" + name;
     }
 
-    /**
-     * Reports entries as handled, and returns a page of the pending ones.
-     *
-     * @param release whether this consumer stops, so that another one can continue at once
-     * @param stored  is called before the future completes, even if nobody waits for it any more
-     */
-    CompletableFuture<Page> poll(List<Entry> handled, String after, boolean release, Consumer<Page> stored) {
+    @Override
+    public CompletableFuture<Page> poll(List<Entry> handled, String after, boolean release) {
         JsonObject body = JsonObject.builder().put("consumer", consumer).put("after", after)
                 .put("pause", pauseMillis).put("release", release)
-                .put("handled", new JsonArray(handled.stream().map(Entry::toJson).toList())).build();
-        return manager.ofTenant(ManagementRequest.POLL_FEED, name, body, json -> {
-            Page page = Page.read(json);
-            stored.accept(page);
-            return page;
-        });
+                .put("handled", new JsonArray(handled.stream().map(Feed::toJson).toList())).build();
+        return manager.ofTenant(ManagementRequest.POLL_FEED, name, body, Feed::read);
+    }
+
+    private static JsonValue toJson(Entry entry) {
+        return JsonObject.builder().put("id", entry.id()).put("mark", entry.mark()).put("created", entry.created())
+                .put("sequenceNumber", entry.sequenceNumber()).build();
+    }
+
+    private static Page read(JsonObject json) throws ProtocolException {
+        List<Entry> entries = new ArrayList<>();
+        for (JsonValue value : json.array("documents").values()) {
+            JsonObject entry = JsonCasts.object(value, "document");
+            entries.add(new Entry(DocumentId.own(entry.string("id")), entry.number("mark"), entry.number("created"),
+                    entry.integer("sequenceNumber", 0, Integer.MAX_VALUE)));
+        }
+        return new Page(json.optionalBool("active", false), entries, json.optionalString("next"),
+                json.has("backlog") ? (long) json.number("backlog") : -1);
     }
 }

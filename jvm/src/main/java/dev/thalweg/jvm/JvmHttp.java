@@ -21,20 +21,21 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** {@link Http} based on {@code java.net.http}. Outcomes are called on the event loop. */
 final class JvmHttp implements BinaryHttp {
     private static final double STALL_MILLIS = 30_000;
 
-    private final HttpClient client;
+    private final Supplier<HttpClient> client;
     private final EventLoop loop;
     private final double stallMillis;
     /* Each cancels a pending request. */
     private final Set<Runnable> pending = ConcurrentHashMap.newKeySet();
     private volatile boolean closed;
 
-    JvmHttp(HttpClient client, EventLoop loop) {
+    JvmHttp(Supplier<HttpClient> client, EventLoop loop) {
         this(client, loop, STALL_MILLIS);
     }
 
@@ -43,7 +44,7 @@ final class JvmHttp implements BinaryHttp {
      *
      * @param stallMillis the maximum time without transferring a byte
      */
-    JvmHttp(HttpClient client, EventLoop loop, double stallMillis) {
+    JvmHttp(Supplier<HttpClient> client, EventLoop loop, double stallMillis) {
         this.client = client;
         this.loop = loop;
         this.stallMillis = stallMillis;
@@ -85,7 +86,7 @@ final class JvmHttp implements BinaryHttp {
             loop.execute(() -> outcome.failed(Failure.permanent(0, request.url() + ": " + e.getMessage())));
             return;
         }
-        CompletableFuture<HttpResponse<T>> exchange = client.sendAsync(built, timeout.receiving(handler));
+        CompletableFuture<HttpResponse<T>> exchange = client.get().sendAsync(built, timeout.receiving(handler));
         timeout.watch(exchange);
         Runnable cancelling = () -> exchange.cancel(true);
         pending.add(cancelling);

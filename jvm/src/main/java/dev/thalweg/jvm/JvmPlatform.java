@@ -1,5 +1,6 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
@@ -41,7 +42,8 @@ public final class JvmPlatform implements AutoCloseable {
     private static final AtomicInteger COUNT = new AtomicInteger();
 
     private final EventLoop loop;
-    private final HttpClient http = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+    /* Created when it is needed, because it has a thread. Guarded by this. */
+    private @Nullable HttpClient http;
     /* The open sockets, each with a future that completes when it has ended. Used on the event loop only. */
     private final Map<JvmSocket, CompletableFuture<@Nullable Void>> sockets = new HashMap<>();
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
@@ -61,8 +63,29 @@ public final class JvmPlatform implements AutoCloseable {
 
     JvmPlatform(EventLoop loop, Ids ids) {
         this.loop = loop;
-        requests = new JvmHttp(http, loop);
+        requests = new JvmHttp(this::http, loop);
         platform = new Platform(loop, ids, this::open, requests);
+    }
+
+    static JvmPlatform onVirtualThread() {
+        return new JvmPlatform(new EventLoop(Thread.ofVirtual().name("thalweg-" + COUNT.incrementAndGet()).factory(),
+                SafeLog.of(EventLoop.class)));
+    }
+
+    private synchronized HttpClient http() {
+        if (http == null) {
+            http = HttpClient.newBuilder().connectTimeout(CONNECT_TIMEOUT).build();
+            if (loop.ended()) {
+                http.shutdownNow();
+            }
+        }
+        return http;
+    }
+
+    private synchronized void closeHttp() {
+        if (http != null) {
+            http.shutdownNow();
+        }
     }
 
     /** Returns the interfaces for the core. */
@@ -158,7 +181,7 @@ public final class JvmPlatform implements AutoCloseable {
 
     private void end() {
         loop.end();
-        http.shutdownNow();
+        closeHttp();
         List.copyOf(pending).forEach(Runnable::run);
         closed.complete(null);
     }
@@ -247,7 +270,7 @@ public final class JvmPlatform implements AutoCloseable {
         JvmSocket socket = new JvmSocket(loop, listener);
         sockets.put(socket, socket.ended().thenRun(() -> loop.execute(() -> sockets.remove(socket))));
         try {
-            var unused = http.newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT)
+            var unused = http().newWebSocketBuilder().connectTimeout(CONNECT_TIMEOUT)
                     .buildAsync(URI.create(url), socket).whenComplete((opened, error) -> {
                         if (error != null) {
                             socket.failed(error);

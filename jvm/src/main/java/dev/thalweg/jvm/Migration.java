@@ -28,12 +28,23 @@ public final class Migration<T> {
     private final String name;
     final DocumentType<T> type;
     final Predicate<String> documents;
-    final BiConsumer<String, ? super T> function;
+    final TenantFunction<? super T> function;
     final boolean includesLocked;
     final Consumer<? super MigrationProgress> listener;
 
+    /**
+     * Migrates one document of a tenant.
+     *
+     * @param <T> the data types in the document
+     */
+    @FunctionalInterface
+    public interface TenantFunction<T> {
+        /** Edits the document, under the same conditions as the function of {@link Migration#of}. */
+        void migrate(String tenantId, String documentId, T document);
+    }
+
     private Migration(String name, DocumentType<T> type, Predicate<String> documents,
-            BiConsumer<String, ? super T> function, boolean includesLocked,
+            TenantFunction<? super T> function, boolean includesLocked,
             Consumer<? super MigrationProgress> listener) {
         this.name = name;
         this.type = Objects.requireNonNull(type, "type");
@@ -56,6 +67,13 @@ public final class Migration<T> {
      */
     public static <T> Migration<T> of(String name, DocumentType<T> type, Predicate<String> documents,
             BiConsumer<String, ? super T> function) {
+        Objects.requireNonNull(function, "function");
+        return ofTenants(name, type, documents, (tenantId, id, document) -> function.accept(id, document));
+    }
+
+    /** Like {@link #of}, with a function that also gets the id of the document's tenant. */
+    public static <T> Migration<T> ofTenants(String name, DocumentType<T> type, Predicate<String> documents,
+            TenantFunction<? super T> function) {
         return new Migration<>(Feed.checkedName("migration", name), type, documents, function, false, progress -> {});
     }
 

@@ -34,7 +34,10 @@ public final class MigrationProgress {
         return remaining;
     }
 
-    /** Returns the reasons why documents were not migrated, by their ids. The next call tries them again. */
+    /**
+     * Returns the reasons why documents were not migrated, by their ids. The next call tries them again. In a migration of
+     * all tenants, the keys have the form {@code tenant/document}, or {@code tenant/} if its documents cannot be listed.
+     */
     public SortedMap<String, String> failed() {
         return failed;
     }

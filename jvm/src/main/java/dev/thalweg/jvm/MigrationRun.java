@@ -1,5 +1,7 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.FeedReader.Entry;
+import dev.thalweg.jvm.internal.FeedReader.Page;
 import dev.thalweg.jvm.internal.SafeLog;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +33,7 @@ final class MigrationRun {
     private final Feed feed;
     private final DocumentOpener documents;
     private final CompletableFuture<MigrationProgress> result;
-    private final Queue<Feed.Entry> handled = new ConcurrentLinkedQueue<>();
+    private final Queue<Entry> handled = new ConcurrentLinkedQueue<>();
     private final Map<String, String> failed = new ConcurrentHashMap<>();
     private final LongAdder changed = new LongAdder();
     private final LongAdder unchanged = new LongAdder();
@@ -68,7 +70,7 @@ final class MigrationRun {
 
     private void pass(ExecutorService workers) throws ExecutionException, InterruptedException {
         try {
-            Feed.Page page = page("");
+            Page page = page("");
             long total = page.backlog();
             while (!result.isDone()) {
                 CountDownLatch left = new CountDownLatch(page.entries().size());
@@ -91,8 +93,8 @@ final class MigrationRun {
     }
 
     /* Waits while another process runs the migration. */
-    private Feed.Page page(String after) throws ExecutionException, InterruptedException {
-        Feed.Page page = poll(after, false);
+    private Page page(String after) throws ExecutionException, InterruptedException {
+        Page page = poll(after, false);
         while (!page.active() && !result.isDone()) {
             Thread.sleep(POLL_MILLIS);
             page = poll(after, false);
@@ -100,15 +102,15 @@ final class MigrationRun {
         return page;
     }
 
-    private Feed.Page poll(String after, boolean release) throws ExecutionException, InterruptedException {
-        List<Feed.Entry> reported = new ArrayList<>();
-        for (Feed.Entry entry = handled.poll(); entry != null; entry = handled.poll()) {
+    private Page poll(String after, boolean release) throws ExecutionException, InterruptedException {
+        List<Entry> reported = new ArrayList<>();
+        for (Entry entry = handled.poll(); entry != null; entry = handled.poll()) {
             reported.add(entry);
         }
-        return feed.poll(reported, after, release, page -> {}).get();
+        return feed.poll(reported, after, release).get();
     }
 
-    private void visit(Feed.Entry entry, CountDownLatch left) {
+    private void visit(Entry entry, CountDownLatch left) {
         try {
             if (result.isDone()) {
                 return;
@@ -121,10 +123,12 @@ final class MigrationRun {
             handled.add(entry);
         } catch (Exception | Error e) {
             Throwable cause = cause(e);
+            ClientSettings settings = documents.settings();
             failed.put(entry.id(), cause instanceof ServiceException ? String.valueOf(cause.getMessage())
                     : cause.toString());
             LOG.log(result.isDone() ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
-                    "The migration " + migration.name() + " failed for the document " + entry.id(), cause);
+                    "The migration " + migration.name() + " failed for the document " + entry.id()
+                            + (settings.addedTenant() ? " of the tenant " + settings.tenantId() : ""), cause);
         } finally {
             visited.increment();
             left.countDown();

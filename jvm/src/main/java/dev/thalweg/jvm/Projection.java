@@ -56,7 +56,8 @@ public final class Projection<T> {
         /**
          * Handles a state, and may block. It can get the same state again. Up to four documents are handled at the same
          * time, on different threads, but calls for one document follow each other. A call that has taken ten seconds
-         * no longer counts among the four; see also {@link Projection#withTimeLimit}.
+         * no longer counts among the four; see also {@link Projection#withTimeLimit}. Up to four further calls are
+         * made for tenants that have none running.
          *
          * @throws Exception to be called again for this document, after a delay that grows up to five minutes
          */
@@ -69,6 +70,9 @@ public final class Projection<T> {
      * @param <T> the data types in it
      */
     public sealed interface State<T> permits ProjectedState {
+        /** Returns the id of the document's tenant. Documents of different tenants can have the same id. */
+        String tenantId();
+
         /** Returns the id of the document. */
         String documentId();
 

@@ -1,5 +1,7 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.jvm.internal.FeedReader.DocumentId;
+import dev.thalweg.jvm.internal.FeedReader.Entry;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,60 +33,64 @@ final class ProjectionFailures {
     /** The failures with one cause that have not been logged since a time of the clock. */
     private record Repetitions(long since, long count, String last) {}
 
+    /** The failures since the last call that has returned, and the time of the last repetition. */
+    private record Streak(long failures, long lastRepetition) {}
+
     private final String name;
     private final LongSupplier clock;
     private final Log log;
-    private final Map<String, Retry> retries = new HashMap<>();
+    private final Map<DocumentId, Retry> retries = new HashMap<>();
     /* By the class of the root cause and the place where it was thrown. Its message often names the document. */
     private final Map<String, Repetitions> causes = new HashMap<>();
-    private long failuresInARow;
-    private long lastRepetition;
+    /* By tenant, because each may have a destination of its own. */
+    private final Map<String, Streak> streaks = new HashMap<>();
 
     /** @param clock returns nanoseconds */
     ProjectionFailures(String name, LongSupplier clock, Log log) {
         this.name = name;
         this.clock = clock;
         this.log = log;
-        lastRepetition = clock.getAsLong();
     }
 
     /** Returns whether the call for an entry may be made now. The caller must make it then. */
-    synchronized boolean admit(Feed.Entry entry) {
-        Retry retry = retries.get(entry.id());
+    synchronized boolean admit(Entry entry) {
+        Retry retry = retries.get(entry.key());
         // A new edit may have corrected what the handler could not read.
         if (retry == null || retry.mark() != entry.mark()) {
             return true;
         }
         long now = clock.getAsLong();
-        if (now - retry.due() < 0
-                || failuresInARow >= OUTAGE_FAILURES && now - lastRepetition < OUTAGE_INTERVAL_NANOS) {
+        Streak streak = streaks.get(entry.key().tenant());
+        if (now - retry.due() < 0 || streak != null && streak.failures() >= OUTAGE_FAILURES
+                && now - streak.lastRepetition() < OUTAGE_INTERVAL_NANOS) {
             return false;
         }
-        lastRepetition = now;
+        streaks.computeIfPresent(entry.key().tenant(), (tenant, last) -> new Streak(last.failures(), now));
         return true;
     }
 
     /** Notes that a handler has returned for a document. */
-    synchronized void succeeded(String documentId) {
-        failuresInARow = 0;
-        retries.remove(documentId);
+    synchronized void succeeded(DocumentId document) {
+        streaks.remove(document.tenant());
+        retries.remove(document);
     }
 
     /** Notes that a document needs no repetition, which says nothing about the destination. */
-    synchronized void forget(String documentId) {
-        retries.remove(documentId);
+    synchronized void forget(DocumentId document) {
+        retries.remove(document);
     }
 
     synchronized void forgetAll() {
         retries.clear();
     }
 
-    synchronized void failed(Feed.Entry entry, Throwable failure) {
+    synchronized void failed(Entry entry, Throwable failure) {
         long now = clock.getAsLong();
-        Retry last = retries.get(entry.id());
+        Retry last = retries.get(entry.key());
         long delay = last == null ? FIRST_RETRY_MILLIS : Math.min(LAST_RETRY_MILLIS, 2 * last.delayMillis());
-        retries.put(entry.id(), new Retry(entry.mark(), delay, now + TimeUnit.MILLISECONDS.toNanos(delay)));
-        failuresInARow++;
+        retries.put(entry.key(), new Retry(entry.mark(), delay, now + TimeUnit.MILLISECONDS.toNanos(delay)));
+        streaks.merge(entry.key().tenant(), new Streak(1, now),
+                (earlier, first) -> new Streak(earlier.failures() + 1, earlier.lastRepetition()));
 
         Throwable root = failure;
         for (int depth = 0; depth < MAX_DEPTH && root.getCause() != null; depth++) {
@@ -95,10 +101,10 @@ final class ProjectionFailures {
         Repetitions known = causes.get(cause);
         if (known == null) {
             causes.put(cause, new Repetitions(now, 0, ""));
-            log.warn("The projection " + name + " failed for the document " + entry.id() + ", and is called again in "
+            log.warn("The projection " + name + " failed for the document " + entry.key() + ", and is called again in "
                     + delay + " ms", failure);
         } else {
-            causes.put(cause, new Repetitions(known.since(), known.count() + 1, entry.id() + ": " + root));
+            causes.put(cause, new Repetitions(known.since(), known.count() + 1, entry.key() + ": " + root));
         }
     }
 
@@ -121,6 +127,6 @@ final class ProjectionFailures {
     /** Returns the ids of the documents whose calls have failed three times in a row, in alphabetical order. */
     synchronized List<String> failing() {
         return retries.entrySet().stream().filter(retry -> retry.getValue().delayMillis() >= FAILING_DELAY_MILLIS)
-                .map(Map.Entry::getKey).sorted().toList();
+                .map(retry -> retry.getKey().toString()).sorted().toList();
     }
 }

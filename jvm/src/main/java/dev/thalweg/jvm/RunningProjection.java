@@ -1,9 +1,12 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.jvm.Feed.Entry;
-import dev.thalweg.jvm.Feed.Page;
+import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.EditFollower;
+import dev.thalweg.jvm.internal.FeedReader;
+import dev.thalweg.jvm.internal.FeedReader.DocumentId;
+import dev.thalweg.jvm.internal.FeedReader.Entry;
+import dev.thalweg.jvm.internal.FeedReader.Page;
 import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.internal.ObservedCall;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -34,8 +37,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RunningProjection implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(Projection.class);
-    /* No further page is started while so many documents wait for a worker. */
+    /* No further page is started while so many documents of its tenant, or of all, wait for a worker. */
     private static final int MAX_BUSY = 500;
+    private static final int MAX_BUSY_OF_ALL = 20_000;
     private static final long MIN_POLL_MILLIS = 25;
     private static final long MAX_POLL_MILLIS = 250;
     /* Between polls while another process is active, or the service cannot be reached. */
@@ -51,7 +55,9 @@ public final class RunningProjection implements AutoCloseable {
     private final DocumentManager manager;
     private final DocumentOpener documents;
     private final LongSupplier clock;
-    private final Feed feed;
+    private final FeedReader feed;
+    /* Null if it covers only the tenant of its client. */
+    private final @Nullable AllTenants tenants;
     /* Only for a projection with an EditFollower. */
     private final KeptStates replicas;
     private final Thread poller;
@@ -59,11 +65,11 @@ public final class RunningProjection implements AutoCloseable {
     private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
     private final CountDownLatch closed = new CountDownLatch(1);
     /* From when a document is given to the workers until the service knows the result. */
-    private final Set<String> busy = ConcurrentHashMap.newKeySet();
+    private final Set<DocumentId> busy = ConcurrentHashMap.newKeySet();
     private final Queue<Entry> handled = new ConcurrentLinkedQueue<>();
     private final ProjectionFailures retries;
     /* For the documents whose edits are partly delivered, the keys of the calls that have returned. */
-    private final Map<String, Set<String>> delivered = new ConcurrentHashMap<>();
+    private final Map<DocumentId, Set<String>> delivered = new ConcurrentHashMap<>();
     private final LongAdder failures = new LongAdder();
     private volatile long activeUntil;
     private volatile long backlog = -1;
@@ -86,9 +92,13 @@ public final class RunningProjection implements AutoCloseable {
         retries = new ProjectionFailures(projection.name(), clock,
                 (message, failure) -> LOG.log(System.Logger.Level.WARNING, message, failure));
         replicas = new KeptStates(manager.platform().platform().timers());
-        feed = new Feed(manager, projection.name(), projection.pause().toMillis());
+        tenants = manager.settings().allTenants();
+        int pause = (int) projection.pause().toMillis();
+        feed = tenants == null ? new Feed(manager, projection.name(), pause)
+                : tenants.reader(projection.name(), pause, tenant -> busy.size() < MAX_BUSY_OF_ALL && hasRoom(tenant));
         String name = "thalweg-projection-" + projection.name();
-        workers = new ProjectionCalls(projection.name(), projection.timeLimit(), task -> thread(name, task));
+        workers = new ProjectionCalls(projection.name(), projection.timeLimit(), tenants != null,
+                task -> thread(name, task));
         poller = thread(name + "-feed", () -> {
             try {
                 follow();
@@ -161,9 +171,9 @@ public final class RunningProjection implements AutoCloseable {
     /**
      * Polls the feed once, and returns the milliseconds until the next poll. Blocks.
      *
-     * @param calls runs the call for the document with an id
+     * @param calls runs the call for a document
      */
-    long readPage(BiConsumer<String, Runnable> calls) throws InterruptedException {
+    long readPage(BiConsumer<DocumentId, Runnable> calls) throws InterruptedException {
         try {
             long started = clock.getAsLong();
             Page page = await(poll(cursor, false), true);
@@ -176,8 +186,10 @@ public final class RunningProjection implements AutoCloseable {
                 cursor = "";
                 return STANDBY_MILLIS;
             }
-            if (busy.size() < MAX_BUSY) {
-                page.entries().forEach(entry -> schedule(entry, calls));
+            boolean room = hasRoom(DocumentId.OWN);
+            page.entries().stream().filter(entry -> room || !entry.key().isOwn())
+                    .forEach(entry -> schedule(entry, calls));
+            if (room) {
                 cursor = page.next() == null ? "" : page.next();
             }
             return Math.clamp(projection.pause().toMillis() / 4, MIN_POLL_MILLIS, MAX_POLL_MILLIS);
@@ -193,16 +205,21 @@ public final class RunningProjection implements AutoCloseable {
         }
     }
 
+    private boolean hasRoom(String tenant) {
+        return busy.stream().filter(key -> key.tenant().equals(tenant)).count() < MAX_BUSY;
+    }
+
     /* What was handled is forgotten only when the service has stored it. */
     private CompletableFuture<Page> poll(String after, boolean release) {
         List<Entry> reported = List.copyOf(handled);
-        return feed.poll(reported, after, release, page -> {
+        return feed.poll(reported, after, release).thenApply(page -> {
             for (Entry entry : reported) {
                 if (handled.remove(entry)) {
-                    busy.remove(entry.id());
+                    busy.remove(entry.key());
                 }
             }
             backlog = page.backlog() >= 0 ? page.backlog() : Math.max(0, backlog - reported.size());
+            return page;
         });
     }
 
@@ -224,48 +241,56 @@ public final class RunningProjection implements AutoCloseable {
         return closed.getCount() == 0;
     }
 
-    private void schedule(Entry entry, BiConsumer<String, Runnable> calls) {
-        if (!busy.contains(entry.id()) && retries.admit(entry)) {
-            busy.add(entry.id());
-            calls.accept(entry.id(), () -> attempt(entry));
+    private void schedule(Entry entry, BiConsumer<DocumentId, Runnable> calls) {
+        if (!busy.contains(entry.key()) && retries.admit(entry)) {
+            busy.add(entry.key());
+            calls.accept(entry.key(), () -> attempt(entry));
         }
     }
 
     private void attempt(Entry entry) {
         if (isClosed() || clock.getAsLong() - activeUntil >= 0) {
-            busy.remove(entry.id());
+            busy.remove(entry.key());
             return;
         }
         try {
-            Entry done = projection.includes(entry.id()) ? project(projection, entry) : entry;
-            retries.forget(entry.id());
+            Entry done = projection.includes(entry.id()) ? project(entry) : entry;
+            retries.forget(entry.key());
             if (done == null) {
                 // The feed lists it again, and it then waits behind the other documents.
-                busy.remove(entry.id());
+                busy.remove(entry.key());
             } else {
-                delivered.remove(entry.id());
+                delivered.remove(entry.key());
                 handled.add(done);
             }
         } catch (Exception | Error e) {
             retries.failed(entry, e instanceof ExecutionException && e.getCause() != null ? e.getCause() : e);
-            busy.remove(entry.id());
+            busy.remove(entry.key());
             failures.increment();
         }
     }
 
-    /*
-     * Returns the position to store, or null if only a portion has been delivered. The state is read last, so it has at
-     * least the edits up to that position.
-     */
-    private <T> @Nullable Entry project(Projection<T> typed, Entry entry) throws Exception {
+    /* Returns the position to store, or null if the document needs another turn. */
+    private @Nullable Entry project(Entry entry) throws Exception {
+        if (tenants == null || entry.key().isOwn()) {
+            return project(projection, entry, manager, documents, replicas);
+        }
+        ThalwegClient client = tenants.client(entry.key().tenant());
+        if (client == null) {
+            return tenants.exists(entry.key().tenant(), entry.id()) ? null : deleted(projection, entry);
+        }
+        return project(projection, entry, client.manager, client.documents, client.documents.states());
+    }
+
+    /* The state is read last, so it has at least the edits up to the position. */
+    private <T> @Nullable Entry project(Projection<T> typed, Entry entry, DocumentManager requests,
+            DocumentOpener opener, KeptStates kept) throws Exception {
+        DocumentId key = entry.key();
         String id = entry.id();
-        JsonObject edits = await(manager.ofTenant(ManagementRequest.EDITS, id, JsonObject.builder()
+        JsonObject edits = await(requests.ofTenant(ManagementRequest.EDITS, id, JsonObject.builder()
                 .put("created", entry.created()).put("from", entry.sequenceNumber()).build(), json -> json), true);
         if (!edits.optionalBool("exists", true)) {
-            if (typed.follower() == null) {
-                call(id, "", () -> typed.handler().project(new ProjectedState<>(id, 0, Set.of(), null)));
-            }
-            return new Entry(id, entry.mark(), 0, 0);
+            return deleted(typed, entry);
         }
         double created = edits.number("created");
         int head = edits.integer("sequenceNumber", 0, Integer.MAX_VALUE);
@@ -273,34 +298,47 @@ public final class RunningProjection implements AutoCloseable {
         EditFollower follower = typed.follower();
         if (edited && follower != null) {
             int from = entry.created() == created && entry.sequenceNumber() <= head ? entry.sequenceNumber() : 0;
-            if (!new EditReplay(manager.platform(), manager.settings(), replicas, name(), follower, id)
-                    .follow(created, from, head, new Portion(id))) {
+            if (!new EditReplay(requests.platform(), requests.settings(), kept, name(), follower, id)
+                    .follow(created, from, head, new Portion(key))) {
                 return null;
             }
         } else if (edited) {
             Set<String> users = Collections.unmodifiableSet(new TreeSet<>(edits.array("users").strings()));
-            try (BorrowedState<T> document = await(documents.borrow(id, typed.type(), name()), true)) {
-                call(id, ObservedCall.onlyUser(users), () -> typed.handler()
-                        .project(new ProjectedState<>(id, document.sequenceNumber(), users, document)));
+            try (BorrowedState<T> document = await(opener.borrow(id, typed.type(), name()), true)) {
+                call(key, ObservedCall.onlyUser(users), () -> typed.handler()
+                        .project(new ProjectedState<>(tenantId(key), id, document.sequenceNumber(), users, document)));
             }
         }
-        return new Entry(id, entry.mark(), created, head);
+        return new Entry(key, entry.mark(), created, head);
     }
 
-    private void call(String documentId, String userId, ObservedCall.Code<Exception> handler) throws Exception {
-        new ObservedCall("projection", name(), manager.settings().tenantId(), documentId, userId)
+    private <T> Entry deleted(Projection<T> typed, Entry entry) throws Exception {
+        DocumentId key = entry.key();
+        if (typed.follower() == null) {
+            call(key, "",
+                    () -> typed.handler().project(new ProjectedState<>(tenantId(key), key.id(), 0, Set.of(), null)));
+        }
+        return new Entry(key, entry.mark(), 0, 0);
+    }
+
+    private String tenantId(DocumentId document) {
+        return document.isOwn() ? manager.settings().tenantId() : document.tenant();
+    }
+
+    private void call(DocumentId document, String userId, ObservedCall.Code<Exception> handler) throws Exception {
+        new ObservedCall("projection", name(), tenantId(document), document.id(), userId)
                 .run(projection.observers(), handler);
-        retries.succeeded(documentId);
+        retries.succeeded(document);
     }
 
     /** It lasts a second from its first call, or as long as it took to get there, so that loading never dominates. */
     private final class Portion implements EditFollower.Portion {
-        private final String documentId;
+        private final DocumentId document;
         private final long started = clock.getAsLong();
         private @Nullable Long end;
 
-        Portion(String documentId) {
-            this.documentId = documentId;
+        Portion(DocumentId document) {
+            this.document = document;
         }
 
         /* The next process would repeat the events of an incomplete delivery, so one that stops tries to complete it. */
@@ -311,7 +349,7 @@ public final class RunningProjection implements AutoCloseable {
 
         @Override
         public void callOnce(String key, String userId, ObservedCall.Code<Exception> handler) throws Exception {
-            Set<String> keys = delivered.computeIfAbsent(documentId, id -> new HashSet<>());
+            Set<String> keys = delivered.computeIfAbsent(document, id -> new HashSet<>());
             if (keys.contains(key)) {
                 return;
             }
@@ -319,7 +357,7 @@ public final class RunningProjection implements AutoCloseable {
                 long now = clock.getAsLong();
                 end = now + Math.max(PORTION_NANOS, now - started);
             }
-            call(documentId, userId, handler);
+            call(document, userId, handler);
             keys.add(key);
         }
     }

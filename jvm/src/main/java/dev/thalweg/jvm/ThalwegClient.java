@@ -18,6 +18,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.SharesThreads;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
@@ -59,8 +60,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ThalwegClient extends ContainerClient implements AutoCloseable {
-    private final DocumentOpener documents;
-    private final DocumentManager manager;
+    final DocumentOpener documents;
+    final DocumentManager manager;
     private final Map<String, RunningProjection> projections = new ConcurrentHashMap<>();
 
     ThalwegClient(JvmPlatform machine, ClientSettings settings) {
@@ -69,8 +70,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
         manager = new DocumentManager(machine, settings);
     }
 
-    private static ThalwegClient start(Function<Platform, ClientSettings> configuration) {
-        JvmPlatform machine = new JvmPlatform();
+    private static ThalwegClient start(JvmPlatform machine, Function<Platform, ClientSettings> configuration) {
         try {
             return new ThalwegClient(machine,
                     configuration.apply(machine.platform()).deliveringTokensOn(machine.executor()));
@@ -82,7 +82,8 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
 
     private static ThalwegClient start(ServiceEndpoint endpoint, TokenProvider tokens, ChannelTypes types,
             Client client, @Nullable SummaryPolicy summaries) {
-        return start(platform -> new ClientSettings(endpoint, tokens, types, client, summaries, null));
+        return start(new JvmPlatform(),
+                platform -> new ClientSettings(endpoint, tokens, types, client, summaries, null));
     }
 
     /** Starts a service for tests, which has any number of clients and uses no server, socket or file. */
@@ -111,8 +112,9 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @param service returns the service for the environment of this client, on whose thread it runs; called once
      */
     public static ThalwegClient at(Function<? super Platform, ? extends ServiceFactory> service) {
-        return start(platform -> ClientSettings.of(service.apply(platform), allTypes(), ContainerServices.WRITER,
-                FallbackSummaries.DEFAULT));
+        return start(service instanceof SharesThreads ? JvmPlatform.onVirtualThread() : new JvmPlatform(),
+                platform -> ClientSettings.of(service.apply(platform), allTypes(), ContainerServices.WRITER,
+                        FallbackSummaries.DEFAULT));
     }
 
     static ChannelTypes allTypes() {
@@ -385,8 +387,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      *         fails with a {@link ServiceException} if the documents cannot be listed. Cancel it to stop
      */
     public CompletableFuture<MigrationProgress> migrate(Migration<?> migration) {
-        machine.requireOpen();
-        return new MigrationRun(migration, manager, documents, machine.future()).start();
+        return manager.migrate(migration, documents);
     }
 
     /**
@@ -405,8 +406,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @return whether the service had it
      */
     public CompletableFuture<Boolean> deleteProjection(String name) {
-        return manager.ofTenant(ManagementRequest.DELETE_FEED, name, JsonObject.EMPTY,
-                result -> result.optionalBool("deleted", false));
+        return manager.deleteFeed(name);
     }
 
     /**

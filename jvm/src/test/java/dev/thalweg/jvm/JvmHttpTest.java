@@ -38,7 +38,8 @@ class JvmHttpTest {
     private static final int STALL_MILLIS = 500;
 
     private final EventLoop loop = new EventLoop("http");
-    private final JvmHttp http = new JvmHttp(HttpClient.newHttpClient(), loop, STALL_MILLIS);
+    private final HttpClient client = HttpClient.newHttpClient();
+    private final JvmHttp http = new JvmHttp(() -> client, loop, STALL_MILLIS);
     private final CountDownLatch end = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newCachedThreadPool();
     private HttpServer server;

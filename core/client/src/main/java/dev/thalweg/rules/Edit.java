@@ -13,6 +13,11 @@ import org.jspecify.annotations.Nullable;
  * @param <T> the objects of the document
  */
 public interface Edit<T> {
+    /** Returns the id of the document's tenant. It is empty in the in-memory service, which has no tenants. */
+    default String tenantId() {
+        return "";
+    }
+
     /** Returns the id of the document. */
     String documentId();
 

@@ -34,8 +34,7 @@ final class DocumentReviews implements EditFollower.Document {
 
     private record Pending(Origin origin, Event event, Runnable delivered) {}
 
-    private final String documentId;
-    private final Instant created;
+    private final EditFollower.Source source;
     private final String part;
     private final List<ReviewEvents.Registration> handlers;
     /* Whether the application follows changes, and so must hear again of what comes back. */
@@ -55,16 +54,15 @@ final class DocumentReviews implements EditFollower.Document {
     private @Nullable StoredEdit edit;
     private boolean counts;
 
-    DocumentReviews(String documentId, Instant created, String part, Container container,
+    DocumentReviews(EditFollower.Source source, String part, Container container,
             List<ReviewEvents.Registration> handlers, KnownMentions.InDocument mentions) {
-        this.documentId = documentId;
-        this.created = created;
+        this.source = source;
         this.part = part;
         this.handlers = handlers;
         this.mentions = mentions;
         corrects = handlers.stream().anyMatch(ReviewEvents.Registration::corrects);
         threads = new ThreadReviews(this, container, part);
-        texts = new TextReviews(this, container, created, mentions);
+        texts = new TextReviews(this, container, source.created(), mentions);
     }
 
     /** Reads the present content. What has a time from {@code missed} on is reported, because its edit is gone. */
@@ -108,9 +106,9 @@ final class DocumentReviews implements EditFollower.Document {
             return;
         }
         if (edit != null && counts) {
-            pending.put(id, new Pending(new Origin(id, documentId, edit.user(), edit.time()), event, delivered));
+            pending.put(id, new Pending(new Origin(id, source, edit.user(), edit.time()), event, delivered));
         } else if (edit == null && stored != null && !stored.isBefore(missedSince)) {
-            pending.put(id, new Pending(new Origin(id, documentId, UNKNOWN, stored), event, delivered));
+            pending.put(id, new Pending(new Origin(id, source, UNKNOWN, stored), event, delivered));
         } else {
             known.add(id);
         }
@@ -143,7 +141,9 @@ final class DocumentReviews implements EditFollower.Document {
     }
 
     private String id(List<String> subject) {
-        return UUID.nameUUIDFromBytes((JsonArray.ofStrings(subject).toJson() + documentId)
+        // The first tenant keeps the ids that it had before the application added others.
+        String tenant = source.addedTenant() ? source.tenantId() + "/" : "";
+        return UUID.nameUUIDFromBytes((tenant + JsonArray.ofStrings(subject).toJson() + source.documentId())
                 .getBytes(StandardCharsets.UTF_8)).toString();
     }
 
@@ -151,7 +151,7 @@ final class DocumentReviews implements EditFollower.Document {
     public void prepare(EditFollower.FirstState first) throws Exception {
         // After a gap, the state at the start is the oldest one.
         if (!pending.isEmpty() && original == null && missedSince.equals(Instant.MAX)) {
-            DocumentReviews earlier = new DocumentReviews(documentId, created, part, first.load(), List.of(), mentions);
+            DocumentReviews earlier = new DocumentReviews(source, part, first.load(), List.of(), mentions);
             earlier.start(Instant.MAX);
             original = earlier.known;
         }

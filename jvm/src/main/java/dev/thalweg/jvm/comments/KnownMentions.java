@@ -1,8 +1,8 @@
 package dev.thalweg.jvm.comments;
 
 import dev.thalweg.json.JsonArray;
+import dev.thalweg.jvm.internal.EditFollower;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -25,8 +25,8 @@ final class KnownMentions {
     private final LinkedHashMap<UUID, List<Integer>> points = new LinkedHashMap<>(16, 0.75f, true);
 
     /** Returns what is known of a document at a point. Its later edits are about to be read, perhaps not for the first time. */
-    InDocument at(String documentId, Instant created, int point) {
-        return new InDocument(created + " " + documentId, point);
+    InDocument at(EditFollower.Source source, int point) {
+        return new InDocument(source.created() + " " + source.tenantId() + "/" + source.documentId(), point);
     }
 
     /** The mentions of one replica. */

@@ -2,6 +2,7 @@ package dev.thalweg.jvm.comments;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.internal.EditFollower;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /** Something that {@link ReviewEvents} reports. Immutable. Its threads and comments are as they were at its delivery. */
 public abstract class ReviewEvent {
     /** What all events have. */
-    record Origin(String id, String documentId, Author user, Instant time) {}
+    record Origin(String id, EditFollower.Source source, Author user, Instant time) {}
 
     private final Origin origin;
 
@@ -22,9 +23,14 @@ public abstract class ReviewEvent {
         return origin.id();
     }
 
+    /** Returns the id of the document's tenant. */
+    public final String tenantId() {
+        return origin.source().tenantId();
+    }
+
     /** Returns the id of the document. */
     public final String documentId() {
-        return origin.documentId();
+        return origin.source().documentId();
     }
 
     /**

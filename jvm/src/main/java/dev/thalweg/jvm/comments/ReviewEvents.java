@@ -149,10 +149,10 @@ public final class ReviewEvents {
             }
 
             @Override
-            public Document start(String documentId, Instant created, Container container, int point, boolean gap) {
-                DocumentReviews reviews = new DocumentReviews(documentId, created, part, container, handlers,
-                        mentions.at(documentId, created, point));
-                reviews.start(!gap ? Instant.MAX : since.isAfter(created) ? since : created);
+            public Document start(Source source, Container container, int point, boolean gap) {
+                DocumentReviews reviews = new DocumentReviews(source, part, container, handlers,
+                        mentions.at(source, point));
+                reviews.start(!gap ? Instant.MAX : since.isAfter(source.created()) ? since : source.created());
                 return reviews;
             }
         });

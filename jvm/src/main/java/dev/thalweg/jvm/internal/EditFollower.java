@@ -6,6 +6,13 @@ import java.time.Instant;
 
 /** The handler of a projection that needs each edit of a document, not only its latest state. */
 public interface EditFollower {
+    /**
+     * The document that is followed.
+     *
+     * @param addedTenant see {@link LocalFirstService#addedTenant}
+     */
+    record Source(String tenantId, boolean addedTenant, String documentId, Instant created) {}
+
     /** Returns the time before which edits do not count. */
     Instant since();
 
@@ -15,11 +22,10 @@ public interface EditFollower {
     /**
      * Starts to follow a document from the present state of a container.
      *
-     * @param created when the document was created
-     * @param point   the sequence number of that state
-     * @param gap     whether edits before this state were deleted before they were followed
+     * @param point the sequence number of that state
+     * @param gap   whether edits before this state were deleted before they were followed
      */
-    Document start(String documentId, Instant created, Container container, int point, boolean gap);
+    Document start(Source source, Container container, int point, boolean gap);
 
     /** Loads the state of a document before the first edit that counts, or else the oldest one. Blocks. */
     @FunctionalInterface

@@ -38,6 +38,16 @@ public interface LocalFirstService extends ServiceFactory {
         return "";
     }
 
+    /** Returns whether the application has added the tenant to the first one of its embedded service. */
+    default boolean addedTenant() {
+        return false;
+    }
+
+    /** Returns the tenants that the projections and migrations of the client cover, or null for only its own. */
+    default @Nullable AllTenants allTenants() {
+        return null;
+    }
+
     /** Returns whether the client joins a service document only with its first edit. */
     default boolean joinsOnEdit() {
         return false;

@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.server.storage.internal.FairScan;
 import dev.thalweg.server.storage.internal.Feeds;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -8,6 +9,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The feeds of a {@link MemoryStore}, which are guarded by its lock. */
 final class MemoryFeeds implements Feeds {
@@ -20,12 +23,17 @@ final class MemoryFeeds implements Feeds {
         long mark = 1;
         String consumer = "";
         long leased;
+        /* Its extension to all tenants. */
+        @Nullable
+        Feed others;
     }
 
     private final Object lock;
     private final Set<DocumentKey> documents;
     /* By tenant and name. */
     private final Map<String, Map<String, Feed>> feeds = new HashMap<>();
+    /* The feeds that have an extension, with their tenants. */
+    private final Map<Feed, String> extended = new HashMap<>();
 
     /** @param documents a view of those that exist */
     MemoryFeeds(Object lock, Set<DocumentKey> documents) {
@@ -37,43 +45,97 @@ final class MemoryFeeds implements Feeds {
     void changed(DocumentKey document) {
         feeds.getOrDefault(document.tenantId(), Map.of()).values()
                 .forEach(feed -> feed.changed.add(document.documentId()));
+        extended.forEach((feed, first) -> {
+            if (feed.others != null && isOther(document, first)) {
+                feed.others.changed.add(qualified(document));
+            }
+        });
+    }
+
+    private static boolean isOther(DocumentKey document, String first) {
+        return !document.tenantId().equals(first) && !document.tenantId().contains("/");
+    }
+
+    private static String qualified(DocumentKey document) {
+        return Feeds.qualified(document.tenantId(), document.documentId());
     }
 
     @Override
     public Page poll(Poll poll) {
         synchronized (lock) {
-            Feed feed = feeds.computeIfAbsent(poll.tenant(), absent -> new HashMap<>()).computeIfAbsent(poll.name(),
-                    absent -> start(poll.tenant()));
+            Feed feed = feed(poll);
             boolean own = feed.consumer.equals(poll.consumer());
-            for (Entry entry : poll.handled()) {
-                if (!own) {
-                    feed.handled.put(entry.id(), new Entry(entry.id(), 0, (double) -poll.now(), 0));
-                    feed.changed.add(entry.id());
-                    continue;
-                }
-                feed.pending.computeIfPresent(entry.id(),
-                        (id, last) -> last.mark() == entry.mark() ? null : new Pending(last.mark(), poll.now()));
-                if (documents.contains(new DocumentKey(poll.tenant(), entry.id()))) {
-                    feed.handled.merge(entry.id(), entry, (old, added) -> -old.created() > added.mark() ? old : added);
-                } else {
-                    feed.handled.remove(entry.id());
-                }
-            }
+            report(feed, own, poll);
             boolean active = !poll.release() && (own || feed.leased <= poll.now());
             if (own || active) {
                 feed.consumer = poll.consumer();
                 feed.leased = active ? poll.now() + LEASE_MILLIS : 0;
             }
             mark(feed, poll.now());
-            return new Page(active, active ? due(feed, poll) : List.of(),
+            return new Page(active, active ? due(feed, poll, poll.after(), PAGE) : List.of(),
                     poll.after().isEmpty() ? feed.pending.size() : -1);
         }
     }
 
-    private Feed start(String tenant) {
+    @Override
+    public Pages pollAll(Poll poll, List<Entry> handled, FairScan scan) {
+        synchronized (lock) {
+            Feed feed = feed(poll);
+            if (feed.others == null) {
+                feed.others = start(
+                        documents.stream().filter(key -> isOther(key, poll.tenant())).map(MemoryFeeds::qualified));
+                extended.put(feed, poll.tenant());
+            }
+            Feed others = feed.others;
+            report(others, feed.consumer.equals(poll.consumer()), poll.ofOthers(handled));
+            mark(others, poll.now());
+            Page first = poll(poll);
+            List<Entry> due = first.active() ? scan.read((after, limit) -> due(others, poll, after, limit)) : List.of();
+            return new Pages(first, new Page(first.active(), due, others.pending.size()));
+        }
+    }
+
+    @Override
+    public boolean isPending(String tenant, long now) {
+        synchronized (lock) {
+            for (Feed feed : extended.keySet()) {
+                if (feed.others != null && feed.leased > now - LEASE_MILLIS) {
+                    mark(feed.others, now);
+                    if (!feed.others.pending.subMap(Feeds.qualified(tenant, ""), Feeds.endOf(tenant)).isEmpty()) {
+                        return true;
+                    }
+                }
+            }
+            return false;
+        }
+    }
+
+    private void report(Feed feed, boolean own, Poll poll) {
+        for (Entry entry : poll.handled()) {
+            if (!own) {
+                feed.handled.put(entry.id(), new Entry(entry.id(), 0, (double) -poll.now(), 0));
+                feed.changed.add(entry.id());
+                continue;
+            }
+            feed.pending.computeIfPresent(entry.id(),
+                    (id, last) -> last.mark() == entry.mark() ? null : new Pending(last.mark(), poll.now()));
+            if (documents.contains(Feeds.document(poll.tenant(), entry.id()))) {
+                feed.handled.merge(entry.id(), entry, (old, added) -> -old.created() > added.mark() ? old : added);
+            } else {
+                feed.handled.remove(entry.id());
+            }
+        }
+    }
+
+    private Feed feed(Poll poll) {
+        return feeds.computeIfAbsent(poll.tenant(), absent -> new HashMap<>()).computeIfAbsent(poll.name(),
+                absent -> start(documents.stream().filter(key -> key.tenantId().equals(poll.tenant()))
+                        .map(DocumentKey::documentId)));
+    }
+
+    private static Feed start(Stream<String> ids) {
         Feed feed = new Feed();
-        documents.stream().filter(key -> key.tenantId().equals(tenant))
-                .forEach(key -> feed.pending.put(key.documentId(), new Pending(1, 0)));
+        ids.forEach(id -> feed.pending.put(id, new Pending(1, 0)));
         return feed;
     }
 
@@ -86,11 +148,11 @@ final class MemoryFeeds implements Feeds {
         }
     }
 
-    private static List<Entry> due(Feed feed, Poll poll) {
-        return feed.pending.tailMap(poll.after(), false).entrySet().stream()
+    private static List<Entry> due(Feed feed, Poll poll, String after, int limit) {
+        return feed.pending.tailMap(after, false).entrySet().stream()
                 .filter(each -> each.getValue().mark() <= poll.dueMark()
                         || each.getValue().since() <= poll.now() - MAX_WAIT_MILLIS)
-                .limit(PAGE).map(each -> {
+                .limit(limit).map(each -> {
                     Entry last = feed.handled.getOrDefault(each.getKey(), new Entry("", 0, 0, 0));
                     return new Entry(each.getKey(), each.getValue().mark(), last.created(), last.position());
                 }).toList();
@@ -100,7 +162,16 @@ final class MemoryFeeds implements Feeds {
     public boolean delete(String tenant, String name) {
         synchronized (lock) {
             Map<String, Feed> named = feeds.get(tenant);
-            return named != null && named.remove(name) != null;
+            Feed removed = named == null ? null : named.remove(name);
+            extended.remove(removed);
+            return removed != null;
+        }
+    }
+
+    @Override
+    public void deleteAll(String tenant) {
+        synchronized (lock) {
+            feeds.remove(tenant);
         }
     }
 }

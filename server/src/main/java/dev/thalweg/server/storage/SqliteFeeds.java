@@ -39,14 +39,14 @@ final class SqliteFeeds extends SqlFeeds {
             CREATE TRIGGER IF NOT EXISTS feed_edited AFTER INSERT ON op
             WHEN NOT new.quorum AND EXISTS (SELECT 1 FROM feed) BEGIN
                 INSERT OR IGNORE INTO changed_document SELECT tenant, id FROM document
-                WHERE key = new.document AND EXISTS (SELECT 1 FROM feed WHERE feed.tenant = document.tenant);
+                WHERE key = new.document AND EXISTS (SELECT 1 FROM feed WHERE feed.tenant IN (document.tenant, ''));
             END""", """
             CREATE TRIGGER IF NOT EXISTS feed_created AFTER INSERT ON document
-            WHEN EXISTS (SELECT 1 FROM feed WHERE tenant = new.tenant) BEGIN
+            WHEN EXISTS (SELECT 1 FROM feed WHERE tenant IN (new.tenant, '')) BEGIN
                 INSERT OR IGNORE INTO changed_document VALUES (new.tenant, new.id);
             END""", """
             CREATE TRIGGER IF NOT EXISTS feed_deleted AFTER DELETE ON document
-            WHEN EXISTS (SELECT 1 FROM feed WHERE tenant = old.tenant) BEGIN
+            WHEN EXISTS (SELECT 1 FROM feed WHERE tenant IN (old.tenant, '')) BEGIN
                 INSERT OR IGNORE INTO changed_document VALUES (old.tenant, old.id);
             END""");
 
@@ -59,6 +59,12 @@ final class SqliteFeeds extends SqlFeeds {
 
     /** Creates the missing tables. Releases without them can still use the database, so its version is the same. */
     static void create(Statement statement) throws SQLException {
+        // The triggers of earlier releases have the same names, and ignore the feeds of all tenants.
+        for (String trigger : list(statement.getConnection(), row -> row.getString(1), """
+                SELECT name FROM sqlite_master WHERE name IN ('feed_edited', 'feed_created', 'feed_deleted')
+                AND sql NOT LIKE '%tenant IN (%'""")) {
+            statement.execute("DROP TRIGGER " + trigger);
+        }
         for (String part : SCHEMA) {
             statement.execute(part);
         }

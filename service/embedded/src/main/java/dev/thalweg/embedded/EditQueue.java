@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Calls one listener on a thread of its own. A document is in the queue at most once, so a slow listener delays nobody
- * and needs no memory per edit.
+ * and needs no memory per edit. Tenants take turns.
  */
 final class EditQueue {
     private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
 
     private final Consumer<? super DocumentEdited> listener;
     private final Thread thread;
-    /* In the order of their first edits. Guarded by this, like the fields below. */
-    private final Map<PendingEdits.Key, PendingEdits> waiting = new LinkedHashMap<>();
+    /* By tenant, and then in the order of their first edits. Guarded by this, like the fields below. */
+    private final LinkedHashMap<String, Map<PendingEdits.Key, PendingEdits>> waiting = new LinkedHashMap<>();
     private boolean calling;
     private boolean stopped;
 
@@ -38,11 +38,11 @@ final class EditQueue {
 
     synchronized void add(DocumentEdited edits) {
         PendingEdits.Key key = PendingEdits.Key.of(edits);
-        PendingEdits earlier = waiting.get(key);
+        PendingEdits earlier = waiting.getOrDefault(key.tenantId(), Map.of()).get(key);
         if (earlier != null) {
             earlier.add(edits);
         } else if (!stopped) {
-            waiting.put(key, new PendingEdits(edits));
+            waiting.computeIfAbsent(key.tenantId(), tenant -> new LinkedHashMap<>()).put(key, new PendingEdits(edits));
             notifyAll();
         }
     }
@@ -73,7 +73,15 @@ final class EditQueue {
             }
         }
         calling = !waiting.isEmpty();
-        return waiting.isEmpty() ? null : waiting.remove(waiting.keySet().iterator().next()).merged();
+        if (!calling) {
+            return null;
+        }
+        Map<PendingEdits.Key, PendingEdits> documents = waiting.pollFirstEntry().getValue();
+        DocumentEdited next = documents.remove(documents.keySet().iterator().next()).merged();
+        if (!documents.isEmpty()) {
+            waiting.put(next.tenantId(), documents);
+        }
+        return next;
     }
 
     /** Waits until all edits are handled, at most until a time of {@link System#nanoTime}. */
@@ -98,7 +106,8 @@ final class EditQueue {
     /** Ends the thread after the current call. Returns the ids of the documents that were waiting. */
     synchronized List<String> stop() {
         finish();
-        List<String> missed = waiting.keySet().stream().map(PendingEdits.Key::documentId).toList();
+        List<String> missed = waiting.values().stream().flatMap(documents -> documents.keySet().stream())
+                .map(PendingEdits.Key::documentId).toList();
         waiting.clear();
         return missed;
     }

@@ -12,17 +12,17 @@ import java.util.List;
 /** A rule with the name that observers and the log get. */
 record NamedRule<T>(String name, EditRule<T> rule) {
     /** Returns a rule that decides in the same way, inside the scopes of some observers. */
-    EditRule<T> observed(String tenant, List<CallObserver> observers) {
+    EditRule<T> observed(List<CallObserver> observers) {
         EditRule<T> observed = EditRule.of(rule.type(), rule::appliesTo,
-                edit -> new ObservedCall(ObservedCall.RULE, name, tenant, edit.documentId(), edit.userId())
-                        .run(observers, () -> check(tenant, edit), () -> Rules.isRejected(edit)));
+                edit -> new ObservedCall(ObservedCall.RULE, name, edit.tenantId(), edit.documentId(), edit.userId())
+                        .run(observers, () -> check(edit), () -> Rules.isRejected(edit)));
         return rule.acceptsUpgrades() ? observed.acceptUpgrades() : observed;
     }
 
-    private void check(String tenant, Edit<T> edit) {
+    private void check(Edit<T> edit) {
         rule.check(edit);
         if (Rules.isRejected(edit)) {
-            RejectionLog.rule(name, new DocumentKey(tenant, edit.documentId()), edit.userId());
+            RejectionLog.rule(name, new DocumentKey(edit.tenantId(), edit.documentId()), edit.userId());
         }
     }
 }

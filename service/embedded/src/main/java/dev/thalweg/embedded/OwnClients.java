@@ -4,8 +4,10 @@ import dev.thalweg.driver.DocumentService;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
+import dev.thalweg.jvm.internal.SharesThreads;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
@@ -17,18 +19,23 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The clients that an embedded service has given to its application. Thread-safe. */
 final class OwnClients implements AutoCloseable {
     private final List<ThalwegClient> clients = new ArrayList<>();
+    /* Their projections use the other clients. */
+    private final List<ThalwegClient> closedFirst = new CopyOnWriteArrayList<>();
     private final Duration closeTime;
     private final Set<Thread> threads = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private int pruneAt = 16;
     private boolean closed;
 
     /** The access of one client. It usually has no store, so edits are lost if closing does not wait for them. */
-    private record Access(String tenantId, LocalFirstService service, Duration closeTime) implements LocalFirstService {
+    private record Access(String tenantId, LocalFirstService service, Duration closeTime, boolean addedTenant,
+            @Nullable AllTenants allTenants) implements LocalFirstService {
         @Override
         public void create(String documentId, SummaryNode.Tree summary, Outcome<String> outcome) {
             service.create(documentId, summary, outcome);
@@ -76,7 +83,24 @@ final class OwnClients implements AutoCloseable {
         this.closeTime = closeTime;
     }
 
-    synchronized ThalwegClient open(String tenantId, Function<Platform, ServiceFactory> access) {
+    ThalwegClient open(String tenantId, Function<Platform, ServiceFactory> access) {
+        return start(tenantId, access, false, null);
+    }
+
+    /** Opens a client of another tenant than the builder's. It needs no platform thread. */
+    ThalwegClient openOfAddedTenant(String tenantId, Function<Platform, ServiceFactory> access) {
+        return start(tenantId, access, true, null);
+    }
+
+    /** Opens a client of the builder's tenant whose projections and migrations cover all tenants. */
+    ThalwegClient openForAll(String tenantId, Function<Platform, ServiceFactory> access, AllTenants tenants) {
+        ThalwegClient client = start(tenantId, access, false, tenants);
+        closedFirst.add(client);
+        return client;
+    }
+
+    private synchronized ThalwegClient start(String tenantId, Function<Platform, ServiceFactory> access, boolean added,
+            @Nullable AllTenants tenants) {
         if (closed) {
             throw new IllegalStateException("the service is closed");
         }
@@ -85,11 +109,12 @@ final class OwnClients implements AutoCloseable {
             clients.removeIf(OwnClients::isClosed);
             pruneAt = Math.max(16, 2 * clients.size());
         }
-        ThalwegClient client = ThalwegClient.at(platform -> {
+        Function<Platform, ServiceFactory> service = platform -> {
             // This is the first task of the client's thread.
             platform.timers().schedule(0, () -> threads.add(Thread.currentThread()));
-            return new Access(tenantId, (LocalFirstService) access.apply(platform), closeTime);
-        });
+            return new Access(tenantId, (LocalFirstService) access.apply(platform), closeTime, added, tenants);
+        };
+        ThalwegClient client = ThalwegClient.at(added ? (SharesThreads) service::apply : service);
         clients.add(client);
         return client;
     }
@@ -110,6 +135,7 @@ final class OwnClients implements AutoCloseable {
 
     @Override
     public void close() {
+        closedFirst.forEach(ThalwegClient::close);
         List<ThalwegClient> open;
         synchronized (this) {
             closed = true;

@@ -41,7 +41,7 @@ final class ServiceStart {
         // The summaries log errors, which the default monitor would repeat.
         // Afterwards, so that a function that returns other settings cannot drop them.
         for (NamedRule<?> rule : builder.rules) {
-            settings = settings.withRule(rule.observed(tenant, calls));
+            settings = settings.withRule(rule.observed(calls));
         }
         settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))
                 .withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? observers

@@ -9,6 +9,7 @@ import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.SqliteStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.FairScan;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.Feeds.Entry;
 import dev.thalweg.server.storage.internal.Feeds.Page;
@@ -17,7 +18,10 @@ import dev.thalweg.service.postgres.PostgresStore;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +33,7 @@ class FeedsTest {
     private ManagedStore store;
     private long now = 1_800_000_000_000L;
     private int head;
+    private final FairScan scan = new FairScan(tenant -> true);
 
     @Test
     void inMemory() throws Exception {
@@ -59,6 +64,8 @@ class FeedsTest {
             waitsForAPauseButNotForever();
             hasOneActiveConsumer();
             forgetsDeletedDocumentsAndHasPages();
+            extendsToAllTenants();
+            listsASmallTenantBehindLargeOnes();
         }
     }
 
@@ -123,6 +130,53 @@ class FeedsTest {
         assertThat(feeds().poll(new Feeds.Poll("acme", "table", "one", List.of(), first.entries().getLast().id(), PAUSE,
                 false, now)).entries()).singleElement()
                 .matches(entry -> entry.id().equals("plan") && entry.created() == 0);
+    }
+
+    private void extendsToAllTenants() throws StoreException {
+        assertThat(others("one", List.of())).extracting(Entry::id).containsExactly("other/secret");
+        DocumentKey added = new DocumentKey("globex", "a/plan");
+        store.write(List.of(create(added), create(new DocumentKey("acme", "new")),
+                create(new DocumentKey("with/slash", "plan"))));
+        // The poll of another feed takes the note of the change.
+        feeds().poll(new Feeds.Poll("globex", "own", "one", List.of(), "", 0, false, now));
+        List<Entry> both = others("one", List.of());
+        assertThat(both).extracting(Entry::id).containsExactly("globex/a/plan", "other/secret");
+        assertThat(others("one", both)).isEmpty();
+        assertThat(others("two", both)).as("another consumer").isEmpty();
+        both = others("one", List.of());
+        assertThat(both).as("after its late report").hasSize(2);
+        assertThat(others("one", both)).isEmpty();
+
+        feeds().deleteAll("globex");
+        assertThat(feeds().delete("globex", "own")).isFalse();
+        store.write(List.of(new StoreWrite.Append(added, List.of(new LoggedMessage(1, false, "{}")), null, null)));
+        assertThat(feeds().isPending("globex", now)).isTrue();
+        assertThat(others("one", others("one", List.of()))).isEmpty();
+        store.delete(added);
+        assertThat(feeds().isPending("globex", now)).isTrue();
+        assertThat(feeds().isPending("glob", now)).isFalse();
+        assertThat(feeds().isPending("globex", now + 3 * Feeds.LEASE_MILLIS)).as("without a consumer").isFalse();
+        assertThat(others("one", others("one", List.of()))).isEmpty();
+        assertThat(feeds().isPending("globex", now)).isFalse();
+
+        assertThat(feeds().delete("acme", "table")).isTrue();
+        assertThat(others("one", List.of())).extracting(Entry::id).containsExactly("other/secret");
+    }
+
+    private void listsASmallTenantBehindLargeOnes() throws StoreException {
+        store.write(IntStream.range(0, 1200).mapToObj(i -> create(new DocumentKey("big" + i % 2, "a" + i))).toList());
+        Set<String> listed = new HashSet<>();
+        for (int polls = 0; polls < 4; polls++) {
+            List<Entry> entries = others("one", List.of());
+            assertThat(entries).extracting(Entry::id).contains("other/secret").hasSizeLessThan(600);
+            entries.forEach(entry -> listed.add(entry.id()));
+        }
+        assertThat(listed).as("although none has been handled").hasSize(1201);
+    }
+
+    private List<Entry> others(String consumer, List<Entry> handled) throws StoreException {
+        return feeds().pollAll(new Feeds.Poll("acme", "table", consumer, List.of(), "", 0, false, now), handled, scan)
+                .others().entries();
     }
 
     private static StoreWrite create(DocumentKey document) {

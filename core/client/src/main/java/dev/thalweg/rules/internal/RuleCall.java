@@ -23,7 +23,8 @@ final class RuleCall<T> implements Edit<T> {
      *
      * @param batch null for a new document
      */
-    record Subject(Replica replica, Replica.@Nullable Batch batch, BatchChanges changes, EditAuthor author) {}
+    record Subject(String tenantId, Replica replica, Replica.@Nullable Batch batch, BatchChanges changes,
+            EditAuthor author) {}
 
     /* The causes of an exception can form a cycle. */
     private static final int MAX_CAUSES = 20;
@@ -81,6 +82,11 @@ final class RuleCall<T> implements Edit<T> {
             }
         }
         return null;
+    }
+
+    @Override
+    public String tenantId() {
+        return subject.tenantId;
     }
 
     @Override

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** The rules of a service. All threads may use it. */
 public final class Rules {
     /** No rules. */
-    public static final Rules NONE = new Rules(List.of());
+    public static final Rules NONE = new Rules(List.of(), "");
     /** The status with which a new document is rejected. Clients would answer 403 with another token. */
     public static final int REJECTED_DOCUMENT = 422;
     /** The release of the type of a rule that belongs to the library, and so is as new as every author. */
@@ -33,8 +33,10 @@ public final class Rules {
     record Typed<T>(EditRule<T> rule, TypeCheck<T> type, DeclaredTypes declared) {}
 
     private final List<Typed<?>> rules;
+    private final String tenantId;
 
-    private Rules(List<Typed<?>> rules) {
+    private Rules(List<Typed<?>> rules, String tenantId) {
+        this.tenantId = tenantId;
         this.rules = rules;
     }
 
@@ -42,7 +44,7 @@ public final class Rules {
     public <T> Rules and(EditRule<T> rule) {
         List<Typed<?>> more = new ArrayList<>(rules);
         more.add(new Typed<>(rule, Declarations.get().check(rule.type()), new DeclaredTypes(rule.type())));
-        return new Rules(more);
+        return new Rules(more, tenantId);
     }
 
     /** Returns whether the rule to which a service has passed an edit has rejected it. */
@@ -57,9 +59,14 @@ public final class Rules {
 
     /** Returns the rules that apply to a document. Throws what their predicates throw. */
     public Rules of(String documentId) {
+        return of(tenantId, documentId);
+    }
+
+    /** Does the same in a service that has tenants. */
+    public Rules of(String tenant, String documentId) {
         List<Typed<?>> some = new ArrayList<>(rules);
         some.removeIf(each -> !each.rule.appliesTo(documentId));
-        return some.isEmpty() ? NONE : new Rules(some);
+        return some.isEmpty() ? NONE : new Rules(some, tenant);
     }
 
     /**
@@ -75,7 +82,7 @@ public final class Rules {
         BatchChanges changes = ChangeRecorder.apply(batch);
         // A client sends the id allocations of a rejected batch again, which no rule may prevent.
         return changes.refusal() == null && !changes.edits ? Decision.ACCEPT
-                : check(new RuleCall.Subject(batch.replica(), batch, changes, author));
+                : check(new RuleCall.Subject(tenantId, batch.replica(), batch, changes, author));
     }
 
     /**
@@ -91,7 +98,8 @@ public final class Rules {
         } catch (ProtocolException | Replica.TooLarge e) {
             return "the document cannot be checked: " + e.getMessage();
         }
-        Decision decision = check(new RuleCall.Subject(replica, null, ChangeRecorder.content(replica), author));
+        Decision decision = check(
+                new RuleCall.Subject(tenantId, replica, null, ChangeRecorder.content(replica), author));
         return decision instanceof Decision.Reject reject ? reject.reason() : null;
     }
 

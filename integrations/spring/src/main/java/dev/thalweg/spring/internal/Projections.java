@@ -3,19 +3,19 @@ package dev.thalweg.spring.internal;
 import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.RunningProjection;
-import dev.thalweg.jvm.ThalwegClient;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.SmartLifecycle;
 
 /** Runs the application's {@link Projection} beans, from when all beans exist until the service is about to stop. */
 final class Projections implements SmartLifecycle {
-    private final ThalwegClient client;
+    private final Function<Projection<?>, RunningProjection> starter;
     /* They are looked up late, because they may depend on the client. */
     private final ObjectProvider<Projection<?>> beans;
     private final CallObserver calls;
@@ -23,8 +23,9 @@ final class Projections implements SmartLifecycle {
     private Consumer<RunningProjection> observer = projection -> {};
     private boolean started;
 
-    Projections(ThalwegClient client, ObjectProvider<Projection<?>> beans, CallObserver calls) {
-        this.client = client;
+    Projections(Function<Projection<?>, RunningProjection> starter, ObjectProvider<Projection<?>> beans,
+            CallObserver calls) {
+        this.starter = starter;
         this.beans = beans;
         this.calls = calls;
     }
@@ -50,7 +51,7 @@ final class Projections implements SmartLifecycle {
             }
         }
         started = true;
-        all.forEach(projection -> running.add(client.project(projection.withObserver(calls))));
+        all.forEach(projection -> running.add(starter.apply(projection.withObserver(calls))));
         running.forEach(observer);
     }
 

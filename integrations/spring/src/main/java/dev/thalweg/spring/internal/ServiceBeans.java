@@ -129,7 +129,7 @@ public final class ServiceBeans {
 
     @Bean
     Projections thalwegProjections(Service service, ObjectProvider<Projection<?>> projections, CallObservations calls) {
-        return new Projections(service.client(), projections, calls);
+        return new Projections(service.client()::project, projections, calls);
     }
 
     @Bean(destroyMethod = "")

@@ -67,7 +67,7 @@ public final class RuleCheck implements BatchCheck {
 
     @Override
     public Decision check(Submission submission) {
-        Rules own = rules.of(submission.document().documentId());
+        Rules own = rules.of(submission.document().tenantId(), submission.document().documentId());
         Replica.Batch edit = submission.edit();
         Decision unreadable = submission.unreadable();
         if (own.isEmpty() || edit == null) {
@@ -81,7 +81,7 @@ public final class RuleCheck implements BatchCheck {
         if (!creating.tryAcquire()) {
             return defer(document, "More than " + MAX_CREATING + " new documents are being checked");
         }
-        FutureTask<@Nullable String> task = new FutureTask<>(() -> rules.of(document.documentId()).checkNew(
+        FutureTask<@Nullable String> task = new FutureTask<>(() -> rules.of(document.tenantId(), document.documentId()).checkNew(
                 Replicas.TYPES,
                 new Replica.Source(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
                 author));

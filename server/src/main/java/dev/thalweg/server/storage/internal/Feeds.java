@@ -1,5 +1,6 @@
 package dev.thalweg.server.storage.internal;
 
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import java.util.List;
 
@@ -12,6 +13,9 @@ import java.util.List;
  * The consumer reads a document after it has received a mark, and then hands that mark back. An entry is pending while
  * its mark differs from the last one handed back, so a change during the handling is never lost. Marks are times that
  * never repeat, which also tell for how long a document has been left alone.
+ *
+ * A feed can be extended to all tenants. The extension is one further feed for all the others together, so its cost does
+ * not depend on their number, and the first tenant keeps its positions. Its ids have the form "tenant/document".
  */
 public interface Feeds {
     /** For how many milliseconds a poll keeps other consumers away. */
@@ -20,6 +24,26 @@ public interface Feeds {
     int MAX_WAIT_MILLIS = 10_000;
     /** The maximum number of entries in a page. */
     int PAGE = 500;
+
+    /** The tenant of the extensions. No real tenant has this id. */
+    String OTHERS = "";
+
+    /** Returns the id that a document has in an extension. The name of an extension has the same form. */
+    static String qualified(String tenant, String id) {
+        return tenant + "/" + id;
+    }
+
+    /** Returns the document with an id in a feed of a tenant, or of {@link #OTHERS}. */
+    static DocumentKey document(String tenant, String id) {
+        int slash = id.indexOf('/');
+        return tenant.equals(OTHERS) ? new DocumentKey(id.substring(0, slash), id.substring(slash + 1))
+                : new DocumentKey(tenant, id);
+    }
+
+    /** Returns the text that follows all ids of a tenant in an extension, and precedes those of the next tenant. */
+    static String endOf(String tenant) {
+        return tenant + (char) ('/' + 1);
+    }
 
     /** A store that has feeds. */
     interface Store {
@@ -53,6 +77,11 @@ public interface Feeds {
         public long dueMark() {
             return pauseMillis == 0 ? Long.MAX_VALUE : now - pauseMillis;
         }
+
+        /** Returns the same request for the extension of its feed. */
+        public Poll ofOthers(List<Entry> entries) {
+            return new Poll(OTHERS, qualified(tenant, name), consumer, entries, "", pauseMillis, release, now);
+        }
     }
 
     /**
@@ -71,6 +100,28 @@ public interface Feeds {
      */
     Page poll(Poll poll) throws StoreException;
 
-    /** Deletes a feed, and returns whether it existed. */
+    /** The responses for a feed and for its extension, whose entries are not sorted. */
+    record Pages(Page first, Page others) {}
+
+    /**
+     * Polls a feed together with its extension, which has the same active consumer. Other tenants with a slash in their
+     * ids are left out.
+     *
+     * @param handled entries of the extension
+     * @param scan selects the next ones
+     */
+    Pages pollAll(Poll poll, List<Entry> handled, FairScan scan) throws StoreException;
+
+    /**
+     * Returns whether a document of a tenant is pending in an extension that has a consumer, or has only just lost it.
+     *
+     * @param now milliseconds since 1970
+     */
+    boolean isPending(String tenant, long now) throws StoreException;
+
+    /** Deletes a feed with its extension, and returns whether it existed. */
     boolean delete(String tenant, String name) throws StoreException;
+
+    /** Deletes all feeds of a tenant. Its entries in extensions remain until they are handled. */
+    void deleteAll(String tenant) throws StoreException;
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.service.postgres;
 
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.SqlFeeds;
 import java.sql.Connection;
@@ -8,6 +9,7 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.Set;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 
 /** The feeds in a PostgreSQL database, which several services can share. */
 final class PostgresFeeds extends SqlFeeds {
@@ -16,7 +18,7 @@ final class PostgresFeeds extends SqlFeeds {
     /* The others are found by the next poll. */
     private static final int MAX_CHANGES = 5000;
 
-    private record Changed(long key, String id, int head) {}
+    private record Changed(long key, DocumentKey document, int head) {}
 
     private final DataSource pool;
 
@@ -47,10 +49,15 @@ final class PostgresFeeds extends SqlFeeds {
 
     /* A row that is being written is skipped, so that no deadlock is possible. It is found again later. */
     @Override
-    protected Work<Boolean> findChanges(Connection connection, String tenant, Set<String> ids) throws SQLException {
-        List<Changed> found = list(connection, row -> new Changed(row.getLong(1), row.getString(2), row.getInt(3)),
-                "SELECT key, id, head FROM document WHERE tenant = ? AND changed LIMIT " + MAX_CHANGES, tenant);
-        found.forEach(document -> ids.add(document.id()));
+    protected Work<Boolean> findChanges(Connection connection, @Nullable String tenant, Set<DocumentKey> changed)
+            throws SQLException {
+        Row<Changed> reader = row -> new Changed(row.getLong(1), new DocumentKey(row.getString(2), row.getString(3)),
+                row.getInt(4));
+        String query = "SELECT key, tenant, id, head FROM document WHERE changed";
+        // The order makes the planner use the index even if its statistics expect many changes.
+        List<Changed> found = tenant == null ? list(connection, reader, query + " ORDER BY tenant LIMIT " + MAX_CHANGES)
+                : list(connection, reader, query + " AND tenant = ? LIMIT " + MAX_CHANGES, tenant);
+        found.forEach(each -> changed.add(each.document()));
         return same -> {
             if (!found.isEmpty()) {
                 long[] keys = found.stream().mapToLong(Changed::key).toArray();
