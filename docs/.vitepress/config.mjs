@@ -17,6 +17,7 @@ const sidebar = [
       page("Tutorial", "tutorial"),
       page("Concepts", "concepts"),
       page("Spring Boot", "spring-boot"),
+      page("Several customers", "tenants"),
       page("Java", "java"),
       page("JavaScript", "javascript"),
       page("React", "react"),

@@ -301,9 +301,15 @@ final class DocumentOpener {
     }
 
     /** Creates a document with the latest state of another one after an edit. */
-    <T> CompletableFuture<DuplicateResult> duplicate(String idOrUrl, String newId, DocumentType<T> type,
-            Consumer<? super T> edit) {
-        DocumentVersions versions = versionsOf(idOrUrl);
+    <T> CompletableFuture<DuplicateResult> duplicate(String idOrUrl, DocumentOpener target, String newId,
+            DocumentType<T> type, Consumer<? super T> edit) {
+        target.platform.requireOpen();
+        DocumentUrl url = settings.locate(idOrUrl);
+        ClientSettings used = target.equals(this) ? settings
+                : settings.withService(new CopyingService(services(url.endpoint()).service(), platform,
+                        target.services(target.settings.endpoint()).service(), target.platform));
+        DocumentVersions versions = new DocumentVersions(used.services(platform.strict(), url.endpoint()),
+                url.documentId());
         CompletableFuture<DuplicateResult> result = platform.future();
         return ask(result, outcome -> versions.duplicate(newId, type.schema(), copy -> {
             try {

@@ -608,7 +608,16 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      */
     public <T> CompletableFuture<DuplicateResult> duplicate(String id, @Nullable String newId, DocumentType<T> type,
             Consumer<? super T> edit) {
-        return documents.duplicate(id, newId == null ? "" : newId, type, edit);
+        return duplicate(id, this, newId, type, edit);
+    }
+
+    /**
+     * Like {@link #duplicate(String, String, DocumentType, Consumer)}, but another client creates the new document, in its
+     * own tenant or service. The rules and the quota there apply. The attachments pass through this process's memory.
+     */
+    public <T> CompletableFuture<DuplicateResult> duplicate(String id, ThalwegClient target, @Nullable String newId,
+            DocumentType<T> type, Consumer<? super T> edit) {
+        return documents.duplicate(id, target.documents, newId == null ? "" : newId, type, edit);
     }
 
     /**

@@ -339,6 +339,11 @@ public final class ThalwegServer implements AutoCloseable {
         return committer.usage().measure(tenantId);
     }
 
+    /** Removes the stored revocations of a deleted tenant. Not API. */
+    public void forgetRevocations(String tenantId) throws IOException {
+        inJournal.forget(tenantId);
+    }
+
     /** Returns the connections of this node to documents of both kinds. Not API. */
     public OpenConnections connections() {
         return listener.connections();

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.GrantedAuthority;
@@ -80,5 +81,33 @@ public interface DocumentAuthorizer {
      */
     default JsonObject user(Authentication user) {
         return JsonObject.builder().put("id", user.getName()).put("name", user.getName()).build();
+    }
+
+    /**
+     * Returns the authorizer that decides about the documents of one tenant; by default this one. It is called for each
+     * token if the application has a {@link TenantResolver}, which has admitted the user to that tenant.
+     */
+    default DocumentAuthorizer forTenant(String tenantId) {
+        return this;
+    }
+
+    /**
+     * Returns an authorizer that knows the tenant of each document. Use it if users can work in several tenants, because
+     * these can have documents with the same id. Without a {@link TenantResolver}, it refuses all users.
+     *
+     * @param authorizers returns the authorizer for the id of a tenant
+     */
+    static DocumentAuthorizer perTenant(Function<String, DocumentAuthorizer> authorizers) {
+        return new DocumentAuthorizer() {
+            @Override
+            public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
+                return Optional.empty();
+            }
+
+            @Override
+            public DocumentAuthorizer forTenant(String tenantId) {
+                return authorizers.apply(tenantId);
+            }
+        };
     }
 }

@@ -9,7 +9,8 @@ import org.springframework.context.annotation.Import;
 /**
  * Provides a {@link dev.thalweg.jvm.ThalwegClient}, an {@link AccessRevoker}, the token endpoint, and
  * {@link dev.thalweg.jvm.events.DocumentEdited} as application events. The properties below {@code thalweg} select an
- * embedded or a remote service.
+ * embedded or a remote service. With a {@link TenantResolver}, {@link dev.thalweg.embedded.ThalwegTenants} replaces the
+ * client and the revoker.
  */
 @AutoConfiguration
 @Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class})

@@ -24,6 +24,7 @@ import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.postgres.PostgresDatabase;
@@ -52,8 +53,8 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A service for both kinds of documents inside a Java application. It has one tenant, and a port of its own for browsers
- * and other clients. Thread-safe.
+ * A service for both kinds of documents inside a Java application. It has a port of its own for browsers and other
+ * clients, and one tenant or {@linkplain Builder#multiTenant() many}. Thread-safe.
  *
  * <pre>{@code
  * try (var service = EmbeddedService.builder().folder(Path.of("data")).tenant("acme", key)
@@ -72,6 +73,7 @@ public final class EmbeddedService implements AutoCloseable {
     private final Observers observers;
     private final Shutdown shutdown;
     private final OwnClients clients;
+    private final @Nullable ThalwegTenants tenants;
     private final List<RunningProjection> projections = new CopyOnWriteArrayList<>();
     private final @Nullable EmbeddedNode node;
     /* The thread that has called close first. */
@@ -79,16 +81,16 @@ public final class EmbeddedService implements AutoCloseable {
     private final CompletableFuture<@Nullable Void> stopped = new CompletableFuture<>();
 
     EmbeddedService(String tenant, ThalwegServer server, ServiceSummaries summaries, Observers observers,
-            OwnClients clients, @Nullable EmbeddedNode node, Shutdown shutdown) {
+            OwnClients clients, @Nullable ThalwegTenants tenants, @Nullable EmbeddedNode node, Shutdown shutdown) {
         this.node = node;
         this.clients = clients;
+        this.tenants = tenants;
         this.tenant = tenant;
         this.server = server;
         this.summaries = summaries;
         this.observers = observers;
         this.shutdown = shutdown;
         shutdown.add(Part.PENDING_EDITS, observers::catchUp);
-        shutdown.add(Part.OWN_CLIENTS, clients);
     }
 
     /** Returns a builder, which needs a tenant and a place for the documents. */
@@ -106,7 +108,19 @@ public final class EmbeddedService implements AutoCloseable {
         return server.port();
     }
 
-    /** Returns the id of its tenant. */
+    /**
+     * Returns all its tenants.
+     *
+     * @throws IllegalStateException without {@link Builder#multiTenant()}
+     */
+    public ThalwegTenants tenants() {
+        if (tenants == null) {
+            throw new IllegalStateException("the service has one tenant: call multiTenant() on its builder");
+        }
+        return tenants;
+    }
+
+    /** Returns the id of the builder's tenant, to which {@link #client(String)} and {@link #revoke(String)} refer. */
     public String tenant() {
         return tenant;
     }
@@ -125,9 +139,12 @@ public final class EmbeddedService implements AutoCloseable {
     /**
      * Like {@link #client(String)}, with other permissions or more properties of the user.
      *
-     * @throws IllegalArgumentException if the access is for another tenant
+     * @throws IllegalArgumentException if the access is for another tenant, and the service has only one
      */
     public ThalwegClient client(DocumentAccess access) {
+        if (tenants != null) {
+            return tenants.get(access.tenantId()).newClient(access);
+        }
         if (!access.tenantId().equals(tenant)) {
             throw new IllegalArgumentException("the tenant must be '" + tenant + "', was '" + access.tenantId() + "'");
         }
@@ -210,13 +227,14 @@ public final class EmbeddedService implements AutoCloseable {
     /* They have a client of their own, so that loading documents delays no client of the application. */
     void project(Collection<Projection<?>> all, List<CallObserver> calls) {
         if (!all.isEmpty()) {
-            ThalwegClient client = client("thalweg-projections");
+            Function<Projection<?>, RunningProjection> start = tenants != null ? tenants::project
+                    : client("thalweg-projections")::project;
             for (Projection<?> projection : all) {
                 Projection<?> observed = projection;
                 for (CallObserver observer : calls) {
                     observed = observed.withObserver(observer);
                 }
-                projections.add(client.project(observed));
+                projections.add(start.apply(observed));
             }
         }
     }
@@ -318,6 +336,7 @@ public final class EmbeddedService implements AutoCloseable {
         private @Nullable String tenant;
         String key = "";
         @Nullable String previousKey;
+        @Nullable String tenantBackend;
         @Nullable Duration retention;
         @Nullable Duration collectAfter;
         Duration listenerTime = Duration.ofSeconds(10);
@@ -469,6 +488,20 @@ public final class EmbeddedService implements AutoCloseable {
             }
             this.key = key;
             tenant = id;
+            return this;
+        }
+
+        /**
+         * Lets the application add {@linkplain EmbeddedService#tenants() tenants} while it runs. Their keys are derived
+         * from that of {@link #tenant}. Rules, projections and listeners cover all tenants.
+         */
+        public Builder multiTenant() {
+            return multiTenant("backend");
+        }
+
+        /** Like {@link #multiTenant()}, with another user for {@link Tenant#client()} than {@code backend}. */
+        public Builder multiTenant(String backendUser) {
+            tenantBackend = Authority.checked("the user of the backend", backendUser);
             return this;
         }
 

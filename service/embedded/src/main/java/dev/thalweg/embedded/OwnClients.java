@@ -125,7 +125,7 @@ final class OwnClients implements AutoCloseable {
     }
 
     @SuppressWarnings("deprecation") // No other method of a client needs no document.
-    private static boolean isClosed(ThalwegClient client) {
+    static boolean isClosed(ThalwegClient client) {
         return client.call(() -> true).isCompletedExceptionally();
     }
 

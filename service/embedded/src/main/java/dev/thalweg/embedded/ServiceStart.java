@@ -7,6 +7,7 @@ import dev.thalweg.embedded.internal.EmbeddedNode;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
 import dev.thalweg.embedded.internal.Shutdown.Part;
+import dev.thalweg.embedded.internal.tenants.TenantRegistry;
 import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.jvm.internal.SafeLog;
@@ -33,8 +34,12 @@ final class ServiceStart {
         ClusterAddress cluster = builder.cluster;
         Libraries.requireVersions(ServiceStart.class.getClassLoader());
         List<String> keys = builder.previousKey == null ? List.of(builder.key) : List.of(builder.key, builder.previousKey);
+        String backend = builder.tenantBackend;
+        TenantRegistry registry = new TenantRegistry(tenant, keys);
+        Tenants signers = backend == null ? Tenants.withKeys(Map.of(tenant, keys))
+                : Tenants.of(Map.of()).withLookup(registry);
         ServerSettings settings = builder.changes.apply(builder.base.withBriefHealth()
-                .withOptions(builder.base.options().withTenants(Tenants.withKeys(Map.of(tenant, keys)))));
+                .withOptions(builder.base.options().withTenants(signers)));
         List<CallObserver> calls = List.copyOf(builder.callObservers);
         Observers observers = new Observers(builder.listenerTime, calls);
         Consumer<Throwable> crashed = observers::crashed;
@@ -58,6 +63,9 @@ final class ServiceStart {
             }
             ServiceParts parts = data.open(shutdown, settings.limits());
             parts.collectAfter(builder.collectAfter);
+            if (backend != null) {
+                parts.onJournal(registry::open);
+            }
             DataSource tables = parts.tables();
             EmbeddedNode node = cluster == null || tables == null ? null
                     : new EmbeddedNode(cluster, builder.clusterTimes, tables, settings, shutdown);
@@ -66,7 +74,16 @@ final class ServiceStart {
             if (node != null) {
                 node.join();
             }
-            started = new EmbeddedService(tenant, server, parts.summaries(), observers, new OwnClients(builder.closeTime),
+            OwnClients clients = new OwnClients(builder.closeTime);
+            shutdown.add(Part.OWN_CLIENTS, clients);
+            ThalwegTenants tenants = null;
+            if (backend != null) {
+                tenants = new ThalwegTenants(
+                        new TenantContext(registry, server, parts, clients, backend, node != null));
+                shutdown.add(Part.TENANTS, tenants::stop);
+                tenants.start();
+            }
+            started = new EmbeddedService(tenant, server, parts.summaries(), observers, clients, tenants,
                     node, shutdown);
             started.project(builder.projections.values(), calls);
             return started;

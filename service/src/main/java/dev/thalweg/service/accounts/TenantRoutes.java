@@ -14,6 +14,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.auth.internal.TenantIds;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.internal.route.DeclaredRoutes;
@@ -29,13 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Routes of tenants, their members and invitations, and of document tokens. Blocks. */
 final class TenantRoutes {
     /* No slashes: names of documents may contain them, so that two tenants could share documents. */
-    private static final Pattern ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,99}");
     static final int MIN_KEY = 16;
     private static final String TENANT = "/tenants/{tenant}";
     private static final int MAX_DOCUMENT = 1000;
@@ -138,9 +137,9 @@ final class TenantRoutes {
     private Response create(Request request) throws AccountException, ProtocolException, SQLException {
         JsonObject body = request.json();
         String id = body.string("id");
-        if (!ID.matcher(id).matches()) {
-            throw new ProtocolException("id must have from 1 to 100 letters, digits, dots, dashes and underscores,"
-                    + " and start with a letter or digit, was '" + id + "'");
+        String problem = TenantIds.problem(id);
+        if (problem != null) {
+            throw new ProtocolException(problem);
         }
         String name = body.optionalString("name");
         List<String> keys = new ArrayList<>(body.optionalArray("keys").strings());

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.embedded.Tenant;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.TokenIssuer;
@@ -30,7 +31,8 @@ public final class DocumentTokens {
     private static final Set<String> RESERVED = Set.of("", "__new__", "_objects");
 
     private final TokenIssuer issuer;
-    private final @Nullable DocumentAuthorizer authorizer;
+    private final @Nullable DocumentAuthorizer authorizers;
+    private final @Nullable UserTenants tenants;
     private final String backend;
     private final Duration lifetime;
     private final InstantSource clock;
@@ -40,11 +42,12 @@ public final class DocumentTokens {
     final LongAdder refused = new LongAdder();
 
     DocumentTokens(TokenIssuer issuer, @Nullable DocumentAuthorizer authorizer, String backend, Duration lifetime,
-            InstantSource clock, BooleanSupplier hasRules) {
+            InstantSource clock, BooleanSupplier hasRules, @Nullable UserTenants tenants) {
+        this.tenants = tenants;
         this.hasRules = hasRules;
         this.lifetime = lifetime;
         this.issuer = issuer;
-        this.authorizer = authorizer;
+        authorizers = authorizer;
         this.backend = backend;
         this.clock = clock;
     }
@@ -54,24 +57,47 @@ public final class DocumentTokens {
         return TRUST.isAuthenticated(user);
     }
 
+    private static Authentication requireLogin(@Nullable Authentication user) throws Refusal {
+        if (user == null || !loggedIn(user)) {
+            throw new Refusal(401, "You are not logged in");
+        }
+        return user;
+    }
+
+    /**
+     * Returns the tenant in which a page works, or null if the application has only one.
+     *
+     * @param requested the one that the page asks for, or null
+     */
+    public @Nullable String tenant(@Nullable Authentication user, @Nullable String requested) throws Refusal {
+        return tenants == null ? null : tenants.select(requireLogin(user), requested, 403).id();
+    }
+
     /**
      * Returns a token of a user for a document.
      *
+     * @param tenantId null for that of the user; ignored if the application has only one
      * @throws Refusal if the user gets none
      */
-    public String issue(@Nullable Authentication user, String documentId) throws Refusal {
-        if (user == null || !loggedIn(user)) {
-            throw refusal(401, "You are not logged in");
+    public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
+        try {
+            return sign(requireLogin(user), tenantId, documentId);
+        } catch (Refusal refusal) {
+            refused.increment();
+            throw refusal;
         }
-        if (authorizer == null) {
-            throw refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
+    }
+
+    private String sign(Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
+        if (authorizers == null) {
+            throw new Refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
         }
         if (RESERVED.contains(documentId)) {
-            throw refusal(403, "Tokens are issued for one document, and '" + documentId + "' is not the id of one."
+            throw new Refusal(403, "Tokens are issued for one document, and '" + documentId + "' is not the id of one."
                     + " To create a document, open it with an id that the application permits");
         }
         if (documentId.length() > ThalwegProperties.MAX_ID) {
-            throw refusal(403, "The id of the document has " + documentId.length() + " characters, the limit is "
+            throw new Refusal(403, "The id of the document has " + documentId.length() + " characters, the limit is "
                     + ThalwegProperties.MAX_ID);
         }
         // Read first: a revocation while the authorizer runs then applies to this token, too.
@@ -81,10 +107,17 @@ public final class DocumentTokens {
                 : Math.min(lifetime.toSeconds(), end.getEpochSecond() - now.getEpochSecond());
         if (seconds < 1) {
             // Spring Security still accepts it for a minute, in case clocks differ.
-            throw refusal(401, "Your bearer token has expired");
+            throw new Refusal(401, "Your bearer token has expired");
         }
+        // After 403, a device gives up its unsent edits. It must keep them until the user or the tenant is back.
+        Tenant tenant = tenants == null ? null : tenants.select(user, tenantId, 401);
+        if (tenant != null && tenant.isSuspended()) {
+            throw new Refusal(503, "Your organization is suspended");
+        }
+        TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
+        DocumentAuthorizer authorizer = tenant == null ? authorizers : authorizers.forTenant(tenant.id());
         DocumentRole role = authorizer.roleOf(user, documentId)
-                .orElseThrow(() -> refusal(403, "You have no access to this document"));
+                .orElseThrow(() -> new Refusal(403, "You have no access to this document"));
         JsonObject claim = authorizer.user(user);
         if (!(claim.get("id") instanceof JsonString id) || id.value().isEmpty()
                 || id.value().length() > ThalwegProperties.MAX_ID) {
@@ -92,9 +125,9 @@ public final class DocumentTokens {
                     + ThalwegProperties.MAX_ID + " characters, was " + claim.get("id"));
         }
         if (id.value().equals(backend)) {
-            throw refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
+            throw new Refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
         }
-        TokenIssuer limited = issuer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
+        TokenIssuer limited = signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
         List<String> scopes = new ArrayList<>(switch (role) {
             case VIEWER -> viewerScopes(authorizer, user, documentId);
             case EDITOR -> Scopes.ALL;
@@ -117,25 +150,20 @@ public final class DocumentTokens {
         return scopes;
     }
 
-    private Refusal refusal(int status, String message) {
-        refused.increment();
-        return new Refusal(status, message);
-    }
-
     /** The reason why a user gets no token. Other exceptions, such as those of the authorizer, are no refusals. */
     public static final class Refusal extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final int status;
 
-        private Refusal(int status, String message) {
+        Refusal(int status, String message) {
             super(message, null, false, false);
             this.status = status;
         }
 
-        /** Returns it with the code 401 or 403. */
+        /** Returns it with the code 401 or 403, or with 503 if the client should try again. */
         public Failure failure() {
-            return Failure.permanent(status, String.valueOf(getMessage()));
+            return new Failure(status, String.valueOf(getMessage()), status == 503, 0);
         }
     }
 }

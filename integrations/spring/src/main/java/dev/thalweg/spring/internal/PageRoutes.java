@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
 import org.springframework.security.core.context.SecurityContextHolder;
@@ -42,15 +43,30 @@ final class PageRoutes {
     private ServerResponse token(ServerRequest request) {
         try {
             String token = tokens.issue(SecurityContextHolder.getContext().getAuthentication(),
-                    request.param("document").orElse(""));
+                    tenant(request), request.param("document").orElse(""));
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
-            return json(refusal.failure().code(), JsonObject.of("message", JsonValue.of(refusal.failure().message())));
+            return refused(refusal);
         }
     }
 
     private ServerResponse service(ServerRequest request) {
-        return json(200, JsonObject.builder().put("url", url(request)).put("tenant", properties.tenant()).build());
+        try {
+            String tenant = tokens.tenant(SecurityContextHolder.getContext().getAuthentication(), tenant(request));
+            return json(200, JsonObject.builder().put("url", url(request))
+                    .put("tenant", tenant == null ? properties.tenant() : tenant)
+                    .putIfPresent("multiTenant", tenant == null ? null : JsonValue.of(true)).build());
+        } catch (DocumentTokens.Refusal refusal) {
+            return refused(refusal);
+        }
+    }
+
+    private static @Nullable String tenant(ServerRequest request) {
+        return request.param("tenant").filter(id -> !id.isEmpty()).orElse(null);
+    }
+
+    private static ServerResponse refused(DocumentTokens.Refusal refusal) {
+        return json(refusal.failure().code(), JsonObject.of("message", JsonValue.of(refusal.failure().message())));
     }
 
     private String url(ServerRequest request) {

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.embedded.ThalwegTenants;
 import dev.thalweg.jackson.ThalwegJackson2Module;
 import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
@@ -8,12 +9,14 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import dev.thalweg.spring.TenantResolver;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.IdentityHashMap;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
@@ -128,8 +131,29 @@ public final class ServiceBeans {
     }
 
     @Bean
-    Projections thalwegProjections(Service service, ObjectProvider<Projection<?>> projections, CallObservations calls) {
-        return new Projections(service.client()::project, projections, calls);
+    Projections thalwegProjections(ConfigurableApplicationContext context, Service service,
+            ObjectProvider<Projection<?>> projections, CallObservations calls) {
+        return new Projections(hasResolver(context) ? tenants(service)::project : service.client()::project,
+                projections, calls);
+    }
+
+    /* The resolver is not created for this, because it may depend on the tenants. */
+    private static boolean hasResolver(ConfigurableApplicationContext context) {
+        return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, TenantResolver.class).length > 0;
+    }
+
+    private static ThalwegTenants tenants(Service service) {
+        if (service instanceof LocalService local) {
+            return local.embedded().tenants();
+        }
+        throw new SetupException("The application has a TenantResolver, but thalweg.url selects a remote service.",
+                "Use the embedded service, or remove the resolver. A remote service manages its tenants itself.");
+    }
+
+    @Bean
+    @ConditionalOnBean(TenantResolver.class)
+    ThalwegTenants thalwegTenants(Service service) {
+        return tenants(service);
     }
 
     @Bean(destroyMethod = "")
@@ -139,7 +163,7 @@ public final class ServiceBeans {
     }
 
     @Bean(destroyMethod = "")
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean({ThalwegClient.class, TenantResolver.class})
     ThalwegClient thalwegClient(Service service) {
         return service.client();
     }
@@ -159,25 +183,31 @@ public final class ServiceBeans {
                 beanNames.put(context.getBean(name), name);
             }
             builder.observer(calls);
+            if (hasResolver(context)) {
+                builder.multiTenant(properties.user());
+            }
             rules.orderedStream().forEach(rule -> builder.rule(beanNames.getOrDefault(rule, "rule"), rule));
         };
     }
 
     @Bean
-    @ConditionalOnMissingBean
+    @ConditionalOnMissingBean({AccessRevoker.class, TenantResolver.class})
     AccessRevoker thalwegRevoker(Service service, ThalwegProperties properties) {
         return new Revoker(service, properties.user());
     }
 
     @Bean
     DocumentTokens thalwegTokens(ThalwegProperties properties, TenantKey key,
-            ObjectProvider<DocumentAuthorizer> authorizers, ObjectProvider<Service> service) {
+            ObjectProvider<DocumentAuthorizer> authorizers, ObjectProvider<TenantResolver> resolvers,
+            ObjectProvider<Service> service) {
+        TenantResolver resolver = resolvers.getIfAvailable();
         DocumentAuthorizer authorizer = authorizers.getIfAvailable();
         if (authorizer == null) {
             LogFactory.getLog(ServiceBeans.class)
                     .warn("Pages cannot open Thalweg documents until the application has a DocumentAuthorizer bean");
         }
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
-                InstantSource.system(), () -> service.getObject().hasRules());
+                InstantSource.system(), () -> service.getObject().hasRules(),
+                resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())));
     }
 }

@@ -68,7 +68,7 @@ class DocumentTokensTest {
         String token = tokens((user, documentId) -> {
             now = now.plusSeconds(5);
             return Optional.of(DocumentRole.EDITOR);
-        }).issue(user("ada"), "plan");
+        }).issue(user("ada"), null, "plan");
 
         assertThat(TestApplication.claims(token).number("iat")).isEqualTo(1000);
     }
@@ -95,7 +95,7 @@ class DocumentTokensTest {
             public Optional<Instant> historySince(Authentication user, String documentId) {
                 return Optional.of(Instant.ofEpochMilli(86_400_500));
             }
-        }).issue(user("ada"), "plan");
+        }).issue(user("ada"), null, "plan");
         assertThat(TestApplication.claims(token).array("scopes").strings()).containsExactly("doc:read",
                 "part:write:comments", "part:suggest:terms", "history:since:86400");
     }
@@ -115,17 +115,17 @@ class DocumentTokensTest {
         }
         JsonObject claim = JsonObject.builder().put("id", "17").put("name", "Ada").build();
 
-        assertThat(TestApplication.claims(tokens(new Describing(claim)).issue(user("ada"), "plan")).object("user"))
+        assertThat(TestApplication.claims(tokens(new Describing(claim)).issue(user("ada"), null, "plan")).object("user"))
                 .isEqualTo(claim);
         assertThatIllegalStateException()
-                .isThrownBy(() -> tokens(new Describing(JsonObject.EMPTY)).issue(user("ada"), "plan"))
+                .isThrownBy(() -> tokens(new Describing(JsonObject.EMPTY)).issue(user("ada"), null, "plan"))
                 .withMessageContaining("must return an id");
     }
 
     @Test
     void aTokenExpiresWithTheBearerTokenForWhichItWasIssued() throws Exception {
-        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(1090), "plan")).number("exp")).isEqualTo(1090);
-        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(9000), "plan")).number("exp")).isEqualTo(1600);
+        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(1090), null, "plan")).number("exp")).isEqualTo(1090);
+        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(9000), null, "plan")).number("exp")).isEqualTo(1600);
         assertThat(refusal(EVERYONE, bearer(1000), "plan").code()).isEqualTo(401);
     }
 
@@ -139,11 +139,11 @@ class DocumentTokensTest {
     private DocumentTokens tokens(DocumentAuthorizer authorizer) {
         return new DocumentTokens(new TokenIssuer("acme", "k".repeat(32)), authorizer, "backend",
                 Duration.ofMinutes(10),
-                () -> now, () -> false);
+                () -> now, () -> false, null);
     }
 
     private Failure refusal(DocumentAuthorizer authorizer, Authentication user, String documentId) {
-        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, documentId))
+        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, null, documentId))
                 .failure();
     }
 

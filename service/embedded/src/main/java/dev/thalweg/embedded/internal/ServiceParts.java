@@ -13,6 +13,8 @@ import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.internal.DocumentIndex;
+import dev.thalweg.server.auth.internal.SharedJournal;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.internal.WriteHealth;
@@ -23,6 +25,7 @@ import dev.thalweg.service.retention.ServiceSummaries;
 import dev.thalweg.service.retention.internal.CollectionScan;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -39,6 +42,8 @@ public final class ServiceParts {
     private final ServiceSummaries summaries;
     private final ManagedStore store;
     private final Function<Executor, Journal> journals;
+    private Consumer<SharedJournal> journalOpened = journal -> {};
+    private @Nullable DocumentIndex index;
     private @Nullable DataSource tables;
     private @Nullable Duration collectAfter;
 
@@ -87,6 +92,28 @@ public final class ServiceParts {
         return tables;
     }
 
+    /** Returns the service documents. */
+    public ManagedStore store() {
+        return store;
+    }
+
+    /** Returns the documents of both kinds, once the server has started. */
+    public DocumentIndex index() {
+        return Objects.requireNonNull(index);
+    }
+
+    /** Sets what receives the journal before the server listens. It must not throw. */
+    public void onJournal(Consumer<SharedJournal> listener) {
+        journalOpened = listener;
+    }
+
+    private Journal openJournal(Executor outcomes) {
+        SharedJournal shared = new SharedJournal(journals.apply(outcomes), outcomes);
+        index = new DocumentIndex(store, shared);
+        journalOpened.accept(shared);
+        return shared.journal();
+    }
+
     /** Returns what lets the server write summaries. */
     public ServiceSummaries summaries() {
         return summaries;
@@ -105,7 +132,7 @@ public final class ServiceParts {
      */
     public ThalwegServer start(ServerSettings settings, @Nullable Duration retention, Consumer<Deleted> deleted)
             throws ServerException {
-        ThalwegServer server = ThalwegServer.start(settings, store, journals);
+        ThalwegServer server = ThalwegServer.start(settings, store, this::openJournal);
         shutdown.add(Part.SERVER, server);
         if (retention != null) {
             server.replicas().summaries().deleteHistory();

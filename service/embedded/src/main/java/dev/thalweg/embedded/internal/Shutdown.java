@@ -15,6 +15,8 @@ public final class Shutdown {
         REMOTE_CLIENTS,
         /** Listeners of edits catch up while they can still open documents. */
         PENDING_EDITS,
+        /** The deletion of tenants, and the search for changes of them. */
+        TENANTS,
         /** Clients in this process, which send their last edits. */
         OWN_CLIENTS,
         /** The search for unreferenced parts, which opens documents. */

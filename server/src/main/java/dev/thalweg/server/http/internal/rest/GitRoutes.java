@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
  * The routes under {@code /repos/<tenant>/}: blobs, trees, commits, summaries, refs and the list of versions. The token determines
  * the document; objects of one document are not readable with a token for another. Blocks.
  */
-final class GitRoutes {
+public final class GitRoutes {
     private static final String GIT = "/repos/{tenant}/git";
 
     static final RouteTable<Handler<GitRoutes>> TABLE = new RouteTable<Handler<GitRoutes>>(OBJECT_READER, OBJECT_WRITER,
@@ -62,7 +62,7 @@ final class GitRoutes {
             .add("PATCH", GIT + "/refs/{ref...}", OBJECT_WRITER, GitRoutes::changeRef);
 
     /* The document for objects that are sent with a token for no document, which Levee permits. */
-    static final String SHARED = "_objects";
+    public static final String SHARED = "_objects";
     private static final int MAX_REF = 1024;
     /* Levee's full names of refs begin with it, but not the paths of their routes. */
     private static final String FULL = "refs/";

@@ -1,0 +1,5 @@
+/** The stored tenants of an embedded service, and their deletion. Not API. */
+@NullMarked
+package dev.thalweg.embedded.internal.tenants;
+
+import org.jspecify.annotations.NullMarked;

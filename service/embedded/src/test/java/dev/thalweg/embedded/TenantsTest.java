@@ -1,0 +1,193 @@
+package dev.thalweg.embedded;
+
+import static dev.thalweg.embedded.Services.builder;
+import static dev.thalweg.embedded.Services.get;
+import static dev.thalweg.embedded.Services.set;
+import static dev.thalweg.embedded.Services.text;
+import static dev.thalweg.embedded.Services.type;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.rules.EditRule;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.embedded.DocumentAccess;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(180)
+class TenantsTest {
+    private static final DocumentType<SharedMap> TYPE = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
+
+    @TempDir
+    Path folder;
+
+    @Test
+    void existingDocumentsAndTokensRemainAndTenantsSurviveARestart() throws Exception {
+        try (var service = builder().folder(folder).start()) {
+            set(get(service.client("backend").open("plan")), "before");
+            assertThatThrownBy(service::tenants).hasMessageContaining("multiTenant()");
+        }
+        TenantQuota quota = TenantQuota.DEFAULT.withDocuments(1).withBytes(5_000_000_000L);
+        TokenIssuer tokens;
+        try (var service = builder().folder(folder).multiTenant().start();
+                var ada = Services.remote(service, "ada")) {
+            assertThat(get(ada.read("plan", SharedMap::keys))).containsExactly("before");
+            tokens = service.tenants().create("north", quota).tokenIssuer();
+            service.tenants().create("south").suspend();
+        }
+        try (var service = builder().folder(folder).tenant("acme", "n".repeat(32)).previousKey(Services.KEY)
+                .multiTenant().start(); var ada = remote(service, "north", tokens)) {
+            assertThat(service.tenants().ids()).containsExactly("acme", "north", "south");
+            assertThat(service.tenants().create("north").quota()).isEqualTo(quota);
+            assertThat(service.tenants().get("south").isSuspended()).isTrue();
+            set(get(ada.open("plan")), "north");
+            assertThatThrownBy(() -> get(service.tenants().get("north").client().open("second")))
+                    .hasMessageContaining("quota");
+        }
+    }
+
+    @Test
+    void invalidIdsAreRefused() throws Exception {
+        try (var service = builder().tenant("eu/vendor", Services.KEY).inMemory().multiTenant().start()) {
+            for (String id : List.of("", "a/b", "..", "a b", "x".repeat(101), "eu")) {
+                assertThatThrownBy(() -> service.tenants().create(id)).isInstanceOf(IllegalArgumentException.class)
+                        .hasMessageContaining("'" + id + "'");
+            }
+            assertThatThrownBy(() -> service.client(DocumentAccess.writer("north", "ada")))
+                    .hasMessageContaining("no tenant 'north'");
+            assertThatThrownBy(service.tenants().get("eu/vendor")::delete).isInstanceOf(IllegalStateException.class);
+        }
+    }
+
+    @Test
+    void aTemplateIsDuplicatedWithItsAttachmentsUnderTheRulesOfTheTarget() throws Exception {
+        try (var service = builder().inMemory().multiTenant().rule(EditRule.of(TYPE, id -> true, edit -> {
+            if (edit.tenantId().equals("south")) {
+                edit.reject("not in the south");
+            }
+        })).start()) {
+            ThalwegClient vendor = service.client("vendor");
+            var template = get(vendor.open("offer"));
+            Handle logo = get(template.uploadBlob(new byte[] {1, 2, 3}));
+            template.edit(map -> map.set("logo", logo.toJson()));
+            get(template.synced());
+            ThalwegClient north = service.tenants().create("north").client();
+            ThalwegClient south = service.tenants().create("south").client();
+
+            get(vendor.duplicate("offer", north, "offer", TYPE, map -> map.set("to", JsonValue.of("north"))));
+
+            assertThatThrownBy(() -> get(vendor.duplicate("offer", south, "offer", TYPE, map -> {})))
+                    .hasMessageContaining("not in the south");
+            get(vendor.delete("offer"));
+            var copy = get(north.openExisting("offer", TYPE));
+            assertThat(get(north.read("offer", SharedMap::keys))).containsExactlyInAnyOrder("logo", "to");
+            assertThat(get(copy.readBlob(logo))).containsExactly(1, 2, 3);
+        }
+    }
+
+    @Test
+    void aDeletedTenantIsRestoredFromItsExportAndItsOldHandleIsUseless() throws Exception {
+        try (var service = builder().folder(folder).multiTenant().settings(settings -> settings
+                .withLimits(settings.limits().with(Limit.MAX_RECORDS, 3))).start()) {
+            Tenant old = service.tenants().create("north");
+            ThalwegClient oldClient = old.client();
+            set(get(oldClient.open("plan:1.json")), "kept");
+            var notes = get(oldClient.openText("ä/b c"));
+            List.of("e", "d", "c", "b", "a").forEach(letter -> type(notes, letter));
+            byte[] zip = export(old);
+
+            old.delete();
+            Tenant again = service.tenants().create("north");
+            assertThat(get(again.client().documents()).documents()).isEmpty();
+            again.importFrom(new ByteArrayInputStream(zip));
+            again.importFrom(new ByteArrayInputStream(zip));
+            old.delete();
+
+            assertThatThrownBy(old::client).hasMessageContaining("was deleted");
+            assertThatThrownBy(old::suspend).hasMessageContaining("was deleted");
+            assertThatThrownBy(() -> get(oldClient.open("plan:1.json"))).hasMessageContaining("closed");
+            var restored = get(again.client().openText("ä/b c"));
+            type(restored, ">");
+            assertThat(text(restored)).isEqualTo(">abcde");
+            set(get(again.client().open("plan:1.json")), "later");
+            assertThatThrownBy(() -> again.importFrom(new ByteArrayInputStream(zip))).isInstanceOfSatisfying(
+                    ServiceException.class, refusal -> assertThat(refusal.failure().code()).isEqualTo(409));
+            assertThat(get(again.client().read("plan:1.json", SharedMap::keys))).containsExactly("kept", "later");
+        }
+    }
+
+    @Test
+    void anIncompleteOrDamagedFileImportsNothing() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            type(get(service.client("ada").openText("notes")), "The tide is high at six");
+            byte[] zip = export(service.tenants().get("acme"));
+            byte[] changed = zip.clone();
+            changed[80] ^= 1;
+            Tenant north = service.tenants().create("north");
+            for (byte[] file : List.of(new byte[0], Arrays.copyOf(zip, zip.length - 30), changed)) {
+                assertThatThrownBy(() -> north.importFrom(new ByteArrayInputStream(file)))
+                        .isInstanceOf(IOException.class).hasMessageContaining("damaged");
+            }
+            assertThat(get(north.client().documents()).documents()).isEmpty();
+        }
+    }
+
+    @Test
+    void aDeletionContinuesAfterARestartAndKeepsTheRevocationsOfOthers() throws Exception {
+        TokenIssuer revoked;
+        try (var service = builder().folder(folder).multiTenant().start()) {
+            Tenant north = service.tenants().create("north");
+            Tenant south = service.tenants().create("south");
+            revoked = south.tokenIssuer().withClock(InstantSource.fixed(Instant.now()));
+            south.revoke("ada");
+            north.revoke("ada");
+            set(get(north.client().open("plan")), "north");
+            Thread deleting = Thread.ofVirtual().uncaughtExceptionHandler((thread, interrupted) -> {})
+                    .start(north::delete);
+            await().pollInterval(Duration.ofMillis(1)).until(north::isDeleted);
+            deleting.interrupt();
+            deleting.join();
+            assertThatThrownBy(() -> service.tenants().create("north")).hasMessageContaining("still being deleted");
+        }
+        try (var service = builder().folder(folder).multiTenant().start()) {
+            await().atMost(Duration.ofMinutes(1)).until(() -> service.tenants().find("north").isEmpty());
+            assertThat(service.tenants().create("north").usage().documents()).isZero();
+        }
+        try (var service = builder().folder(folder).multiTenant().start();
+                var ada = remote(service, "south", revoked)) {
+            assertThatThrownBy(() -> get(ada.open("plan"))).hasMessageContaining("revoked");
+        }
+    }
+
+    private static byte[] export(Tenant tenant) throws IOException {
+        ByteArrayOutputStream zip = new ByteArrayOutputStream();
+        tenant.exportTo(zip);
+        return zip.toByteArray();
+    }
+
+    private static ThalwegClient remote(EmbeddedService service, String tenant, TokenIssuer tokens) {
+        return ThalwegClient.at(ServiceEndpoint.at(service.address(), tenant),
+                tokens.provider(JsonObject.of("id", JsonValue.of("ada")), Scopes.ALL));
+    }
+}
