@@ -7,15 +7,12 @@ import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import { mentionsOf, storedMentions } from "./mentions.js";
-import { addersOf, anchorsOf, authorIn, invalid } from "./shared.js";
+import { addersOf, anchorsOf, authorIn, internalsOf, invalid, MAX_BODY, MAX_QUOTE } from "./shared.js";
 import { compareIds, firstOf, Store, TARGETS, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
 import { pathOf, Targets, type Targeted } from "./targets.js";
 
 export type { CommentedContainer, TextRange };
-
-const MAX_BODY = 10_000;
-const MAX_QUOTE = 1000;
 
 export interface Author {
     /** The id of the user in the access token. */
@@ -145,6 +142,7 @@ export class Comments {
         this.#given = user && { id: user.id, name: user.name };
         this.#anchors = open(options);
         const anchors = this.#anchors;
+        internalsOf.set(this, { anchors, user: () => this.#user });
         if (anchors instanceof Anchors) {
             anchorsOf.set(this, anchors);
             addersOf.set(this, (...given) => this.#addToWords(anchors, ...given));

@@ -11,12 +11,17 @@ const CONTINUES = new RegExp(`^[-_.@]?${WORD}`, "u");
 
 const isUser = (value: unknown): value is Author => typeof (value as Author | null)?.id === "string" && typeof (value as Author).name === "string";
 
-/* Returns the users whose names a body has after an at sign, each once. At each sign, the longest name counts. */
-function named(body: string, users: readonly Author[]): Author[] {
-    const names = new Set(Array.from(users.length > 0 ? body.matchAll(AT) : [], ({ index }) => users.reduce((longest, { name }) => {
+/** Returns the at signs of a body, each with the longest name of a user that follows it, or else with an empty name. */
+export function atSigns(body: string, users: readonly Author[]): { index: number; name: string }[] {
+    return Array.from(body.matchAll(AT), ({ index }) => ({ index, name: users.reduce((longest, { name }) => {
         const end = index + 1 + name.length;
         return name.length > longest.length && body.startsWith(name, index + 1) && !CONTINUES.test(body.slice(end, end + 3)) ? name : longest;
-    }, "")));
+    }, "") }));
+}
+
+/* Returns the users whose names a body has after an at sign, each once. */
+function named(body: string, users: readonly Author[]): Author[] {
+    const names = new Set(users.length > 0 ? atSigns(body, users).map(({ name }) => name) : []);
     const ids = new Set<string>();
     return users.filter(({ id, name }) => id !== "" && name !== "" && names.has(name) && !ids.has(id) && ids.add(id)).map(({ id, name }) => ({ id, name }));
 }

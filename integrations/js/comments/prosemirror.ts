@@ -2,6 +2,8 @@
 
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
+import { announce } from "../internal/adapters.js";
+import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
@@ -129,9 +131,11 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
             });
             suspectAll();
             schedule();
+            const unregister = registerAdapter(view, { text: anchors.text, ids: () => threadsAt(view.state) });
             return {
                 update() {
                     schedule();
+                    announce(view.dom);
                     const threads = onSelect ? threadsAt(view.state) : [];
                     if (threads.join("/") !== selected) {
                         selected = threads.join("/");
@@ -141,6 +145,7 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
                 destroy() {
                     open = false;
                     unsubscribe();
+                    unregister();
                 },
             };
         },

@@ -1,11 +1,18 @@
 import type { Anchors } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Author, CommentOptions } from "./index.js";
+import type { Targets } from "./targets.js";
+
+export const MAX_BODY = 10_000;
+export const MAX_QUOTE = 1000;
 
 export const invalid = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 
 /** The anchors of each `Comments`, for the highlights. They are not API. */
 export const anchorsOf = new WeakMap<object, Anchors>();
+
+/** For each `Comments`, what its threads are attached to and who writes them, for `thalweg-threads`. */
+export const internalsOf = new WeakMap<object, { readonly anchors: Anchors | Targets; user(): Author | undefined }>();
 
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
 export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions) => string>();

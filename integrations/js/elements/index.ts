@@ -6,17 +6,20 @@ import type { HistoryProperties } from "./history/types.js";
 import { PeopleElement } from "./people.js";
 import { StatusElement } from "./status/element.js";
 import type { PeopleProperties, StatusProperties } from "./status/types.js";
+import { ThreadsElement } from "./threads/element.js";
 import type { ThreadsProperties } from "./threads/types.js";
 import type { JsxProperties } from "./types.js";
 
 export { messages, type Messages } from "./messages/index.js";
-export type { HistoryProperties, PeopleProperties, StatusProperties };
+export { mentionPicker } from "./threads/tiptap.js";
 export type { FindUsers, ThreadsProperties } from "./threads/types.js";
 export type { Person } from "./types.js";
+export type { HistoryProperties, PeopleProperties, StatusProperties };
 
 BaseElement.define("thalweg-history", HistoryElement);
 BaseElement.define("thalweg-people", PeopleElement);
 BaseElement.define("thalweg-status", StatusElement);
+BaseElement.define("thalweg-threads", ThreadsElement);
 
 declare global {
     interface HTMLElementTagNameMap {

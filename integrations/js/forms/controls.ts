@@ -1,6 +1,5 @@
 import { isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
-import { all } from "../stores/store.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Field, type Interrupted } from "./field.js";
@@ -10,6 +9,7 @@ import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
+import { markThreads } from "./threads.js";
 import {
     choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, parseText, setError, show, showChosen, textOf, type Control, type Parsed,
 } from "./values.js";
@@ -50,7 +50,8 @@ export class ControlField extends Field {
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
         const chosen = fresh.some(isChosenEarly) ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) } : undefined;
         controls.forEach((control) => this.#listen(control));
-        this.#markThreads();
+        this.#closed.signal.addEventListener("abort",
+            markThreads(controls, { node: form.source.value, field: name, text: () => this.#text?.text }, form.options.comments));
         this.#closed.signal.addEventListener("abort", form.source.watch(name, () => this.refresh()));
         this.#keepsEarlyText = early !== undefined;
         this.refresh();
@@ -118,23 +119,6 @@ export class ControlField extends Field {
     /** Whether a script has changed the value without an event. */
     get changedSilently(): boolean {
         return !this.typed && !this.#text && this.#control.type !== "output" && this.text !== this.shown;
-    }
-
-    #markThreads(): void {
-        const { options: { comments }, source } = this.form;
-        const show = (count: number) => this.controls.forEach((control) => setAttribute(control, "data-thalweg-threads", count > 0 ? String(count) : ""));
-        const mark = () => {
-            try {
-                show(comments!.threads({ node: source.value, field: this.name }).filter(({ resolved, target }) => target && !resolved).length);
-            } catch {
-                // A row without an identifier cannot have threads.
-                show(0);
-            }
-        };
-        if (comments) {
-            this.#closed.signal.addEventListener("abort", all(comments.on("changed", mark), () => show(0)));
-            mark();
-        }
     }
 
     #listen(control: Control): void {

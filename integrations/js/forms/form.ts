@@ -1,3 +1,4 @@
+import { announce } from "../internal/adapters.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { Buttons } from "./buttons.js";
 import { ControlField, isBound } from "./controls.js";
@@ -9,6 +10,7 @@ import { Rows } from "./rows.js";
 import { Scope } from "./scope.js";
 import { isPassword, isSecret, markPassword } from "./secrets.js";
 import { valueSource, type Source } from "./sources.js";
+import { markThreads } from "./threads.js";
 import { chosenIn, type Control } from "./values.js";
 
 const NAMED = ":is([name], [data-name]):not([data-unbound])";
@@ -92,7 +94,10 @@ export class Form extends Scope {
                 this.#warn(nameOf(control), control, () => "it is hidden and lacks data-thalweg-bound");
             }
         }, closed);
-        this.#unsubscribe = all(() => observer.disconnect(), () => closed.abort());
+        // A framework binds each of its rows by itself.
+        const isRow = list !== undefined || /^\d+$/.test(String(source.path(false).at(-1)));
+        this.#unsubscribe = all(() => observer.disconnect(), () => closed.abort(),
+            isRow ? markThreads([root], { node: source.value }, options.comments) : undefined);
         this.scan();
         this.page.open(this);
     }
@@ -173,6 +178,7 @@ export class Form extends Scope {
         this.list?.findRowButtons(this);
         this.#buttons.find();
         this.refresh();
+        announce(this.root);
     }
 
     /* Returns the names that this element's inputs for passwords have or have had. */

@@ -1,5 +1,6 @@
 // Binds the controls of a page to a document, without a framework.
 
+import { formRoots } from "../internal/adapters.js";
 import { collaborativeText } from "../internal/binding.js";
 import { Form } from "./form.js";
 import type { FormOptions, InputOptions } from "./options.js";
@@ -24,7 +25,9 @@ function check(element: Element, options: FormOptions | InputOptions): void {
 }
 
 function bindingOf(form: Form): FormBinding {
-    return Object.assign(() => form.close(), { refresh: () => form.refreshAll() });
+    const binding = Object.assign(() => form.close(), { refresh: () => form.refreshAll() });
+    formRoots.set(binding, form.root);
+    return binding;
 }
 
 /**

@@ -46,7 +46,7 @@ export interface FormOptions extends CommonOptions {
     readonly newRow?: ((name: string) => unknown) | undefined;
     /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
     readonly formats?: { readonly [name: string]: Format } | undefined;
-    /** An instance of `Comments` without a text. A control with open threads gets their number as `data-thalweg-threads`. */
+    /** An instance of `Comments` without a text. A control or row with open threads gets their number as `data-thalweg-threads`. */
     readonly comments?: Pick<Comments, "threads" | "on"> | undefined;
 }
 

@@ -1,5 +1,6 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
+import { announce, editedBy } from "../internal/adapters.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
@@ -91,6 +92,8 @@ class ValueField extends Field {
         const visit = super.enter(element);
         if (visit) {
             guard(element);
+            editedBy.set(element, { node: this.scope.source.value, field: this.name });
+            announce(element);
             visit.area.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
             if (isTyping(element)) {
                 element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
@@ -150,6 +153,9 @@ class ValueField extends Field {
     override close(): void {
         this.#noteUnreadable();
         this.#replaced = this.typed && this.#latest !== undefined && this.control !== undefined && this.control.value !== this.#latest.value;
+        if (this.element && editedBy.get(this.element)?.node === this.scope.source.value) {
+            editedBy.delete(this.element);
+        }
         super.close();
     }
 

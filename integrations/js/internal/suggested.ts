@@ -40,6 +40,8 @@ export interface Adopted {
 
 /** What a binding needs of a `Suggestions`. */
 export interface Suggester {
+    /** The `SharedString` of the text. */
+    readonly string: object;
     readonly text: CollaborativeText;
     readonly part: string | undefined;
     /** Whether the user may edit or suggest. */

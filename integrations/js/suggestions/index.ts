@@ -92,6 +92,7 @@ export class Suggestions {
         runsOf.set(this, this.#runs);
         suggesters.set(this, {
             text: this.#text,
+            string: text,
             part: this.#part,
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             suggesting: () => this.suggesting,

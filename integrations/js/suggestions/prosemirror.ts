@@ -4,7 +4,9 @@ import type { ResolvedPos } from "prosemirror-model";
 import { Plugin, PluginKey, Selection, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { DecorationSet, type Decoration, type EditorView } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
+import { announce } from "../internal/adapters.js";
 import { growthOf, transformPosition } from "../internal/edits.js";
+import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
@@ -153,9 +155,11 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
             const composed = () => void setTimeout(refresh, COMPOSITION_END_MILLIS);
             view.dom.addEventListener("compositionend", composed);
             schedule();
+            const unregister = registerAdapter(view, { text: undefined, ids: () => suggestionsAt(view.state) });
             return {
                 update() {
                     schedule();
+                    announce(view.dom);
                     const ids = onSelect ? suggestionsAt(view.state) : [];
                     if (JSON.stringify(ids) !== selected) {
                         selected = JSON.stringify(ids);
@@ -165,6 +169,7 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
                 destroy() {
                     open = false;
                     unsubscribe();
+                    unregister();
                     view.dom.removeEventListener("compositionend", composed);
                 },
             };

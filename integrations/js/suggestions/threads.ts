@@ -9,8 +9,8 @@ import type { SharedString } from "../thalweg-string.js";
 /* How far the words beside a suggestion without any may reach. */
 const NEAR = 40;
 
-/* The id of a thread must not have a slash, and a dot ends the prefix. */
-const prefixOf = (id: string) => `${id.replace(/[%./]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)}.`;
+/** The id of a thread must not have a slash, and a dot ends the prefix. */
+export const prefixOf = (id: string): string => `${id.replace(/[%./]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)}.`;
 
 /* A list asks for the thread of each suggestion. */
 const byPrefix = new WeakMap<readonly Thread[], Map<string, Thread>>();

@@ -1,0 +1,133 @@
+// The comments that the user is writing, and those that the service may still reject.
+
+import type { Comments } from "../../comments/index.js";
+import { MAX_BODY } from "../../comments/shared.js";
+import { markShown } from "../../stores/shown.js";
+import type { Unsubscribe } from "../../stores/store.js";
+import type { Suggestions } from "../../suggestions/index.js";
+import type { Container, RejectedEdit } from "../../thalweg.js";
+import type { Messages } from "../messages/index.js";
+import { plainReason } from "../reasons.js";
+import type { Person } from "../types.js";
+import type { Item } from "./items.js";
+import { containerOf, identityOf, transferred, type Subject } from "./subjects.js";
+
+const MAX_SENT = 100;
+
+export interface Draft {
+    /** That of its item. */
+    readonly key: string;
+    /** A reply also has one, in case its thread is deleted. */
+    subject: Subject;
+    /** For a new thread, the subjects among which the user can choose. */
+    choices?: readonly Subject[];
+    /** The comment that it replaces. */
+    readonly commentId?: string | undefined;
+    body: string;
+    mentions: readonly Person[];
+    error?: string | undefined;
+    /** Whether the user has sent or cancelled it. */
+    ended?: boolean;
+}
+
+export const hasWords = ({ body }: Draft): boolean => body.trim() !== "";
+
+/* The drafts whose element has left the page or shows another document. The next element with their comments takes them. */
+const waiting = new Map<Draft, string>();
+
+export class Drafts {
+    /* With the identities of their comments. */
+    readonly #open = new Map<Draft, string>();
+    /* By their keys in the map of comments. */
+    readonly #sent = new Map<string, Draft>();
+    readonly #rejections = new Map<Container, Unsubscribe>();
+
+    constructor(private readonly host: { readonly texts: Messages; update(): void }) {}
+
+    get all(): Draft[] {
+        return [...this.#open.keys()];
+    }
+
+    add(draft: Draft): Draft {
+        this.#open.set(draft, identityOf(draft.subject.comments));
+        return draft;
+    }
+
+    end(draft: Draft): void {
+        draft.ended = true;
+        this.#open.delete(draft);
+    }
+
+    /** Keeps the drafts of these comments, and lets all others wait. */
+    follow(sources: readonly Comments[]): void {
+        const byIdentity = new Map(sources.map((comments) => [identityOf(comments), comments]));
+        for (const [draft, identity] of [...this.#open, ...waiting]) {
+            const comments = sources.find((each) => each === draft.subject.comments) ?? byIdentity.get(identity);
+            if (comments) {
+                if (comments !== draft.subject.comments) {
+                    draft.subject = transferred(draft.subject, comments);
+                    draft.choices &&= [draft.subject];
+                }
+                waiting.delete(draft);
+                this.add(draft);
+            } else if (this.#open.delete(draft) && hasWords(draft)) {
+                waiting.set(draft, identity);
+            }
+        }
+        // The first listener takes the rejections that had none, so there is no listener before a comment is sent.
+        const containers = this.#sent.size > 0 ? sources.map(containerOf) : [];
+        this.#rejections.forEach((stop, container) => containers.includes(container) || (stop(), this.#rejections.delete(container)));
+        containers.forEach((container) => this.#rejections.has(container)
+            || this.#rejections.set(container, container.onRejectedEdit((rejected) => this.#giveBack(container, rejected))));
+    }
+
+    /** Writes a draft and returns the id of its thread, or else sets its error. */
+    send(draft: Draft, { thread, suggestion }: Item, suggestions: Suggestions | undefined): string | undefined {
+        const { texts } = this.host;
+        const { subject: { comments, target, range, quote }, mentions } = draft;
+        const [body, place] = [draft.body.trim(), target ?? range?.()];
+        draft.error = !comments.canComment ? texts.commentNotAllowed : body.length > MAX_BODY ? texts.commentTooLong(body.length, MAX_BODY)
+            : thread || suggestion || place ? undefined : texts.commentSubjectGone;
+        if (draft.error !== undefined) {
+            return undefined;
+        }
+        try {
+            const edited = thread?.comments.find(({ id }) => id === draft.commentId);
+            const id = thread?.id ?? (suggestion ? suggestions!.comment(suggestion.id, comments, body, { mentions }) : comments.add(place!, body, { mentions, quote }));
+            if (thread && !edited) {
+                containerOf(comments).edit(() => {
+                    comments.reply(id, body, { mentions });
+                    // Other users would overlook a reply among the resolved threads.
+                    comments.reopen(id);
+                });
+            } else if (edited && edited.body !== body) {
+                comments.edit(id, edited.id, body, { mentions });
+            }
+            this.#sent.set(`${id}/${(edited ?? comments.thread(id)!.comments.at(-1)!).id}`, draft);
+            if (this.#sent.size > MAX_SENT) {
+                this.#sent.delete(this.#sent.keys().next().value!);
+            }
+            this.end(draft);
+            return id;
+        } catch (error) {
+            console.warn("Thalweg could not save a comment:", error);
+            draft.error = texts.commentNotSaved;
+            return undefined;
+        }
+    }
+
+    #giveBack(container: Container, rejected: RejectedEdit): void {
+        const { texts } = this.host;
+        const written = rejected.edits.map(({ operation }) => Object(operation) as { key: string; value?: { value?: { body?: string } } })
+            .filter(({ value }) => value?.value?.body !== undefined);
+        const returned = written.flatMap(({ key, value }) => {
+            const sent = this.#sent.get(key);
+            return sent && sent.body.trim() === value!.value!.body && this.#sent.delete(key)
+                ? this.add({ ...sent, ended: false, error: `${texts.commentNotSaved} ${plainReason(rejected, texts)}` }) : [];
+        });
+        if (returned.length > 0) {
+            markShown(container, rejected, { withWork: returned.length === written.length, settled: () => returned.every(({ ended }) => ended) });
+            this.host.update();
+        }
+    }
+}

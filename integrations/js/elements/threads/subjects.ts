@@ -1,0 +1,64 @@
+// What a comment will be about, from the moment at which the user begins to write it.
+
+import type { Comments, Target, TextRange, ThreadTarget } from "../../comments/index.js";
+import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
+import type { Container } from "../../thalweg.js";
+import { shortened } from "./wording.js";
+
+export interface Subject {
+    readonly comments: Comments;
+    /** The words, or the label of the target. */
+    readonly quote: string;
+    readonly target?: ThreadTarget | undefined;
+    /** The control or row of a target. */
+    readonly element?: Element | undefined;
+    /** Where the words were at first. */
+    readonly from?: number;
+    /** Returns where the words are now, unless they are gone. */
+    readonly range?: () => TextRange | undefined;
+}
+
+export const containerOf = (comments: Comments): Container => internalsOf.get(comments)!.anchors.container as Container;
+
+/** Returns a text that is the same for the comments of a container and for those of its replacement. */
+export function identityOf(comments: Comments): string {
+    const { anchors, user } = internalsOf.get(comments)!;
+    const container = containerOf(comments);
+    return JSON.stringify([Reflect.get(container, Symbol.for("thalweg.tenant")), container.id, user()?.id, anchors.part, anchors.url]);
+}
+
+/** Holds the words of a range through later edits. Returns undefined if it has none. */
+export function holdWords(comments: Comments, range: TextRange | undefined): Subject | undefined {
+    const { characters, text: string } = anchorsOf.get(comments)!;
+    const words = range && characters.trim(range);
+    if (!words || words.from >= words.to) {
+        return undefined;
+    }
+    const text = string.collaborative();
+    const [start, end] = [text.cursor(words.from, "after"), text.cursor(words.to, "before")];
+    return { comments, from: words.from, quote: characters.slice(words.from, words.to), range() {
+        const [from, to] = containerOf(comments).disposed ? [] : [text.position(start), text.position(end)];
+        const now = from === undefined || to === undefined ? undefined : characters.trim({ from, to });
+        return now && now.from < now.to ? now : undefined;
+    } };
+}
+
+/** Returns undefined for a target that cannot have threads, such as a row without an identifier. */
+export function holdTarget(comments: Comments, target: Target, label: string, element?: Element): Subject | undefined {
+    const { anchors } = internalsOf.get(comments)!;
+    try {
+        return "resolve" in anchors ? { comments, target: anchors.resolve(target)[0], quote: shortened(label, MAX_QUOTE), element } : undefined;
+    } catch {
+        return undefined;
+    }
+}
+
+/** Returns the subject in other comments with the same identity. The cursors of a replaced container mean nothing there. */
+export function transferred(subject: Subject, comments: Comments): Subject {
+    const { quote, from } = subject;
+    if (from === undefined || containerOf(comments) === containerOf(subject.comments)) {
+        return { ...subject, comments };
+    }
+    const [nearest] = anchorsOf.get(comments)!.characters.occurrences(quote).sort((one, other) => Math.abs(one.from - from) - Math.abs(other.from - from));
+    return holdWords(comments, nearest) ?? { comments, quote };
+}

@@ -1,0 +1,96 @@
+// Shows the body of a comment, and says in words what a suggestion changes.
+
+import type { Comment } from "../../comments/index.js";
+import { atSigns } from "../../comments/mentions.js";
+import type { SuggestedFormat, SuggestedNode, Suggestion } from "../../suggestions/index.js";
+import { h, type Child } from "../dom.js";
+import type { Messages } from "../messages/index.js";
+
+/* Punctuation at the end belongs to the sentence. Invisible characters could disguise the address. */
+const LINK = /(\bhttps?:\/\/(?:[^\s<>"()\p{C}]|\([^\s()\p{C}]*\))+(?<![.,;:!?'“”\]]))/u;
+const MAX_VALUE = 200;
+
+export const shortened = (text: string, length: number): string =>
+    (text.length > length ? `${text.slice(0, length - 1).replace(/\p{Surrogate}$/u, "")}…` : text);
+
+const withLinks = (text: string): Child[] => text.split(LINK)
+    .map((part, i) => (i % 2 === 0 ? part : h("a", "", { href: part, target: "_blank", rel: "noopener noreferrer nofollow" }, part)));
+
+export function bodyOf({ body, mentions = [] }: Comment): HTMLElement {
+    const parts: Child[] = [];
+    let end = 0;
+    for (const { index, name } of atSigns(body, mentions)) {
+        if (name !== "" && index >= end) {
+            parts.push(...withLinks(body.slice(end, index)), h("bdi", "mention", {}, `@${name}`));
+            end = index + 1 + name.length;
+        }
+    }
+    return h("div", "body", { dir: "auto" }, ...parts, ...withLinks(body.slice(end)));
+}
+
+function nameOf(key: string, texts: Messages): string {
+    const name = key.replace("$.", "").replaceAll(/_(.)/g, (_, letter: string) => letter.toUpperCase());
+    return Object.hasOwn(texts.suggestedNames, name) ? texts.suggestedNames[name]! : name.replaceAll(/(?<=[a-z])[A-Z]/g, " $&").toLowerCase();
+}
+
+/* Addresses are shown as text, because the author of the suggestion has chosen them. */
+function valueOf(value: unknown): string {
+    if (typeof value !== "object" || value === null) {
+        return typeof value === "boolean" ? "" : shortened(String(value ?? ""), MAX_VALUE);
+    }
+    return "href" in value ? valueOf(value.href) : "url" in value && "type" in value ? "" : Object.values(value).map(valueOf).filter(Boolean).join(" ");
+}
+
+const withValue = (key: string, value: unknown, texts: Messages) => `${nameOf(key, texts)} ${valueOf(value)}`.trim();
+/* "Bullet list" says all that "bullet list, list item" does. */
+const isTelling = (type: string) => !/item$|row$|^table$/i.test(type);
+
+function nodeInWords({ type, text, attributes, marks, containers }: SuggestedNode, texts: Messages): string {
+    const formats = Object.entries(marks).map(([name, value]) => withValue(name, value, texts)).join(", ");
+    if (type === "text" || type === "mention") {
+        const words = type === "text" ? text.replaceAll("\n", "¶") : valueOf(attributes.mentionSuggestionChar ?? "@") + valueOf(attributes.label ?? attributes.id);
+        return words + (formats && ` (${formats})`);
+    }
+    const { id: _id, ...shown } = attributes;
+    const names = [...containers.filter(isTelling).map((each) => nameOf(each, texts)), type !== "paragraph" && withValue(type, shown, texts), formats].filter(Boolean);
+    return names.length > 0 ? `[${names.join(", ")}] ` : "";
+}
+
+function nodesInWords(nodes: readonly SuggestedNode[], texts: Messages): string {
+    const words = nodes.map((node) => nodeInWords(node, texts)).join("");
+    return nodes.length === 0 || /[^\s¶]/.test(words) ? words : `[${nameOf(/^\s+$/.test(words) ? "space" : "paragraph", texts)}]`;
+}
+
+function formatInWords(key: string, value: SuggestedFormat["after"], texts: Messages): string {
+    if (key === "$in") {
+        return [value ?? []].flat().flatMap((container) => {
+            const { type, attrs } = Object(container) as { type?: unknown; attrs?: object };
+            const details = Object.entries(attrs ?? {}).map(([name, each]) => formatInWords(`$.${name}`, each as typeof value, texts));
+            return [typeof type === "string" && isTelling(type) && nameOf(type, texts), ...details];
+        }).filter(Boolean).join(", ");
+    }
+    return value === null || value === false ? "" : key === "$block" ? nameOf(valueOf(value), texts) : withValue(key, value, texts);
+}
+
+function sentence(template: string, before: string, after: string, text = ""): HTMLElement {
+    const parts = { old: ["del", before], new: ["ins", after], text: ["q", shortened(text, MAX_VALUE)] } as const;
+    return h("div", "", {}, ...template.split(/\{(old|new|text)\}/).map((part, i) => {
+        const [tag, words] = i % 2 === 0 ? [] : parts[part as keyof typeof parts];
+        return tag ? h(tag, "", { dir: "auto" }, words) : part;
+    }));
+}
+
+export function changeOf({ insertedNodes, deletedNodes, formats }: Suggestion, texts: Messages): HTMLElement {
+    const [removed, added] = [nodesInWords(deletedNodes, texts), nodesInWords(insertedNodes, texts)];
+    // One sentence has all changes of the same words, such as "heading, level 2".
+    const byText = new Map<string, SuggestedFormat[]>();
+    formats.forEach((format) => byText.set(format.text, [...byText.get(format.text) ?? [], format]));
+    return h("div", "body", {},
+        removed + added !== "" && sentence(!removed ? texts.suggestedInsertion : added ? texts.suggestedReplacement : texts.suggestedDeletion, removed, added),
+        ...Array.from(byText, ([text, changes]) => {
+            const ordered = changes.toSorted((one, other) => Number(other.key === "$block") - Number(one.key === "$block"));
+            const side = (name: "before" | "after") => [...new Set(ordered.map((each) => formatInWords(each.key, each[name], texts)))].filter(Boolean).join(", ");
+            const [before, after] = [side("before"), side("after")];
+            return sentence(!before || before === after ? texts.suggestedFormat : after ? texts.suggestedFormatChange : texts.suggestedFormatRemoval, before, after, text);
+        }));
+}

@@ -1,0 +1,36 @@
+// What editors and forms tell thalweg-threads. It is apart from all three, so that none of them loads the others.
+
+import type { TextRange } from "../comments/characters.js";
+import type { SharedString } from "../thalweg-string.js";
+
+/** One plugin of an editor. Its ranges have the positions of the text. */
+export interface EditorAdapter {
+    /** Present if the plugin is that of comments. */
+    readonly text: SharedString | undefined;
+    /** Returns the ids of the threads or suggestions at the selection. */
+    ids(): readonly string[];
+    selection(): TextRange | undefined;
+    /** Returns undefined while the editor is behind the text. */
+    domRange(range: TextRange): Range | undefined;
+    focus(): void;
+}
+
+/** What a bound control or a row edits. */
+export interface Edited {
+    readonly node: object;
+    /** Missing for a row or a form. */
+    readonly field?: string;
+    /** Returns the string into which the user types, if there is one. */
+    readonly text?: () => SharedString | undefined;
+}
+
+/** By the editable elements. */
+export const editorAdapters = new WeakMap<Element, Set<EditorAdapter>>();
+export const editedBy = new WeakMap<Element, Edited>();
+/** By the results of `bindForm` and `bindInput`. */
+export const formRoots = new WeakMap<object, Element>();
+
+export const adapterListeners = new Set<(element: Element) => void>();
+
+/** Reports that an editor has changed, or the controls or rows inside an element. */
+export const announce = (element: Element): void => adapterListeners.forEach((listener) => listener(element));
