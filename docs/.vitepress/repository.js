@@ -16,6 +16,7 @@ const PAGES = {
   "more-benchmarks": "tools/bench/more.md",
   "attachment-benchmarks": "tools/bench/attachments.md",
   "old-document-benchmarks": "tools/bench/old-documents.md",
+  "tenant-benchmarks": "tools/bench/tenants.md",
   "word-benchmarks": "tools/bench/word.md",
   deep: "tools/testkit/README.md",
   demo: "web/README.md",

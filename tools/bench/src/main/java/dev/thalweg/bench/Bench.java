@@ -13,6 +13,7 @@ import dev.thalweg.bench.load.ClusterBenchmark;
 import dev.thalweg.bench.load.DatabaseBenchmark;
 import dev.thalweg.bench.load.ScaleBenchmark;
 import dev.thalweg.bench.load.ServiceBenchmark;
+import dev.thalweg.bench.load.TenantsBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
 import dev.thalweg.bench.replica.DraftsBenchmark;
@@ -40,7 +41,7 @@ import picocli.CommandLine.Command;
     StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
-    ClusterBenchmark.class, ScaleBenchmark.class,
+    ClusterBenchmark.class, ScaleBenchmark.class, TenantsBenchmark.class,
     GrowthBenchmark.class, SummariesBenchmark.class, BoardBenchmark.class, HistoryBenchmark.class,
     ReplicaBenchmark.class, DraftsBenchmark.class, RejectedUsersBenchmark.class, ThroughputBenchmark.class,
     RejectionsBenchmark.class, CatchUpBenchmark.class, LatticesBenchmark.class, SizeReport.class})
