@@ -119,6 +119,9 @@ final class BodyReader {
                 content.omissions.add("numbering", Xml.printable(item.format()));
             }
         }
+        if (item != null && content.purpose == Purpose.REVIEW && !isListed(item, style)) {
+            content.unlisted.put(start, item);
+        }
         int words = text.length();
         inline.paragraph(paragraph, style, tags);
         JsonObject mark = inline.tracked(properties.child("rPr").children(), JsonObject.EMPTY);

@@ -42,6 +42,7 @@ final class BodyWriter {
     private final PackageWriter out;
     private final Omissions omissions = new Omissions();
     private final ListWriter lists;
+    private final PictureWriter pictures;
     private final RunWriter runs;
     private final StringBuilder xml = new StringBuilder();
     private final Set<Container> begun = new HashSet<>();
@@ -56,8 +57,8 @@ final class BodyWriter {
         this.template = template;
         out = new PackageWriter(stream);
         lists = new ListWriter(template.firstListId());
-        runs = new RunWriter(snapshot, template, out, new PictureWriter(out, attachments, omissions), omissions,
-                withSources);
+        pictures = new PictureWriter(out, attachments, omissions, withSources);
+        runs = new RunWriter(snapshot, template, out, pictures, omissions, withSources);
     }
 
     /** @param attachments returns the bytes for a path; none if they are missing */
@@ -67,10 +68,14 @@ final class BodyWriter {
     }
 
     /** Returns what is read of an unchanged export. Its sources are positions of {@link Snapshot#shown}. */
-    static FileContent readBack(Snapshot snapshot, Template template, FileContent.Purpose purpose) {
+    static FileContent readBack(Snapshot snapshot, Template template, Function<String, byte[]> attachments,
+            FileContent.Purpose purpose) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        new BodyWriter(snapshot, template, path -> new byte[0], file, true).file(snapshot);
-        return BodyReader.read(new PackageReader(file.toByteArray()), purpose);
+        BodyWriter writer = new BodyWriter(snapshot, template, attachments, file, true);
+        writer.file(snapshot);
+        FileContent content = BodyReader.read(new PackageReader(file.toByteArray()), purpose);
+        content.pictures.putAll(writer.pictures.leftOut);
+        return content;
     }
 
     private List<Omission> file(Snapshot snapshot) {

@@ -5,6 +5,8 @@ import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** What has been read of a file. */
 final class FileContent {
@@ -28,6 +30,10 @@ final class FileContent {
     /** The positions of comments, by their ids. */
     final Map<String, Integer> commentStarts = new HashMap<>();
     final Map<String, Integer> commentEnds = new HashMap<>();
+    /** By the names of their parts. */
+    final Map<String, Picture.Fingerprint> pictures = new HashMap<>();
+    /** The numbers of the paragraphs that are no list items, such as headings, by the positions of their starts. */
+    final SortedMap<Integer, Numbering.Item> unlisted = new TreeMap<>();
     private long storedLength;
 
     FileContent(PackageReader file, Purpose purpose) {

@@ -62,11 +62,13 @@ final class FileReview {
         List<FileComment> returnedComments = FileComment.read(returned);
         Snapshot snapshot = point == null ? verified(origin)
                 : snapshot(point, settings.suggestions(), settings.comments() != null);
-        FileContent sent = BodyWriter.readBack(snapshot, settings.template(), returned.purpose);
+        FileContent sent = readBack(snapshot, returned);
         Set<Omission> exported = Set.copyOf(sent.omissions.list());
         returned.omissions.list().stream().filter(each -> !exported.contains(each))
                 .forEach(each -> omissions.add(each.kind(), each.content()));
         comparison = new Comparison(snapshot, sent.text, returned.text);
+        ChangedPictures.find(comparison, sent, returned, omissions);
+        ChangedNumbers.report(comparison, sent, returned, omissions);
         wording = Repetitions.wording(comparison);
         for (Proposal proposal : Differences.find(comparison, omissions)) {
             String key = proposal.id(snapshot.origin, returned.text);
@@ -75,6 +77,16 @@ final class FileReview {
             }
         }
         comments = ReturnedComments.find(comparison, FileComment.read(sent), returnedComments, omissions);
+    }
+
+    private FileContent readBack(Snapshot snapshot, FileContent returned) {
+        if (returned.pictures.isEmpty()) {
+            return BodyWriter.readBack(snapshot, settings.template(), path -> new byte[0], returned.purpose);
+        }
+        try (SharedDocument<Container> document = client.openAt(id, snapshot.origin.point(), settings.type()).join()) {
+            return BodyWriter.readBack(snapshot, settings.template(), path -> Settings.attachment(document, path),
+                    returned.purpose);
+        }
     }
 
     private Snapshot verified(@Nullable Origin origin) {

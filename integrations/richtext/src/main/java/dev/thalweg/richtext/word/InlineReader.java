@@ -41,7 +41,7 @@ final class InlineReader {
     InlineReader(FileContent content) {
         this.content = content;
         fields = new Fields(content.omissions);
-        objects = new ObjectReader(content.file, content.omissions);
+        objects = new ObjectReader(content);
         style = content.styles.paragraph("");
     }
 

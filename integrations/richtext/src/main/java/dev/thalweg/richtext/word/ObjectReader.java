@@ -2,6 +2,7 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.PackageReader.Relationship;
@@ -28,13 +29,15 @@ final class ObjectReader {
     String part;
     private final PackageReader file;
     private final Omissions omissions;
+    private final Map<String, Picture.Fingerprint> fingerprints;
     private final Map<String, Boolean> supported = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
     private long pictureBytes;
 
-    ObjectReader(PackageReader file, Omissions omissions) {
-        this.file = file;
-        this.omissions = omissions;
+    ObjectReader(FileContent content) {
+        file = content.file;
+        omissions = content.omissions;
+        fingerprints = content.pictures;
         part = file.main;
     }
 
@@ -70,6 +73,9 @@ final class ObjectReader {
                 omissions.add("image", (source.target() + " " + alt).strip());
             }
         }
+        if (!images.isEmpty() && isTransformed(drawing)) {
+            omissions.add("image", "cropped, rotated or flipped: " + label(embed));
+        }
         String words = drawing.words();
         omissions.addUnlessBlank("text box", words);
         List<Element> charts = Stream.of("chart", "relIds").flatMap(name -> drawing.all(name).stream()).toList();
@@ -85,6 +91,18 @@ final class ObjectReader {
         return images;
     }
 
+    /** Returns how a report names a picture. */
+    static String label(JsonObject image) {
+        return Xml.printable(Attributes.string(image, "$.alt", Attributes.string(image, NAME, "")));
+    }
+
+    private static boolean isTransformed(Element drawing) {
+        Element crop = drawing.first("srcRect");
+        Element transform = drawing.first("xfrm");
+        return Stream.of("l", "t", "r", "b").anyMatch(side -> crop.integer(side, 0) > 0)
+                || Stream.of("rot", "flipH", "flipV").anyMatch(name -> !transform.get(name).matches("|0|false"));
+    }
+
     private boolean isPresent(Relationship relationship) {
         return !relationship.external() && file.archive.has(relationship.target());
     }
@@ -94,7 +112,7 @@ final class ObjectReader {
         Limit.PICTURE.check(file.archive.size(name));
         pictureBytes += file.archive.size(name);
         Limit.PICTURES.check(pictureBytes);
-        return Picture.of(file.archive.read(name)) != null;
+        return fingerprints.computeIfAbsent(name, key -> Picture.Fingerprint.of(file.archive.read(name))) != null;
     }
 
     void report(Element object) {

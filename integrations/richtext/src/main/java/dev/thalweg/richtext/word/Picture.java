@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,23 @@ import org.jspecify.annotations.Nullable;
 record Picture(String format, int width, int height) {
     /** English Metric Units, in which drawings are measured. */
     static final int UNITS_PER_PIXEL = 9_525;
+
+    /** What a review keeps of the bytes of a picture, in order to compare them. */
+    record Fingerprint(Picture picture, long checksum) {
+        /** Returns null for any other format. */
+        static @Nullable Fingerprint of(byte[] bytes) {
+            Picture picture = Picture.of(bytes);
+            CRC32 checksum = new CRC32();
+            checksum.update(bytes);
+            return picture == null ? null : new Fingerprint(picture, checksum.getValue());
+        }
+
+        /** Word processors can convert WebP when they save a file. Only its number of pixels can be compared then. */
+        boolean isSavedAs(Fingerprint saved) {
+            return equals(saved) || (picture.format.equals("webp") && !saved.picture.format.equals("webp")
+                    && picture.width == saved.picture.width && picture.height == saved.picture.height);
+        }
+    }
 
     /** Returns null for any other format. */
     static @Nullable Picture of(byte[] bytes) {

@@ -7,6 +7,7 @@ import dev.thalweg.richtext.internal.Attributes;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -24,14 +25,21 @@ final class PictureWriter {
 
     private record Written(String id, Picture picture) {}
 
+    /** The pictures that a file for a review has left out, by the names of their parts. */
+    final Map<String, Picture.Fingerprint> leftOut = new HashMap<>();
+    private final boolean forReview;
     private final PackageWriter out;
     private final Function<String, byte[]> attachments;
     private final Omissions omissions;
     private final Map<String, Written> written = new HashMap<>();
     private int count;
 
-    /** @param attachments returns the bytes for a path; none if they are missing */
-    PictureWriter(PackageWriter out, Function<String, byte[]> attachments, Omissions omissions) {
+    /**
+     * @param attachments returns the bytes for a path; none if they are missing
+     * @param forReview   whether to write placeholders with the sizes of the pictures, so that the file stays small
+     */
+    PictureWriter(PackageWriter out, Function<String, byte[]> attachments, Omissions omissions, boolean forReview) {
+        this.forReview = forReview;
         this.out = out;
         this.attachments = attachments;
         this.omissions = omissions;
@@ -88,6 +96,10 @@ final class PictureWriter {
             picture = new Picture("gif", 160, 120);
         }
         String name = "media/image" + (written.size() + 1) + "." + picture.format();
+        if (forReview) {
+            leftOut.put("word/" + name, Objects.requireNonNull(Picture.Fingerprint.of(bytes)));
+            bytes = decoded(PLACEHOLDER);
+        }
         out.add("word/" + name, "image/" + picture.format(), bytes);
         return new Written(out.relate(PackageWriter.MAIN, "image", name), picture);
     }

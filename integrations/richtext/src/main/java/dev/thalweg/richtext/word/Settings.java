@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
@@ -52,6 +53,18 @@ record Settings(DocumentType<Container> type, Function<Container, SharedString> 
                 comments.apply(container).addImported(text.apply(container), threads.toArray());
             }
         });
+    }
+
+    /** Returns no bytes if the attachment is missing. */
+    static byte[] attachment(SharedDocument<?> document, String path) {
+        try {
+            return document.readBlob(new Handle(path)).join();
+        } catch (CompletionException e) {
+            if (code(e) != 404) {
+                throw e;
+            }
+            return new byte[0];
+        }
     }
 
     /** Returns the code with which the service has refused a request, or -1 for another failure. */

@@ -182,6 +182,8 @@ final class Template {
                 + (evenAndOddHeaders ? "<w:evenAndOddHeaders/>" : "")
                 + Xml.element("w:compat", Xml.empty("w:compatSetting",
                         "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val",
-                        15))));
+                        15))
+                // A review cannot tell a compressed picture from an exchanged one.
+                + "<w:doNotAutoCompressPictures/>"));
     }
 }

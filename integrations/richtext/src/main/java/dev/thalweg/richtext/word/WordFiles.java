@@ -1,12 +1,10 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
-import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.richtext.RichTextFormat.Omission;
@@ -18,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -194,20 +191,10 @@ public final class WordFiles<T> {
                 Snapshot snapshot = settings.snapshot(document, point, settings.suggestions(),
                         settings.comments() != null);
                 return new Export(new byte[0], point,
-                        BodyWriter.write(snapshot, settings.template(), path -> attachment(document, path), out));
+                        BodyWriter.write(snapshot, settings.template(), path -> Settings.attachment(document, path),
+                                out));
             }
         }, THREADS);
-    }
-
-    private static byte[] attachment(SharedDocument<?> document, String path) {
-        try {
-            return document.readBlob(new Handle(path)).join();
-        } catch (CompletionException e) {
-            if (Settings.code(e) != 404) {
-                throw e;
-            }
-            return new byte[0];
-        }
     }
 
     /**

@@ -73,6 +73,11 @@ abstract class WordFixture {
         return WORD.export(client, id).join().bytes();
     }
 
+    byte[] sent(String markdown) {
+        write(markdown);
+        return export();
+    }
+
     /** Also checks that the base stays. */
     WordFiles.Review review(byte[] file) {
         Function<Page, List<TextEdit>> base = page -> SuggestionKeys.base(page.text().collaborative().contents());

@@ -24,11 +24,6 @@ import org.junit.jupiter.api.Test;
 class WordReviewTest extends WordFixture {
     private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
 
-    private byte[] sent(String markdown) {
-        write(markdown);
-        return export();
-    }
-
     @Test
     void trackedAndUntrackedChangesArriveOnceEvenIfTheyWereDeclined() {
         byte[] file = edited(replaced(sent(TEXT), "Rita", "Monday", "Friday"), "thirty", "ninety");
@@ -192,17 +187,6 @@ class WordReviewTest extends WordFixture {
         review(replaced(sent, "Rita", "Mond", "Frid"));
         declineFirst();
         assertThat(review(edited(sent, "Monday", "Friday"))).isEqualTo(NOTHING);
-    }
-
-    /* A known fault; see docs/known-faults.md. */
-    @Test
-    void theSameChangeOfTwoReviewersIsDeclinedForBoth() {
-        byte[] sent = sent(TEXT);
-        review(replaced(sent, "Rita", "Monday", "Friday"));
-        byte[] second = replaced(replaced(sent, "Bo", "Monday", "Friday"), "Bo", "thirty", "ten");
-        assertThat(review(second).conflicts()).isEmpty();
-        declineFirst();
-        assertThat(suggestions()).containsExactly("word:Bo -thirty +ten");
     }
 
     private void declineFirst() {

@@ -1,0 +1,72 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.word.Picture.Fingerprint;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes of exported pictures that have kept their names. They are reported instead of suggested, because
+ * other bytes can also be a compressed copy. A report quotes only the returned file; see {@link Snapshot#origin}.
+ */
+final class ChangedPictures {
+    /* Word processors round sizes to their own units. */
+    private static final int TOLERANCE_PIXELS = 1;
+
+    private ChangedPictures() {}
+
+    /** Also renames each inserted picture that has only the name of an exported one, so that it counts as new. */
+    static void find(Comparison comparison, FileContent sent, FileContent returned, Omissions omissions) {
+        Map<String, Fingerprint> exported = new HashMap<>();
+        for (int at = 0; at < sent.text.length(); at++) {
+            if (sent.text.attributes(at).get(ObjectReader.NAME) instanceof JsonString name) {
+                exported.put(name.value(), fingerprint(sent, at));
+            }
+        }
+        for (int at = 0; at < returned.text.length(); at++) {
+            JsonObject image = returned.text.attributes(at);
+            Fingerprint original = exported.get(Attributes.string(image, ObjectReader.NAME, ""));
+            if (original == null || comparison.isNew(Tags.deletion(image))) {
+                continue;
+            }
+            Fingerprint saved = fingerprint(returned, at);
+            boolean exchanged = !original.isSavedAs(saved);
+            if (comparison.returnedToSent[at] != Diff.NONE) {
+                report(sent.text.attributes(comparison.returnedToSent[at]), image, exchanged, omissions);
+            } else if (exchanged) {
+                returned.text.setAttributes(at,
+                        image.with(ObjectReader.NAME, JsonValue.of(Long.toString(saved.checksum()))));
+            }
+        }
+    }
+
+    private static Fingerprint fingerprint(FileContent file, int at) {
+        return Objects
+                .requireNonNull(file.pictures.get(Attributes.string(file.text.attributes(at), ObjectReader.SOURCE, "")));
+    }
+
+    private static void report(JsonObject before, JsonObject after, boolean exchanged, Omissions omissions) {
+        String label = ObjectReader.label(after);
+        if (exchanged) {
+            omissions.add("image", "exchanged or compressed: " + label);
+        }
+        if (Stream.of("$.width", "$.height")
+                .anyMatch(key -> Math.abs(pixels(before, key) - pixels(after, key)) > TOLERANCE_PIXELS)) {
+            omissions.add("image",
+                    "resized to " + pixels(after, "$.width") + " × " + pixels(after, "$.height") + " pixels: " + label);
+        }
+        if (!Objects.equals(before.get("$.alt"), after.get("$.alt"))) {
+            omissions.add("image", "alternative text changed: " + label);
+        }
+    }
+
+    private static int pixels(JsonObject image, String key) {
+        return Attributes.integer(image, key, 0);
+    }
+}

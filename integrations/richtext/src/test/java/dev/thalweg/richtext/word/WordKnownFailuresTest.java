@@ -1,0 +1,142 @@
+package dev.thalweg.richtext.word;
+
+import static dev.thalweg.richtext.word.TestFiles.edited;
+import static dev.thalweg.richtext.word.TestFiles.inRun;
+import static dev.thalweg.richtext.word.TestFiles.paragraph;
+import static dev.thalweg.richtext.word.TestFiles.replaced;
+import static dev.thalweg.richtext.word.TestFiles.run;
+import static dev.thalweg.richtext.word.TestFiles.tracked;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
+import dev.thalweg.richtext.Suggestions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+/** Expects the wrong results that docs/known-faults.md lists for Word files. */
+class WordKnownFailuresTest extends WordFixture {
+    private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
+
+    private List<String> idsOf(String author) {
+        return read(page -> Suggestions.list(page.text())).stream().filter(each -> each.author().name().equals(author))
+                .map(Suggestion::id).toList();
+    }
+
+    private void accept(String author) {
+        List<String> ids = idsOf(author);
+        edit(page -> Suggestions.accept(page.text(), ids));
+    }
+
+    private void decline(String author) {
+        List<String> ids = idsOf(author);
+        edit(page -> Suggestions.decline(page.text(), ids));
+    }
+
+    private static String mark(String change, String author) {
+        return "<w:rPr>" + tracked(change, author, "") + "</w:rPr>";
+    }
+
+    @Test
+    void knownFailureACounterOfferLeavesTheOriginalWords() {
+        write(TEXT);
+        suggest(TEXT.replace("thirty", "sixty"));
+        review(edited(export(), "sixty", "fifty"));
+        accept("Sam");
+        decline("Ada");
+        assertThat(declined()).endsWith("within thirtyfifty days.");
+    }
+
+    @Test
+    void knownFailureTheSameChangeOfTwoReviewersIsDeclinedForBoth() {
+        byte[] sent = sent(TEXT);
+        review(replaced(sent, "Rita", "Monday", "Friday"));
+        byte[] second = replaced(replaced(sent, "Bo", "Monday", "Friday"), "Bo", "thirty", "ten");
+        assertThat(review(second).conflicts()).isEmpty();
+        decline("Rita");
+        assertThat(suggestions()).containsExactly("word:Bo -thirty +ten");
+    }
+
+    /* In a file, the paragraph mark that remains has the style. */
+    @Test
+    void knownFailureJoinedParagraphsGetTheStyleOfTheFirst() {
+        review(edited(sent("# Keys\n\nPay now."), "<w:pStyle w:val=\"Heading1\"/>", "$0" + mark("del", "Rita")));
+        assertThat(accepted()).isEqualTo("# KeysPay now.");
+    }
+
+    @Test
+    void knownFailureADeletedItemStaysEmptyAboveItsChildren() {
+        review(edited(sent("- oak\n  - elm\n- ash"), "</w:pPr>(<w:r>.*?oak.*?</w:r>)",
+                mark("del", "Rita") + "</w:pPr>" + tracked("del", "Rita", "$1")));
+        accept("Rita");
+        assertThat(html()).startsWith("<ul><li><p></p><ul><li><p>elm");
+    }
+
+    @Test
+    void knownFailureACleanCopySuggestsTheFormatOfAJoinedParagraph() {
+        byte[] sent = sent("# Keys\n\nPay now.");
+        review(edited(sent, "<w:pStyle w:val=\"Heading1\"/>", "$0" + mark("del", "Rita")));
+        review(edited(sent, "<w:body>.*?</w:p><w:p>", "<w:body><w:p>" + run("Keys")));
+        assertThat(idsOf("Sam")).hasSize(1);
+        assertThat(accepted()).isEqualTo("KeysPay now.");
+    }
+
+    @Test
+    void knownFailureAnEditedCleanCopyRepeatsAChange() {
+        byte[] sent = sent(TEXT);
+        review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" working")))));
+        write(TEXT.replace("days", "weeks"));
+        review(edited(sent, "thirty", "$0 working", "Monday", "Friday"));
+        assertThat(accepted()).containsPattern("working.*working");
+    }
+
+    @Test
+    void knownFailureLettersJoinAWordThatOthersHaveReplaced() {
+        byte[] file = replaced(sent(TEXT), "Rita", "thir", "six");
+        write(TEXT.replace("thirty", "eleven"));
+        assertThat(review(file).conflicts()).hasSize(1);
+        assertThat(accepted()).endsWith("within sixeleven days.");
+    }
+
+    @Test
+    void knownFailureANewParagraphBeforeADeletedOneLeavesAnEmptyOne() {
+        byte[] sent = sent(TEXT + "\n\nEnd");
+        String second = "(Monday.*?</w:p>)<w:p>(.*?)</w:p>";
+        review(edited(sent, second, "$1" + paragraph(mark("ins", "Rita"), run("No pets.")) + "<w:p>$2</w:p>"));
+        review(edited(sent, second, "$1" + paragraph(mark("del", "Bo"), tracked("del", "Bo", "$2"))));
+        decline("Rita");
+        decline("Sam");
+        accept("Bo");
+        assertThat(html()).contains("<p></p>");
+    }
+
+    @Test
+    void knownFailureTwoNodesInsertTwiceWhileAUserTypes() {
+        byte[] file = replaced(sent(TEXT), "Rita", "Monday", "Friday");
+        ThalwegClient node = service.client("node");
+        var lastAttempt = new CompletableFuture<Boolean>();
+        Set<SharedString> opened = new HashSet<>();
+        try (var typist = service.client("typist").open(id, TYPE).join()) {
+            // The review opens the exported state, and then a draft for each of its three attempts.
+            var slow = WordFiles.of(TYPE, page -> {
+                if (opened.add(page.text()) && opened.size() < 4) {
+                    typist.edit(own -> RichTexts.setMarkdown(own.text().collaborative(),
+                            TEXT + " Soon.".repeat(opened.size())));
+                } else if (opened.size() == 4 && lastAttempt.complete(true)) {
+                    service.pause(node);
+                }
+                return page.text();
+            }).withComments(Page::comments).review(node, id, file, SENDER);
+            CompletableFuture.anyOf(lastAttempt, slow).join();
+            review(file);
+            service.resume(node);
+            slow.join();
+        }
+        assertThat(accepted()).contains("FridayFriday");
+    }
+}
