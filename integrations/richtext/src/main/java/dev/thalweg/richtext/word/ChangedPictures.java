@@ -47,8 +47,8 @@ final class ChangedPictures {
     }
 
     private static Fingerprint fingerprint(FileContent file, int at) {
-        return Objects
-                .requireNonNull(file.pictures.get(Attributes.string(file.text.attributes(at), ObjectReader.SOURCE, "")));
+        String part = Attributes.string(file.text.attributes(at), ObjectReader.SOURCE, "");
+        return Objects.requireNonNull(file.pictures.get(part));
     }
 
     private static void report(JsonObject before, JsonObject after, boolean exchanged, Omissions omissions) {
