@@ -67,7 +67,7 @@ class CommentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments", "comments-random", "comments-released", "comments-targets"})
+    @ValueSource(strings = {"comments", "comments-random", "comments-released", "comments-targets", "elements-package"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }

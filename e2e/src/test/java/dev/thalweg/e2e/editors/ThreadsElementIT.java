@@ -271,6 +271,13 @@ class ThreadsElementIT {
         page.evaluate("select('party')");
         press("Control+Alt+m", "Enter");
         await("stored()", "30 days: Never; party: Who, @Bob? Tell me [bob]");
+
+        button("Reply").first().click();
+        page.keyboard().type("Late");
+        page.evaluate("threads.users = undefined, me.container.close()");
+        page.keyboard().type(" again\n");
+        assertThat(cards().getByRole(AriaRole.ALERT)).hasText("You cannot comment at present.");
+        assertThat(input()).hasValue("Late again");
     }
 
     @Test
