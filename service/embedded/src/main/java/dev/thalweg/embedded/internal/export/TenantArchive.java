@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.http.internal.rest.GitRoutes;
@@ -43,7 +44,7 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
     private static final int MAX_MANIFEST = 64 * 1024;
     private static final int MAX_LOCAL_FIRST = 4 * JournalLimits.MAX_RECORD;
 
-    /** Fails if the tenant must not be read or written any more. */
+    /** Throws a {@link ServiceException} if the tenant has been deleted. */
     @FunctionalInterface
     public interface Check {
         /** Called between two documents. */
@@ -120,7 +121,7 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
                 for (ZipEntry entry : documents(zip)) {
                     check.run();
                     try {
-                        readDocument(zip, entry);
+                        readDocument(zip, entry, check);
                     } catch (ProtocolException e) {
                         throw new ProtocolException(entry.getName() + ": " + e.getMessage());
                     }
@@ -149,7 +150,8 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         return found;
     }
 
-    private void readDocument(ZipFile zip, ZipEntry entry) throws IOException, StoreException, ProtocolException {
+    private void readDocument(ZipFile zip, ZipEntry entry, Check check)
+            throws IOException, StoreException, ProtocolException {
         String name = entry.getName();
         String id = Percent.decode(name.substring(name.indexOf('/') + 1, name.lastIndexOf('.')));
         if (id == null || id.indexOf(0) >= 0) {
@@ -165,6 +167,14 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
             ExportReader.read(store, text, key);
         } catch (AlreadyImportedException e) {
             // An interrupted import is being repeated.
+            return;
+        }
+        try {
+            check.run();
+        } catch (ServiceException deleted) {
+            // A deletion of the tenant cannot have seen the document before its transaction ended.
+            store.delete(key);
+            throw deleted;
         }
     }
 
