@@ -36,6 +36,7 @@ const sidebar = [
       page("Coordination", "data/coordination"),
     ], true),
     section("Guides", [
+      page("Ready-made elements", "elements"),
       page("Offline and stores", "offline"),
       page("Attachments", "attachments"),
       page("Viewers and lost access", "permissions"),
@@ -119,6 +120,7 @@ const sidebar = [
       page("New releases", "reference/releases"),
       page("Editors", "reference/editors"),
       page("Bindings for other editors", "reference/bindings"),
+      page("Elements", "reference/elements"),
       page("Comments", "reference/comments"),
       page("Rich text in Java", "reference/rich-text"),
       page("Word files", "reference/word"),
