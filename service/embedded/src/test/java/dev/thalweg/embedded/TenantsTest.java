@@ -25,12 +25,15 @@ import dev.thalweg.server.embedded.DocumentAccess;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -161,8 +164,8 @@ class TenantsTest {
             Tenant south = service.tenants().create("south");
             revoked = south.tokenIssuer().withClock(InstantSource.fixed(Instant.now()));
             south.revoke("ada");
-            north.revoke("ada");
-            set(get(north.client().open("plan")), "north");
+            north.revoke("confidential");
+            set(get(north.client().open("plan")), "confidential");
             Thread deleting = Thread.ofVirtual().uncaughtExceptionHandler((thread, interrupted) -> {})
                     .start(north::delete);
             await().pollInterval(Duration.ofMillis(1)).until(north::isDeleted);
@@ -173,6 +176,10 @@ class TenantsTest {
         try (var service = builder().folder(folder).multiTenant().start()) {
             await().atMost(Duration.ofMinutes(1)).until(() -> service.tenants().find("north").isEmpty());
             assertThat(service.tenants().create("north").usage().documents()).isZero();
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            assertThat(files.filter(Files::isRegularFile)).isNotEmpty().allSatisfy(
+                    file -> assertThat(file).content(StandardCharsets.ISO_8859_1).doesNotContain("confidential"));
         }
         try (var service = builder().folder(folder).multiTenant().start();
                 var ada = remote(service, "south", revoked)) {

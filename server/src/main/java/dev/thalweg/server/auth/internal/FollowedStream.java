@@ -142,6 +142,10 @@ public final class FollowedStream implements AutoCloseable {
             // Backups report a truncated stream without a snapshot as damaged.
             journal.<StreamExtent>ask((open, outcome) -> open.save(name, end, Utf8.encode("{}"), outcome));
             journal.<StreamExtent>ask((open, outcome) -> open.truncate(name, end, outcome));
+            // A journal in a folder keeps truncated records in its file until a stream is deleted.
+            String scratch = name + "-compaction";
+            journal.<StreamExtent>ask((open, outcome) -> open.append(scratch, Journal.ANY, List.of(new byte[1]), outcome));
+            journal.<StreamExtent>ask((open, outcome) -> open.delete(scratch, outcome));
             return;
         }
     }
