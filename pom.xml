@@ -46,6 +46,7 @@
     <module>server</module>
     <module>service/cluster</module>
     <module>service/embedded</module>
+    <module>service/s3</module>
     <module>e2e/released</module>
     <module>server-stub</module>
     <module>service</module>

@@ -54,6 +54,10 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-s3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-service-cluster</artifactId>
     </dependency>
     <dependency>

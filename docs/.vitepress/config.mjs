@@ -85,6 +85,7 @@ const sidebar = [
       page("Run the service", "operating/running"),
       page("Deployment", "operating/deployment"),
       page("PostgreSQL", "operating/postgresql"),
+      page("Object storage", "operating/object-storage"),
       page("Clusters", "operating/clusters"),
       page("Settings", "settings"),
       page("Limits of the service", "limits"),

@@ -659,6 +659,8 @@ export interface Error {
 export interface Health {
   /** ok, or the reason why clients cannot write. */
   status: string;
+  /** The problem of the bucket of attachments, if it has one. */
+  attachments?: string;
   /** Service documents in memory. Absent if the service has metrics. */
   documents?: number;
   /** Connected clients. Absent if the service has metrics. */

@@ -65,6 +65,11 @@
 
     <!-- Used if the application has them. -->
     <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-s3</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-actuator</artifactId>
       <version>${spring-boot-3.version}</version>

@@ -319,6 +319,11 @@
         </dependency>
         <dependency>
           <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-s3</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
           <artifactId>thalweg-service-cluster</artifactId>
           <version>${project.version}</version>
         </dependency>

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 public record CommandResult(int status, String output) {
     static final Map<String, String> LOGIN = Map.of("THALWEG_DATABASE_USER", "postgres");
 
-    static CommandResult of(Map<String, String> environment, Object... arguments) {
+    public static CommandResult of(Map<String, String> environment, Object... arguments) {
         PrintStream before = System.out;
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));

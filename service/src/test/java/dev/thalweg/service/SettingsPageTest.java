@@ -63,6 +63,11 @@ class SettingsPageTest {
         all.put("tls-key", List.of("none", "the same"));
         all.put("retention", List.of("forever", "deleted history cannot be restored"));
         all.put("collect-after", List.of("never", "applications may keep handles outside their documents"));
+        all.put("s3-deletion-delay", List.of("35d", "the backups of the last month can be restored"));
+        all.put("s3-bucket", List.of("none", "one backup of the database then has everything"));
+        all.put("s3-prefix", List.of("none", "a copy of the database must not get the prefix of the original"));
+        all.put("s3-region", List.of("that of the AWS SDK", "Amazon's platforms provide it"));
+        all.put("s3-endpoint", List.of("Amazon's", "the region determines it"));
         all.put("drain-time", List.of("0 s", "clients of a single service have no other"));
         all.put("quota", List.of("none", "the quotas below apply to all tenants"));
         all.put("no-console", List.of("off", "the first start leads to the console"));

@@ -139,7 +139,7 @@ final class EmbeddedDocumentService implements DocumentService {
     @Override
     public void createBlob(byte[] bytes, Outcome<String> outcome) {
         byte[] copy = bytes.clone();
-        documents.request(grant, documentId(), timers, outcome, () -> {
+        documents.transfer(grant, documentId(), timers, outcome, () -> {
             if (isReadOnly()) {
                 grant.require(Scopes.WRITE);
             }
@@ -149,7 +149,7 @@ final class EmbeddedDocumentService implements DocumentService {
 
     @Override
     public void readBlob(String id, Outcome<byte[]> outcome) {
-        documents.request(grant, documentId(), timers, outcome, () -> {
+        documents.transfer(grant, documentId(), timers, outcome, () -> {
             if (limits().permits(key, scopes(), id) && objects().objects().get(id) instanceof GitBlob blob) {
                 return blob.body().clone();
             }

@@ -28,6 +28,7 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.sync.SyncHost;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -88,6 +89,13 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         } catch (RejectedExecutionException e) {
             timers.schedule(0, () -> outcome.failed(stopped()));
         }
+    }
+
+    /** Performs a request that can wait for the bucket of attachments. */
+    <T> void transfer(Grant grant, String documentId, Timers timers, Outcome<T> outcome, Request<T> request) {
+        // The usual threads reject it once the service has stopped.
+        request(ExternalBlobs.of(store).hasBucket() ? task -> threads.execute(() -> ExternalBlobs.THREADS.execute(task))
+                : threads, grant, documentId, timers, outcome, request);
     }
 
     /** A request that reads the summary of a document. */
@@ -177,6 +185,10 @@ public record EmbeddedDocuments(DocumentHost host, DocumentStore store, StoredDo
         } catch (ProtocolException e) {
             failure = Failure.permanent(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {
+            String ofBucket = ExternalBlobs.Unavailable.reason(e);
+            if (ofBucket != null) {
+                return () -> outcome.failed(Failure.temporary(503, ofBucket));
+            }
             SafeLog.of(EmbeddedDocuments.class).log(System.Logger.Level.ERROR,
                     "cannot access the stored documents", e);
             failure = Failure.temporary(503, "The stored documents cannot be accessed: " + e.getMessage());

@@ -56,7 +56,7 @@ final class EmbeddedServiceFactory implements ServiceFactory {
     }
 
     private void create(String documentId, Outcome<String> outcome, Creation creation) {
-        documents.request(grant, documentId, timers, outcome, () -> {
+        documents.transfer(grant, documentId, timers, outcome, () -> {
             grant.require(Scopes.WRITE);
             String id = StoredDocuments.idFor(documentId);
             DocumentKey key = new DocumentKey(grant.access().tenantId(), id);

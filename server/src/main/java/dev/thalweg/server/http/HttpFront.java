@@ -19,6 +19,7 @@ import dev.thalweg.server.http.internal.rest.StaticPages;
 import dev.thalweg.server.http.internal.rest.SyncRoutes;
 import dev.thalweg.server.http.internal.route.SocketPath;
 import dev.thalweg.server.session.TenantExecutor;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
@@ -175,6 +176,9 @@ final class HttpFront {
         } else if (endpoint == null && !route) {
             exchange.reject(RestResponse.notFound());
         } else {
+            if (route && routes.uploadsToBucket(head)) {
+                exchange.expectBucket();
+            }
             new BodyReader(budgets, exchange, head, route ? access : null, (tenant, body) -> work(exchange, head,
                     endpoint, tenant == null ? ANONYMOUS : tenant, body)).start();
         }
@@ -276,9 +280,13 @@ final class HttpFront {
         try {
             response = routes.answer(request, reserved);
         } catch (MemoryNeeded needed) {
+            Executor threads = needed.usesBucket() ? ExternalBlobs.THREADS : task -> workers.execute(tenant, task);
+            if (needed.usesBucket()) {
+                exchange.expectBucket();
+            }
             // An object that is larger than all memory for requests was stored by a service with more memory.
             exchange.reserve(Math.min(needed.bytes(), budgets.memory().perTenant()),
-                    () -> workers.execute(tenant,
+                    () -> threads.execute(
                             () -> attempt(exchange, () -> answer(exchange, request, tenant, needed.bytes()))),
                     () -> exchange.respond(Exchange.busy("Too many large responses at the same time")));
             return;

@@ -1,7 +1,6 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.Limit;
@@ -36,6 +35,7 @@ import dev.thalweg.server.session.Loop;
 import dev.thalweg.server.session.RecentMessages;
 import dev.thalweg.server.session.TenantExecutor;
 import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.sync.SyncHost;
 import dev.thalweg.server.sync.SyncService;
 import io.netty.handler.codec.compression.StandardCompressionOptions;
@@ -254,11 +254,12 @@ public final class Listener {
 
     private JsonObject health() {
         String problem = store.full();
-        String status = problem == null ? "ok" : problem;
+        JsonObject.Builder health = JsonObject.builder().put("status", problem == null ? "ok" : problem)
+                .putIfPresent("attachments", ExternalBlobs.of(store).problem());
         if (briefHealth) {
-            return JsonObject.of("status", JsonValue.of(status));
+            return health.build();
         }
-        return JsonObject.builder().put("status", status).put("documents", socketContext.documents().count())
+        return health.put("documents", socketContext.documents().count())
                 .put("connections", socketContext.open().get()).build();
     }
 

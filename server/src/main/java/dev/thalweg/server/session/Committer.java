@@ -7,6 +7,8 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CopyingStore;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.storage.GitBlob;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -106,6 +108,15 @@ public final class Committer {
         usage.written(List.of(create), System.nanoTime());
         usage.copied(create.document().tenantId(), bytes);
         monitor.created(create.document());
+    }
+
+    /** Stores an attachment in a bucket, on the calling thread, unless it returns false. Not API. */
+    public boolean putExternal(ExternalBlobs blobs, DocumentKey document, GitBlob attachment) throws StoreException {
+        boolean stored = blobs.put(document, attachment);
+        if (stored) {
+            usage.copied(document.tenantId(), attachment.body().length);
+        }
+        return stored;
     }
 
     /** Submits a write. */

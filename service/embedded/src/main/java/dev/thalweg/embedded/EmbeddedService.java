@@ -2,6 +2,7 @@ package dev.thalweg.embedded;
 
 import static dev.thalweg.embedded.Libraries.require;
 
+import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.ClusterAddress;
 import dev.thalweg.embedded.internal.ClusterTimes;
 import dev.thalweg.embedded.internal.EmbeddedNode;
@@ -26,7 +27,10 @@ import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.storage.AttachmentStore;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
@@ -199,16 +203,32 @@ public final class EmbeddedService implements AutoCloseable {
 
     /**
      * Returns what an operator should look at although the service accepts edits: projections of the builder that have a
-     * {@linkplain RunningProjection#problem problem}, and a cluster that disagrees with the database. Does not block.
+     * {@linkplain RunningProjection#problem problem}, a cluster that disagrees with the database, and a bucket of
+     * attachments that fails. Does not block.
      */
     public List<String> warnings() {
         return Stream.concat(projections.stream().map(RunningProjection::problem),
-                Stream.ofNullable(node).map(EmbeddedNode::warning)).filter(Objects::nonNull).toList();
+                Stream.concat(Stream.ofNullable(node).map(EmbeddedNode::warning),
+                        Stream.ofNullable(externalBlobs().problem())))
+                .filter(Objects::nonNull).toList();
     }
 
     @Nullable
     EmbeddedNode node() {
         return node;
+    }
+
+    /**
+     * Returns what moves attachments between the database and the bucket.
+     *
+     * @throws IllegalStateException if the service has no {@linkplain Builder#attachments(AttachmentStore) bucket}
+     */
+    public StoredAttachments attachments() {
+        return new StoredAttachments((ManagedStore) server.replicas().store(), externalBlobs());
+    }
+
+    private ExternalBlobs externalBlobs() {
+        return ExternalBlobs.of(server.replicas().store());
     }
 
     /** Returns the server, which counts clients and documents, and deletes local-first documents. Do not close it. */
@@ -339,6 +359,7 @@ public final class EmbeddedService implements AutoCloseable {
         @Nullable String tenantBackend;
         @Nullable Duration retention;
         @Nullable Duration collectAfter;
+        BucketSettings bucket = BucketSettings.NONE;
         Duration listenerTime = Duration.ofSeconds(10);
         Duration closeTime = Duration.ofSeconds(30);
 
@@ -448,6 +469,21 @@ public final class EmbeddedService implements AutoCloseable {
         public Builder clusterStableTime(Duration time) {
             clusterTimes = new ClusterTimes(clusterTimes.heartbeatPause(),
                     ClusterTimes.checked("the stable time", time));
+            return this;
+        }
+
+        /** Stores new attachments in object storage, which keeps deleted ones for 35 days. This needs PostgreSQL. */
+        public Builder attachments(AttachmentStore store) {
+            return attachments(store, BucketSettings.DEFAULT_DELAY);
+        }
+
+        /**
+         * Like {@link #attachments(AttachmentStore)}, with another time for which deleted attachments are kept.
+         *
+         * @param deletionDelay at least a second; longer than the age of any backup of the database that may be restored
+         */
+        public Builder attachments(AttachmentStore store, Duration deletionDelay) {
+            bucket = new BucketSettings(Objects.requireNonNull(store, "store"), deletionDelay);
             return this;
         }
 

@@ -66,6 +66,7 @@ final class ServiceStart {
             if (backend != null) {
                 parts.onJournal(registry::open);
             }
+            parts.storeAttachments(builder.bucket);
             DataSource tables = parts.tables();
             EmbeddedNode node = cluster == null || tables == null ? null
                     : new EmbeddedNode(cluster, builder.clusterTimes, tables, settings, shutdown);

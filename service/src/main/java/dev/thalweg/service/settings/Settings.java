@@ -84,6 +84,8 @@ public final class Settings {
         secrets.put("administrator-key", "Lets scripts manage all tenants and users; at least 32 characters.");
         secrets.put("database-user", "User of the database.");
         secrets.put("database-password", "Password of the database.");
+        secrets.put("s3-access-key", "Id of the key for the S3 bucket. Without it, the AWS SDK looks for credentials.");
+        secrets.put("s3-secret-key", "Secret of that key.");
         secrets.put("login-secret-NAME", "The client's secret for the login provider NAME, for example github.");
         return secrets;
     }

@@ -26,7 +26,7 @@ public final class TestDatabase {
     }
 
     /** @param options of {@code CREATE DATABASE} */
-    static PostgresSettings create(String options) throws IOException, SQLException {
+    public static PostgresSettings create(String options) throws IOException, SQLException {
         String name = "test" + COUNT.incrementAndGet();
         EmbeddedPostgres running = server();
         try (Connection connection = running.getPostgresDatabase().getConnection();

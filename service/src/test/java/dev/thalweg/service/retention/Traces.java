@@ -49,7 +49,7 @@ final class Traces {
                     found.append(new String(cat.getInputStream().readAllBytes(), ISO_8859_1));
                 }
             }
-            case Place.Database(var database) -> {
+            case Place.Database(var database, var bucket) -> {
                 try (Connection connection = DriverManager.getConnection(database.url(), database.user(),
                         database.password())) {
                     readTables(connection, "SELECT schemaname || '.' || tablename FROM pg_tables"

@@ -168,6 +168,11 @@ public final class ServiceBeans {
         return service.client();
     }
 
+    @Bean
+    S3Attachments thalwegAttachments(ThalwegProperties properties, ConfigurableApplicationContext context) {
+        return new S3Attachments(properties, context);
+    }
+
     /* Never lazy, because nothing asks for it if the service is remote. */
     @Bean
     @Lazy(false)

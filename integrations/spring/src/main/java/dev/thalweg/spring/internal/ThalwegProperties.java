@@ -35,7 +35,7 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             @DefaultValue("127.0.0.1") String host, @Nullable Integer port, boolean sharedPort,
             @DefaultValue List<String> origins, @Nullable @DurationUnit(ChronoUnit.DAYS) Duration retention,
             @Nullable @DurationUnit(ChronoUnit.DAYS) Duration collectAfter, @DefaultValue Cluster cluster,
-            boolean traceRules) {
+            boolean traceRules, @DefaultValue S3 s3) {
         /** Returns the port of the service itself. Beside a shared one, a fixed port could only be in the way. */
         int ownPort() {
             return port != null ? port : sharedPort ? 0 : 7070;
@@ -45,6 +45,15 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     /** @param enabled null for whether the application has the dependency */
     record Cluster(@Nullable Boolean enabled, @DefaultValue("") String host, int port,
             @Nullable Duration heartbeatPause, @Nullable Duration stableTime) {}
+
+    record S3(@DefaultValue("") String bucket, @DefaultValue("") String prefix, @DefaultValue("") String region,
+            @DefaultValue("") String endpoint, @DefaultValue("") String accessKey, @DefaultValue("") String secretKey,
+            @DefaultValue("35d") @DurationUnit(ChronoUnit.DAYS) Duration deletionDelay) {
+        @Override
+        public String toString() {
+            return "S3";
+        }
+    }
 
     record Database(@DefaultValue("") String url, @DefaultValue("") String username,
             @DefaultValue("") String password) {
@@ -99,7 +108,7 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     }
 
     /* Spring Boot binds a placeholder without a value as text, which would be a key that anyone can guess. */
-    private static void requireResolved(String name, String value) {
+    static void requireResolved(String name, String value) {
         if (PLACEHOLDER.matcher(value).matches()) {
             throw new SetupException("thalweg." + name + " refers to " + value + ", which has no value.",
                     "Set that variable or property.");
@@ -172,7 +181,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     boolean revealsSecret(String value) {
         Database database = embedded.database();
         return Stream
-                .of(key, webhookSecret, database.password(), database.url().contains("password=") ? database.url() : "")
+                .of(key, webhookSecret, embedded.s3().secretKey(), database.password(),
+                        database.url().contains("password=") ? database.url() : "")
                 .anyMatch(secret -> !secret.isEmpty() && value.contains(secret));
     }
 

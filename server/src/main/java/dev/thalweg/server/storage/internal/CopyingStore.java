@@ -23,11 +23,12 @@ public interface CopyingStore {
      */
     void createCopy(StoreWrite.Create create, DocumentKey source, Collection<String> ids) throws StoreException;
 
-    /** Copies a row of the table {@code object} to the document with a key, and returns whether there was one. */
+    /** Copies a row of the table {@code object} to the document with a key, and returns whether one had the bytes. */
     static boolean copyRow(Connection connection, DocumentKey source, String id, long key) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO object (document, id, kind, bytes)"
                 + " SELECT ?, id, kind, bytes FROM object"
-                + " WHERE document = (SELECT key FROM document WHERE tenant = ? AND id = ?) AND id = ?")) {
+                + " WHERE document = (SELECT key FROM document WHERE tenant = ? AND id = ?) AND id = ?"
+                + " AND NOT " + ObjectRow.IS_EXTERNAL)) {
             insert.setLong(1, key);
             insert.setString(2, source.tenantId());
             insert.setString(3, source.documentId());

@@ -17,9 +17,14 @@ import java.util.WeakHashMap;
  * earlier releases could not be read without changing them, as a backup before an upgrade does.
  */
 public final class ObjectRow {
+    /** Begins the kind of a blob whose bytes are in a bucket. Its size follows, and the row has its key as bytes. */
+    public static final String EXTERNAL = "blob/external/";
+    /** An SQL condition for such a blob. */
+    public static final String IS_EXTERNAL = "kind LIKE '" + EXTERNAL + "%'";
     /** An SQL expression for the original size in bytes, which does not read the object. */
     public static final String SIZE = "CASE WHEN substr(kind, 5, 9) = '/deflate/'"
-            + " THEN CAST(substr(kind, 14) AS INTEGER) ELSE octet_length(bytes) END";
+            + " THEN CAST(substr(kind, 14) AS INTEGER) WHEN " + IS_EXTERNAL
+            + " THEN CAST(substr(kind, 15) AS INTEGER) ELSE octet_length(bytes) END";
 
     private static final String SUFFIX = "/deflate/";
     private static final int MIN_BYTES = 256;
@@ -91,7 +96,7 @@ public final class ObjectRow {
     }
 
     private static String plain(String kind) {
-        int end = kind.indexOf(SUFFIX);
+        int end = kind.indexOf('/');
         return end < 0 ? kind : kind.substring(0, end);
     }
 }

@@ -113,8 +113,9 @@ final class NodeTable {
 
     private void add(Connection connection, @Nullable Credentials credentials) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO cluster_node (address, seen,"
-                + " credentials, compression) VALUES (?, clock_timestamp(), ?, true) ON CONFLICT (address) DO UPDATE"
-                + " SET seen = excluded.seen, credentials = excluded.credentials, compression = true")) {
+                + " credentials, compression, attachments) VALUES (?, clock_timestamp(), ?, true, true)"
+                + " ON CONFLICT (address) DO UPDATE SET seen = excluded.seen, credentials = excluded.credentials,"
+                + " compression = true, attachments = true")) {
             insert.setString(1, self);
             insert.setString(2, credentials == null ? null : credentials.encoded());
             insert.executeUpdate();

@@ -1,9 +1,11 @@
 package dev.thalweg.embedded.internal;
 
+import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Where a service stores its data. Its text has no password, so that it can be logged. */
 public sealed interface Place {
@@ -40,8 +42,12 @@ public sealed interface Place {
         }
     }
 
-    /** A PostgreSQL database. */
-    record Database(PostgresSettings settings) implements Place {
+    /** A PostgreSQL database, with the bucket of its attachments or null. */
+    record Database(PostgresSettings settings, @Nullable AttachmentStore bucket) implements Place {
+        public Database(PostgresSettings settings) {
+            this(settings, null);
+        }
+
         @Override
         public String toString() {
             return PostgresUrl.withoutPassword(settings.url());

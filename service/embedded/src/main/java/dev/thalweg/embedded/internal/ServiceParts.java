@@ -17,8 +17,11 @@ import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.SharedJournal;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.WriteHealth;
 import dev.thalweg.service.postgres.internal.OtherServices;
+import dev.thalweg.service.postgres.internal.PostgresAttachments;
 import dev.thalweg.service.retention.Deleted;
 import dev.thalweg.service.retention.Retention;
 import dev.thalweg.service.retention.ServiceSummaries;
@@ -122,6 +125,15 @@ public final class ServiceParts {
     /** Sets the time after which the server removes the parts of documents that nothing refers to, or null for never. */
     public void collectAfter(@Nullable Duration time) {
         collectAfter = time;
+    }
+
+    /** Sets where the bytes of attachments are stored. */
+    public void storeAttachments(BucketSettings bucket) throws StoreException {
+        if (ExternalBlobs.of(store) instanceof PostgresAttachments attachments) {
+            attachments.serve(bucket.store(), bucket.delay());
+        } else if (bucket.store() != null) {
+            throw new IllegalStateException("attachments can be in a bucket only if the documents are in PostgreSQL");
+        }
     }
 
     /**

@@ -53,7 +53,11 @@ public final class Storage implements AutoCloseable {
     public static Storage open(Place place) throws StoreException {
         return switch (place) {
             case Place.Folder folder -> folder(folder.path());
-            case Place.Database database -> database(database.settings());
+            case Place.Database named -> {
+                PostgresDatabase opened = PostgresDatabase.open(named.settings());
+                opened.attachments().use(named.bucket());
+                yield database(opened);
+            }
         };
     }
 

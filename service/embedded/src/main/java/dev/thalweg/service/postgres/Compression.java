@@ -15,8 +15,8 @@ import javax.sql.DataSource;
 final class Compression {
     /** The last migration with which releases without compression start. */
     static final String EARLIER = "3";
-
-    private static final String RUNNING = " WHERE NOT compression AND seen > clock_timestamp() - interval '1 minute'";
+    /** The migration that permits compression. */
+    static final String VERSION = "4";
 
     private final DataSource pool;
     private final String history;
@@ -37,7 +37,7 @@ final class Compression {
     /** Returns whether any service has permitted compression by now. */
     boolean check() throws StoreException {
         if (!permitted) {
-            permitted = exists("SELECT 1 FROM " + history + " WHERE version = '4'");
+            permitted = exists("SELECT 1 FROM " + history + " WHERE version = '" + VERSION + "'");
         }
         return permitted;
     }
@@ -50,8 +50,10 @@ final class Compression {
         return table;
     }
 
-    boolean isEarlierReleaseRunning() throws StoreException {
-        return exists("SELECT 1 FROM cluster_node" + RUNNING + " UNION ALL SELECT 1 FROM single_service" + RUNNING);
+    /** @param ability the column in which services announce what earlier releases lack */
+    boolean isEarlierReleaseRunning(String ability) throws StoreException {
+        String running = " WHERE NOT " + ability + " AND seen > clock_timestamp() - interval '1 minute'";
+        return exists("SELECT 1 FROM cluster_node" + running + " UNION ALL SELECT 1 FROM single_service" + running);
     }
 
     private boolean exists(String query) throws StoreException {

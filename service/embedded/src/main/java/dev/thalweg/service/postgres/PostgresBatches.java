@@ -5,11 +5,13 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectRow;
+import dev.thalweg.service.postgres.internal.PostgresAttachments;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Reads many objects of a document in one statement. */
@@ -17,7 +19,8 @@ import java.util.List;
  * Each object is found by a subquery with LIMIT, which the planner cannot turn into a join. It expects a document of
  * average size, and would scan all objects of an old one for each batch.
  */
-record PostgresBatches(PostgresReaders readers, DocumentKey document) implements ObjectBatches.Queries {
+record PostgresBatches(PostgresReaders readers, PostgresAttachments attachments, DocumentKey document)
+        implements ObjectBatches.Queries {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final String OWNER = "owner AS (SELECT key FROM document WHERE tenant = ? AND id = ?)";
     private static final String WANTED = " FROM unnest(?::text[]) WITH ORDINALITY AS wanted (id, place) LEFT JOIN "
@@ -42,8 +45,11 @@ record PostgresBatches(PostgresReaders readers, DocumentKey document) implements
 
     @Override
     public List<ObjectBatches.Found> first(List<String> ids) throws StoreException {
-        List<ObjectBatches.Found> found = readers.all(FIRST, statement -> bind(statement, ids),
-                row -> new ObjectBatches.Found(row.getString(3), row.getString(1) == null ? null : read(row)));
+        List<ObjectBatches.Found> found = new ArrayList<>();
+        for (StoredObject stored : readers.all(FIRST, statement -> bind(statement, ids),
+                row -> StoredObject.read(row, document, row.getString(3)))) {
+            found.add(new ObjectBatches.Found(stored.id(), stored.fetch(attachments, document)));
+        }
         if (found.isEmpty()) {
             throw new StoreException(document + " is damaged: the id of an object contains the character NUL");
         }

@@ -6,6 +6,7 @@ import dev.thalweg.service.postgres.internal.LoginSource;
 import dev.thalweg.service.postgres.internal.LongTransaction;
 import dev.thalweg.service.postgres.internal.Migrations;
 import dev.thalweg.service.postgres.internal.PoolUsage;
+import dev.thalweg.service.postgres.internal.PostgresAttachments;
 import dev.thalweg.service.postgres.internal.Statistics;
 import java.sql.Connection;
 import java.sql.ResultSet;
@@ -40,6 +41,7 @@ public final class PostgresDatabase implements AutoCloseable {
     private final boolean writing;
     private final ConnectionSource connections;
     private final Compression compression;
+    private final PostgresAttachments attachments;
 
     private PostgresDatabase(String name, Schemas schemas, boolean writing, ConnectionSource connections) {
         this.name = name;
@@ -47,6 +49,7 @@ public final class PostgresDatabase implements AutoCloseable {
         this.writing = writing;
         this.connections = connections;
         compression = new Compression(connections.pool(), Schemas.quote(schemas.history()) + "." + HISTORY);
+        attachments = new PostgresAttachments(connections.pool(), this::permitBucket);
     }
 
     /**
@@ -209,13 +212,27 @@ public final class PostgresDatabase implements AutoCloseable {
         if (compression.check()) {
             return;
         }
-        if (compression.isEarlierReleaseRunning()) {
+        if (compression.isEarlierReleaseRunning("compression")) {
             LOG.log(System.Logger.Level.INFO, "An earlier release uses the database. Operations and summaries are"
                     + " compressed once a service has started after the last such node has stopped.");
             return;
         }
-        migrate(flyway(schemas.history(), MIGRATIONS, HISTORY));
+        migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target(Compression.VERSION));
         var unused = compression.check();
+    }
+
+    /* The migration V5 keeps releases from starting that would take the key of an attachment for its bytes. */
+    private boolean permitBucket() throws StoreException {
+        if (compression.isEarlierReleaseRunning("attachments")) {
+            return false;
+        }
+        migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target("5"));
+        return true;
+    }
+
+    /** Returns the attachments that are in a bucket. Not API. */
+    public PostgresAttachments attachments() {
+        return attachments;
     }
 
     Compression compression() {
@@ -270,6 +287,7 @@ public final class PostgresDatabase implements AutoCloseable {
 
     @Override
     public void close() {
+        attachments.close();
         connections.close();
     }
 }

@@ -8,6 +8,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.CompressingStore;
 import dev.thalweg.server.storage.internal.CopyingStore;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.Feeds;
 import dev.thalweg.server.storage.internal.LogRange;
 import dev.thalweg.server.storage.internal.LogRewrite;
@@ -41,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PostgresStore
         implements FencedStore, ManagedStore, CompressingStore, TransactionalStore, Feeds.Store, RefChange.Store,
-        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, ObjectBatches.Store {
+        LogRewrite.Store, WriteHealth.Store, CopyingStore.Provider, ObjectBatches.Store, ExternalBlobs.Store {
     /* Shorter than the time that a service takes to stop, so that it can report operations that were not stored. */
     private static final long PATIENCE_MILLIS = WriteHealth.PATIENCE_MILLIS;
     private static final String KEY = "(SELECT key FROM document WHERE tenant = ? AND id = ?)";
@@ -235,10 +236,18 @@ public final class PostgresStore
 
     @Override
     public @Nullable GitObject object(DocumentKey document, String id) throws StoreException {
-        return readers.one("SELECT kind, bytes FROM object WHERE document = " + KEY + " AND id = ?", statement -> {
+        String sql = "SELECT kind, bytes FROM object WHERE document = " + KEY + " AND id = ?";
+        StoredObject stored = readers.one(sql, statement -> {
             named(statement, document);
             statement.setString(3, id);
-        }, row -> ObjectRow.read(row, document, id));
+        }, row -> StoredObject.read(row, document, id));
+        return stored == null ? null : stored.fetch(database.attachments(), document);
+    }
+
+    /** Not API. */
+    @Override
+    public ExternalBlobs externalBlobs() {
+        return database.attachments();
     }
 
     @Override
@@ -253,7 +262,7 @@ public final class PostgresStore
     /** Not API. */
     @Override
     public ObjectBatches.Queries batches(DocumentKey document) {
-        return new PostgresBatches(readers, document);
+        return new PostgresBatches(readers, database.attachments(), document);
     }
 
     @Override

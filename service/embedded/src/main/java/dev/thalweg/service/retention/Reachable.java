@@ -75,7 +75,7 @@ final class Reachable {
     /** Adds what clients have uploaded or referred to since the last call: in refs, and in messages. */
     void catchUp() throws StoreException, InterruptedException {
         add(store.refs(document).values());
-        add(store.uploads(document, uploadedSince));
+        addAny(store.uploads(document, uploadedSince));
         Set<String> named = new HashSet<>();
         while (true) {
             int from = searched;
@@ -90,7 +90,17 @@ final class Reachable {
             }
         }
         named.removeAll(commits);
-        add(named);
+        addAny(named);
+    }
+
+    /* Blobs have no parts, so they are not read: they can be large, and in a bucket. */
+    private void addAny(Collection<String> roots) throws StoreException, InterruptedException {
+        List<String> added = roots.stream().filter(id -> !ids.contains(id)).toList();
+        for (int from = 0; from < added.size(); from += ObjectBatches.SIZE) {
+            ids.addAll(new ObjectBatches(store, document)
+                    .blobs(added.subList(from, Math.min(from + ObjectBatches.SIZE, added.size()))));
+        }
+        add(added);
     }
 
     boolean contains(String id) {

@@ -11,6 +11,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
@@ -140,6 +141,8 @@ public final class DocumentReader {
                         objects.add(object);
                     } else if (object != null) {
                         noteDamaged(found.id());
+                    } else if (ExternalBlobs.of(store).hasBucket() && store.objectInfo(document, found.id()) != null) {
+                        damage.add("the attachment " + found.id() + " is missing or damaged in the bucket");
                     }
                 }
                 return objects;

@@ -80,6 +80,7 @@ public final class Snapshot implements AutoCloseable {
 
     private ManagedStore openDatabase(Place.Database place) throws StoreException, SQLException {
         PostgresDatabase database = closedLater(PostgresDatabase.openForReading(place.settings()));
+        database.attachments().use(place.bucket());
         SharedTransaction reading = closedLater(SharedTransaction.snapshot(database.pool()));
         transaction = reading;
         return closedLater(new PostgresStore(database, reading));

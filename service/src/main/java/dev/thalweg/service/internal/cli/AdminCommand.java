@@ -12,6 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.sql.SQLException;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -28,6 +29,9 @@ abstract class AdminCommand implements Callable<Integer> {
 
     @Mixin
     private DatabaseLogin login = new DatabaseLogin();
+
+    @Mixin
+    private BucketArguments bucket = new BucketArguments();
 
     @Mixin
     private AuditArguments audit = new AuditArguments();
@@ -84,7 +88,9 @@ abstract class AdminCommand implements Callable<Integer> {
      * @throws IllegalArgumentException if it is neither
      */
     final Place place(String name) {
-        return PostgresUrl.isUrl(name) ? new Place.Database(login.settings(name)) : Place.Folder.named(name);
+        Map<String, String> environment = spec == null ? System.getenv() : ServiceCommand.environment(spec);
+        return PostgresUrl.isUrl(name) ? new Place.Database(login.settings(name), bucket.store(environment))
+                : Place.Folder.named(name);
     }
 
     /** Returns a report on the standard output. */

@@ -1,8 +1,10 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.DoubtfulSettings;
 import dev.thalweg.service.settings.internal.Quantities;
 import java.time.Duration;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -13,6 +15,9 @@ final class RetentionArguments {
 
     @Option(names = "--collect-after", paramLabel = "TIME", description = "Removes the data structures and attachments of a document to which nothing in it has referred for this time, such as 30d. Later edits of them are rejected.")
     private @Nullable String collectAfter;
+
+    @Option(names = "--s3-deletion-delay", paramLabel = "TIME", description = "How long the S3 bucket keeps deleted attachments, so that a restored database finds them. Erasures do not wait for it.")
+    private @Nullable String deletionDelay;
 
     /**
      * Returns the age at which data is deleted, or null for never.
@@ -32,6 +37,18 @@ final class RetentionArguments {
     @Nullable
     Duration collectAfter() {
         return parse("--collect-after", collectAfter, "never");
+    }
+
+    /**
+     * Returns how long the bucket keeps the bytes of deleted attachments.
+     *
+     * @throws IllegalArgumentException if the option is invalid
+     */
+    Duration deletionDelay() {
+        if (deletionDelay != null && deletionDelay.endsWith("M")) {
+            throw new IllegalArgumentException("--s3-deletion-delay has no unit for months; use days, such as 90d");
+        }
+        return Objects.requireNonNullElse(parse("--s3-deletion-delay", deletionDelay, ""), BucketSettings.DEFAULT_DELAY);
     }
 
     private static @Nullable Duration parse(String option, @Nullable String value, String off) {

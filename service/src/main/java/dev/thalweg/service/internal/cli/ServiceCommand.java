@@ -1,5 +1,6 @@
 package dev.thalweg.service.internal.cli;
 
+import dev.thalweg.embedded.internal.BucketSettings;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.Shutdown;
@@ -48,7 +49,7 @@ import picocli.CommandLine.Spec;
 /** The options and subcommands of the program, and how they start a service. */
 @Command(subcommands = {ConsoleLinkCommand.class, BackupCommand.class, VerifyCommand.class, RepairCommand.class,
     RestoreCommand.class, CopyCommand.class, ExportCommand.class, ImportCommand.class, DeleteCommand.class,
-    TrainCommand.class})
+    AttachmentsCommand.class, TrainCommand.class})
 public final class ServiceCommand {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec spec;
@@ -73,6 +74,9 @@ public final class ServiceCommand {
 
     @Mixin
     private RetentionArguments retention = new RetentionArguments();
+
+    @Mixin
+    private BucketArguments bucket = new BucketArguments();
 
     @Mixin
     private AuditArguments audit = new AuditArguments();
@@ -155,6 +159,7 @@ public final class ServiceCommand {
         Duration kept;
         Duration unreferenced;
         ClusterSettings nodes;
+        BucketSettings attachments;
         try {
             audit.configure(operations.format());
             operations.setLogLevel();
@@ -169,6 +174,10 @@ public final class ServiceCommand {
             if (!Files.exists(options.folder())) {
                 // A URL must not become a new folder.
                 var unused = Place.Folder.named(options.folder().toString());
+            }
+            attachments = new BucketSettings(bucket.store(environment), retention.deletionDelay());
+            if (postgres == null && attachments.store() != null) {
+                throw new IllegalArgumentException("--s3-bucket needs --database");
             }
             nodes = cluster.settings(postgres != null);
             hooks = webhooks.options();
@@ -216,6 +225,7 @@ public final class ServiceCommand {
             ServiceParts parts = storage == null ? ServiceParts.inMemory(shutdown, settings.limits())
                     : ServiceParts.on(storage, shutdown, settings.limits(), cluster.enabled(), console::read);
             parts.collectAfter(unreferenced);
+            parts.storeAttachments(attachments);
             settings = Levee.addTo(settings);
             if (storage != null && users != null) {
                 settings = withAccounts(settings, storage, users, hooks, metrics, shutdown);

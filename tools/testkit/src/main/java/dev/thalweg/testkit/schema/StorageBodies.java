@@ -1,15 +1,15 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.constant;
-import static dev.thalweg.testkit.schema.JsonType.object;
-import static dev.thalweg.testkit.schema.JsonType.optional;
-import static dev.thalweg.testkit.schema.JsonType.ref;
-import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
 import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
 import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.constant;
+import static dev.thalweg.testkit.schema.JsonType.object;
+import static dev.thalweg.testkit.schema.JsonType.optional;
+import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.required;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Either;
@@ -34,6 +34,7 @@ final class StorageBodies {
                     optional("retryAfter", NUMBER, "Seconds after which the same request can succeed."))),
             new Definition("Health", "The state of the service.", object(
                     required("status", TEXT, "ok, or the reason why clients cannot write."),
+                    optional("attachments", TEXT, "The problem of the bucket of attachments, if it has one."),
                     optional("documents", INTEGER, "Service documents in memory. Absent if the service has metrics."),
                     optional("connections", INTEGER, "Connected clients. Absent if the service has metrics."))),
             new Definition("NewDocument", "A document to create.", object(

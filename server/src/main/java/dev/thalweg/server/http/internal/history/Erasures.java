@@ -21,6 +21,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Commits;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.LogReader;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
@@ -58,7 +59,10 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
      * @param latest its latest point when the request arrived
      */
     JsonObject erase(DocumentKey key, int point, int latest) throws Refusal, StoreException, ProtocolException {
-        return ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
+        JsonObject result = ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
+        // Not in the rewrite, during which the document is closed.
+        ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
+        return result;
     }
 
     /**

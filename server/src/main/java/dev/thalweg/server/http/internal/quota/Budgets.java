@@ -12,6 +12,7 @@ public final class Budgets {
     private final TenantRates rates;
     private final Quota requests;
     private final Quota memory;
+    private final Quota bucketMemory;
     private final Quota anonymousMemory;
 
     /** @param several whether there are several tenants, each of which gets only a part */
@@ -23,6 +24,7 @@ public final class Budgets {
         rates = new TenantRates(quotas);
         requests = quota(limits.get(Limit.MAX_REQUESTS));
         memory = quota(limits.get(Limit.REQUEST_MEMORY));
+        bucketMemory = quota(Math.max(1, limits.get(Limit.REQUEST_MEMORY) / 2));
         long anonymous = limits.get(Limit.ANONYMOUS_MEMORY);
         anonymousMemory = new Quota(anonymous, anonymous);
     }
@@ -58,6 +60,11 @@ public final class Budgets {
     /** Returns the quota of bytes for these requests. */
     public Quota memory() {
         return memory;
+    }
+
+    /** Returns the part of that for requests that wait for the bucket. The rest opens documents while that is slow. */
+    public Quota bucketMemory() {
+        return bucketMemory;
     }
 
     /** Returns the quota of bytes for requests without a token. */

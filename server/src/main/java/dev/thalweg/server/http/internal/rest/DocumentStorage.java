@@ -20,6 +20,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.StoredLock;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitObject;
@@ -347,14 +348,22 @@ public final class DocumentStorage {
         requireWritable(key, true);
         GitBlob blob = new GitBlob(bytes);
         requireSize(key, blob);
-        return keep(key, blob);
+        return keep(key, blob, true);
     }
 
-    /** Stores a blob if it fits into the quota, and returns its id. */
-    String keep(DocumentKey key, GitBlob blob) throws Refusal, StoreException {
+    /**
+     * Stores a blob if it fits into the quota, and returns its id.
+     *
+     * @param attachment false if it can be a part of a summary, which must not depend on a bucket
+     */
+    String keep(DocumentKey key, GitBlob blob, boolean attachment) throws Refusal, StoreException {
         // It is hashed first, because the writes of all documents would otherwise wait for that.
         String id = blob.id();
-        Writes.Action write = () -> writes.make(new StoreWrite.Put(key, List.of(blob)));
+        Writes.Action write = () -> {
+            if (!attachment || !committer.putExternal(ExternalBlobs.of(store), key, blob)) {
+                writes.make(new StoreWrite.Put(key, List.of(blob)));
+            }
+        };
         try {
             writes.withinQuota(key.tenantId(), blob.body().length, 0, write);
         } catch (Refusal full) {

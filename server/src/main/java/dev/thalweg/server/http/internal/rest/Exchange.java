@@ -18,7 +18,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +48,9 @@ public final class Exchange {
     private final AtomicLong held = new AtomicLong();
     /* The part of that which reserve() has added for a tenant. */
     private final AtomicLong reserved = new AtomicLong();
+    /* The bytes that it has of Budgets.bucketMemory(), until its response is ready. */
+    private final AtomicLong ofBucket = new AtomicLong();
+    private volatile boolean expectsBucket;
     private volatile boolean compressible;
     private boolean over;
 
@@ -129,6 +131,11 @@ public final class Exchange {
         return taken;
     }
 
+    /** Makes the next reservation count as memory of a request that waits for the bucket of attachments. */
+    public void expectBucket() {
+        expectsBucket = true;
+    }
+
     /**
      * Reserves memory until the response has been sent, as soon as there is enough.
      *
@@ -140,16 +147,28 @@ public final class Exchange {
             (take(bytes) ? then : late).run();
             return;
         }
-        AtomicReference<Quota.@Nullable Withdrawal> waiting = new AtomicReference<>();
-        waiting.set(budgets.memory().await(owner, bytes, () -> {
+        if (expectsBucket) {
+            expectsBucket = false;
+            long part = Math.min(bytes, budgets.bucketMemory().perTenant());
+            await(budgets.bucketMemory(), owner, part, () -> {
+                ofBucket.addAndGet(part);
+                hold(() -> keepReserved(0));
+                reserve(bytes, then, late);
+            }, late);
+            return;
+        }
+        await(budgets.memory(), owner, bytes, () -> {
             held.addAndGet(bytes);
             reserved.addAndGet(bytes);
             hold(() -> keepReserved(0));
             then.run();
-        }));
+        }, late);
+    }
+
+    private void await(Quota quota, String owner, long bytes, Runnable granted, Runnable late) {
+        Quota.Withdrawal withdrawal = quota.await(owner, bytes, granted);
         hold(connection.loop().after(budgets.limits().get(Limit.MEMORY_WAIT_TIME), () -> {
-            Quota.Withdrawal withdrawal = waiting.get();
-            if (withdrawal != null && withdrawal.withdraw()) {
+            if (withdrawal.withdraw()) {
                 late.run();
             }
         })::cancel);
@@ -161,6 +180,10 @@ public final class Exchange {
         long surplus = reserved.getAndAccumulate(bytes, Math::min) - bytes;
         if (owner != null && surplus > 0) {
             budgets.memory().release(owner, surplus);
+        }
+        long waited = ofBucket.getAndSet(0);
+        if (owner != null && waited > 0) {
+            budgets.bucketMemory().release(owner, waited);
         }
     }
 

@@ -22,6 +22,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitJson;
@@ -130,6 +131,9 @@ public final class GitRoutes {
         String id = call.parameter("sha");
         documents.limits().require(key, call.claims().scopes(), id);
         ObjectInfo info = store.objectInfo(key, id);
+        if (info != null && call.reserved() == 0 && ExternalBlobs.of(store).isExternal(key, id)) {
+            throw new MemoryNeeded((long) info.size() * factor, true);
+        }
         requireMemory(info == null ? 0 : info.size(), factor, call.reserved());
         return id;
     }
@@ -252,7 +256,7 @@ public final class GitRoutes {
     private RestResponse keepBlob(RestCall call) throws Refusal, ProtocolException, StoreException {
         DocumentKey key = document(call);
         byte[] bytes = call.request().bytes();
-        String id = documents.keep(key, bytes == null ? decoded(call, key) : new GitBlob(bytes));
+        String id = documents.keep(key, bytes == null ? decoded(call, key) : new GitBlob(bytes), bytes != null);
         return RestResponse.created(JsonObject.of("sha", JsonValue.of(id), "url", url(key, "blobs", id)));
     }
 

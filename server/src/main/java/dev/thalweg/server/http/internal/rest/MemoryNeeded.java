@@ -8,10 +8,21 @@ public final class MemoryNeeded extends Exception {
     private static final long serialVersionUID = 1L;
 
     private final long bytes;
+    private final boolean bucket;
 
     MemoryNeeded(long bytes) {
+        this(bytes, false);
+    }
+
+    /** @param bucket whether the request then waits for the bucket of attachments */
+    MemoryNeeded(long bytes, boolean bucket) {
         super(null, null, false, false);
         this.bytes = bytes;
+        this.bucket = bucket;
+    }
+
+    public boolean usesBucket() {
+        return bucket;
     }
 
     public long bytes() {

@@ -24,6 +24,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.WholeSummary;
@@ -91,8 +92,16 @@ public final class RestRoutes {
         management = added;
     }
 
+    /** Returns whether the body of a request goes to the bucket of attachments. */
+    public boolean uploadsToBucket(RestRequest request) {
+        return ExternalBlobs.of(store).hasBucket() && request.isBinaryUpload();
+    }
+
     /** Returns the threads for a request that would occupy one of the usual threads for too long, or else null. */
     public @Nullable Executor threads(RestRequest request, String tenant) {
+        if (uploadsToBucket(request)) {
+            return ExternalBlobs.THREADS;
+        }
         Match<ManagementRequest> managing = ManagementRoutes.TABLE.find(request.method(), request.path());
         if (managing != null) {
             return managing.handler().waits() ? Management.WAITING : null;
@@ -139,6 +148,10 @@ public final class RestRoutes {
         } catch (ProtocolException e) {
             throw new Refusal(400, String.valueOf(e.getMessage()));
         } catch (StoreException | StagedObjects.ReadFailure e) {
+            String ofBucket = ExternalBlobs.Unavailable.reason(e);
+            if (ofBucket != null) {
+                throw new Refusal(503, ofBucket, ExternalBlobs.Unavailable.RETRY_SECONDS);
+            }
             String message = "cannot respond to " + request.method() + " " + String.join("/", path);
             if (FailureLog.SHARED.isNew(message, e)) {
                 SafeLog.of(RestRoutes.class).log(System.Logger.Level.ERROR, message, e);
@@ -167,7 +180,7 @@ public final class RestRoutes {
         return RestResponse.ok(ServiceAddresses.of(call.request(), call.parameter("document")));
     }
 
-    private RestResponse create(RestCall call) throws Refusal, ProtocolException, StoreException {
+    private RestResponse create(RestCall call) throws Refusal, ProtocolException, StoreException, MemoryNeeded {
         RestRequest request = call.request();
         TokenClaims claims = call.claims();
         String tenantId = call.parameter("tenant");
@@ -192,6 +205,10 @@ public final class RestRoutes {
                             : new SummaryTreeJson.Parts(WholeSummary.read(summary), initialState(body));
             documents.create(key, parts.content(), parts.state(), author);
         } else {
+            if (call.reserved() == 0 && ExternalBlobs.of(store).hasBucket()) {
+                // The bucket copies the attachments itself, so this only changes the thread.
+                throw new MemoryNeeded(1, true);
+            }
             TokenClaims source = access.forObjects(sourceToken, tenantId);
             documents.createCopy(key,
                     new CopiedSummary(source.documentId(), WholeSummary.readUpload(body.object("summary")).tree()),

@@ -123,9 +123,9 @@ public final class OtherServices implements AutoCloseable {
 
     private synchronized void renew() {
         if (!clustered && !closed) {
-            update("INSERT INTO single_service (id, name, seen, compression)"
-                    + " VALUES (?, ?, clock_timestamp(), true) ON CONFLICT (id) DO UPDATE SET seen = excluded.seen", id,
-                    name);
+            update("INSERT INTO single_service (id, name, seen, compression, attachments)"
+                    + " VALUES (?, ?, clock_timestamp(), true, true)"
+                    + " ON CONFLICT (id) DO UPDATE SET seen = excluded.seen", id, name);
         }
     }
 

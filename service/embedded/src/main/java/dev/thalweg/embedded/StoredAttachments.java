@@ -1,0 +1,176 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.ManagedStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.service.postgres.internal.AttachmentKeys;
+import dev.thalweg.service.postgres.internal.PostgresAttachments;
+import dev.thalweg.storage.GitBlob;
+import dev.thalweg.storage.GitCommit;
+import dev.thalweg.storage.GitTree;
+import dev.thalweg.storage.SummaryNode;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
+
+/**
+ * Moves attachments between the database and the bucket, and finds keys that the database does not know. Users can edit
+ * meanwhile. The methods block, possibly for hours, and end when their thread is interrupted. After a failure, another call
+ * does the remaining work. Call them on one instance only.
+ */
+public final class StoredAttachments {
+    private static final int PAGE = 1000;
+    private static final String FOLDER = ".blobs";
+
+    /**
+     * The result of a move.
+     *
+     * @param attachments how many this call has moved
+     * @param bytes their total size
+     * @param damaged the attachments that were not moved because their bytes are lost or do not match their ids, each as
+     *                {@code TENANT/DOCUMENT/ID}
+     */
+    public record Moved(long attachments, long bytes, List<String> damaged) {
+        public Moved {
+            damaged = List.copyOf(damaged);
+        }
+    }
+
+    @FunctionalInterface
+    private interface Move {
+        void run(DocumentKey document, IntConsumer moved, Consumer<String> damaged) throws StoreException;
+    }
+
+    private final ManagedStore store;
+    private final PostgresAttachments external;
+
+    /** Not API; see {@link EmbeddedService#attachments()}. */
+    public StoredAttachments(ManagedStore store, ExternalBlobs blobs) {
+        if (!(blobs instanceof PostgresAttachments ofDatabase) || !blobs.hasBucket()) {
+            throw new IllegalStateException("the service has no bucket for attachments");
+        }
+        this.store = store;
+        external = ofDatabase;
+    }
+
+    /**
+     * Moves the attachments of all documents to the bucket, including those of their histories. New attachments go there,
+     * too.
+     *
+     * @throws StoreException if the database or the bucket fails, or if an earlier release uses the database
+     */
+    public Moved moveToBucket() throws StoreException {
+        if (!external.permit()) {
+            throw new StoreException("Nothing was moved, because an earlier release has used the database within the"
+                    + " last minute, and could not read the attachments. Upgrade all instances first");
+        }
+        external.keys().takeUploads(true);
+        return forAll((document, moved, damaged) -> {
+            Set<String> ids = attachments(document);
+            external.keys().locations(document).forEach(location -> ids.remove(location.id()));
+            for (String id : ids) {
+                if (store.object(document, id) instanceof GitBlob blob) {
+                    if (!blob.id().equals(id)) {
+                        damaged.accept(id);
+                    } else if (blob.body().length > 0 && external.move(document, blob)) {
+                        moved.accept(blob.body().length);
+                    }
+                }
+            }
+        });
+    }
+
+    /**
+     * Moves all attachments to the database. From now on, all instances also store new ones there, until
+     * {@link #moveToBucket} is called. The bucket keeps its bytes for the deletion delay.
+     *
+     * @throws StoreException if the database or the bucket fails
+     */
+    public Moved moveToDatabase() throws StoreException {
+        external.keys().takeUploads(false);
+        return forAll((document, moved, damaged) -> {
+            for (AttachmentKeys.Location location : external.keys().locations(document)) {
+                GitBlob blob = external.read(document, location);
+                if (blob == null) {
+                    damaged.accept(location.id());
+                } else if (external.keys().moveBack(document, location.id(), blob.body())) {
+                    moved.accept(location.size());
+                }
+            }
+        });
+    }
+
+    /**
+     * Returns the keys of attachments that the bucket has and the database does not know, without the prefix. A restore or
+     * a failover leaves such keys. The service never deletes them by itself.
+     */
+    public List<String> unknownKeys() throws StoreException {
+        return external.unknown(false);
+    }
+
+    /**
+     * Deletes the {@linkplain #unknownKeys unknown keys} permanently, and returns them. A later state of the database than
+     * the restored one then lacks these attachments.
+     *
+     * @throws StoreException also if another database has used the same bucket and prefix; nothing is deleted then
+     */
+    public List<String> deleteUnknownKeys() throws StoreException {
+        return external.unknown(true);
+    }
+
+    private Moved forAll(Move move) throws StoreException {
+        IntSummaryStatistics sizes = new IntSummaryStatistics();
+        List<String> damaged = new ArrayList<>();
+        List<DocumentKey> page = store.documents(null, PAGE);
+        while (!page.isEmpty()) {
+            for (DocumentKey document : page) {
+                if (Thread.currentThread().isInterrupted()) {
+                    throw new StoreException("interrupted while moving attachments");
+                }
+                move.run(document, sizes, id -> damaged.add(document + "/" + id));
+            }
+            page = store.documents(page.getLast(), PAGE);
+        }
+        return new Moved(sizes.getCount(), sizes.getSum(), damaged);
+    }
+
+    /* Only operations and summaries tell attachments from the blobs that are needed to open a document. */
+    private Set<String> attachments(DocumentKey document) throws StoreException {
+        ObjectSet attached = new ObjectSet(store, document);
+        attached.addAttachmentsAfter(-1);
+        Set<String> roots = parts(document, store.commits(document), entry -> false);
+        Set<String> folders = parts(document, roots, entry -> entry.folder() && entry.name().equals(FOLDER));
+        Set<String> ids = parts(document, folders,
+                entry -> !entry.folder() && SummaryNode.Attachment.standsAt(FOLDER + "/" + entry.name()));
+        ids.addAll(attached.ids());
+        return ids;
+    }
+
+    /* Returns the trees of commits, and the selected entries of trees. */
+    private Set<String> parts(DocumentKey document, Collection<String> ids, Predicate<GitTree.Entry> selected)
+            throws StoreException {
+        Set<String> parts = new TreeSet<>();
+        ObjectBatches batches = new ObjectBatches(store, document);
+        for (Deque<String> unread = new ArrayDeque<>(ids); !unread.isEmpty();) {
+            for (ObjectBatches.Found found : batches.take(unread)) {
+                if (found.object() instanceof GitCommit commit) {
+                    parts.add(commit.tree());
+                } else if (found.object() instanceof GitTree tree) {
+                    tree.entries().stream().filter(selected).forEach(entry -> parts.add(entry.id()));
+                }
+            }
+        }
+        return parts;
+    }
+}

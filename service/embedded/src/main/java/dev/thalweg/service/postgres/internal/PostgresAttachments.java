@@ -1,0 +1,312 @@
+package dev.thalweg.service.postgres.internal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.AttachmentStore;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.service.postgres.internal.AttachmentKeys.Location;
+import dev.thalweg.storage.GitBlob;
+import java.io.InputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+
+/** The attachments of a database whose bytes are in a bucket. Thread-safe; blocks. */
+/*
+ * A key is recorded, then its bytes are written, and then its object is stored. So after a crash at any point, no object
+ * lacks its bytes, and the database knows all bytes that have to be deleted.
+ */
+public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
+    private static final System.Logger LOG = SafeLog.of(PostgresAttachments.class);
+    private static final String NO_BUCKET = "The database has attachments in a bucket, but the settings name no bucket";
+    private static final int TICK_SECONDS = 5;
+    private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
+    private static final Duration LONGEST_UPLOAD = Duration.ofHours(1);
+
+    /** Keeps earlier releases from starting, which cannot read such attachments. */
+    @FunctionalInterface
+    public interface Gate {
+        /** Returns false, and changes nothing, while such a release is running. */
+        boolean close() throws StoreException;
+    }
+
+    @FunctionalInterface
+    private interface Pages {
+        List<String> after(String key) throws StoreException;
+    }
+
+    private final AttachmentKeys keys;
+    private final Gate gate;
+    private volatile @Nullable Bucket bucket;
+    private volatile @Nullable ScheduledExecutorService worker;
+    private volatile boolean permitted;
+    private volatile boolean lacksBucket;
+
+    public PostgresAttachments(DataSource pool, Gate gate) {
+        keys = new AttachmentKeys(pool);
+        this.gate = gate;
+    }
+
+    public AttachmentKeys keys() {
+        return keys;
+    }
+
+    /** Sets the bucket, or none for null. That suffices for a command. */
+    public void use(@Nullable AttachmentStore store) {
+        bucket = store == null ? null : new Bucket(store, keys);
+    }
+
+    /**
+     * Does the same for a service, which also uploads, watches the bucket, and deletes. It does not wait for the bucket.
+     *
+     * @param delay how long the bytes of deleted attachments are kept
+     */
+    public void serve(@Nullable AttachmentStore store, Duration delay) throws StoreException {
+        use(store);
+        if (store == null) {
+            lacksBucket = keys.anyUsed();
+        } else {
+            var unused = permit();
+            watch(bucket(), delay);
+        }
+        if (lacksBucket || store != null && !permitted) {
+            LOG.log(System.Logger.Level.WARNING, problem());
+        }
+    }
+
+    private void watch(Bucket watched, Duration delay) {
+        ScheduledExecutorService threads = Executors.newScheduledThreadPool(2,
+                Thread.ofPlatform().name("thalweg-attachments").daemon().factory());
+        worker = threads;
+        var unusedProbes = threads.scheduleWithFixedDelay(() -> {
+            if (watched.isDown()) {
+                var unused = watched.probe();
+            }
+        }, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        var unusedSweeps = threads.scheduleWithFixedDelay(() -> {
+            try {
+                var unused = watched.probe();
+                if (permit()) {
+                    sweep(delay);
+                }
+            } catch (StoreException | RuntimeException e) {
+                // The bucket and the store report their outages.
+                LOG.log(System.Logger.Level.DEBUG, "The bytes of deleted attachments cannot be deleted now", e);
+            }
+        }, 0, Math.min(delay.toMillis(), SWEEP_INTERVAL.toMillis()), TimeUnit.MILLISECONDS);
+    }
+
+    /** Permits attachments in the bucket, or returns false because an earlier release is running. */
+    public boolean permit() throws StoreException {
+        if (!permitted && gate.close()) {
+            permitted = true;
+        }
+        return permitted;
+    }
+
+    private Bucket bucket() throws StoreException {
+        Bucket known = bucket;
+        if (known == null) {
+            lacksBucket = true;
+            throw Unavailable.because(NO_BUCKET);
+        }
+        return known;
+    }
+
+    @Override
+    public boolean hasBucket() {
+        return bucket != null;
+    }
+
+    @Override
+    public @Nullable String problem() {
+        Bucket known = bucket;
+        if (known == null) {
+            return lacksBucket ? NO_BUCKET : null;
+        }
+        return permitted ? known.problem() : "New attachments stay in the database while an earlier release uses it";
+    }
+
+    @Override
+    public boolean isExternal(DocumentKey document, String id) throws StoreException {
+        return hasBucket() && keys.location(document, id) != null;
+    }
+
+    /** Returns an attachment, or null if the bucket has lost or damaged it. */
+    public @Nullable GitBlob read(DocumentKey document, Location location) throws StoreException {
+        GitBlob blob = bucket().<@Nullable GitBlob>call("read", store -> {
+            try (InputStream input = store.open(location.key())) {
+                byte[] bytes = new byte[location.size()];
+                return input == null || input.readNBytes(bytes, 0, bytes.length) < bytes.length || input.read() >= 0
+                        ? null : new GitBlob(bytes);
+            }
+        });
+        if (blob != null && hash(blob.body()).equals(location.id())) {
+            return blob;
+        }
+        LOG.log(System.Logger.Level.WARNING, "The attachment {0} of {1} is missing or damaged in the bucket: {2}",
+                location.id(), document, location.key());
+        return null;
+    }
+
+    /* The id of a blob. GitBlob would copy the bytes, and use the slower code that also runs in browsers. */
+    private static String hash(byte[] bytes) {
+        try {
+            MessageDigest digest = MessageDigest.getInstance("SHA-1");
+            digest.update(("blob " + bytes.length + "\0").getBytes(UTF_8));
+            return HexFormat.of().formatHex(digest.digest(bytes));
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-1", e);
+        }
+    }
+
+    @Override
+    public boolean put(DocumentKey document, GitBlob attachment) throws StoreException {
+        if (!permitted || attachment.body().length == 0) {
+            return false;
+        }
+        // Uploading the bytes of a lost attachment brings it back.
+        Location existing = keys.location(document, attachment.id());
+        if (existing == null ? !keys.takesUpload(document, attachment.id()) : read(document, existing) != null) {
+            return false;
+        }
+        Location location = write(document, attachment);
+        if (!keys.finishUpload(document, location)) {
+            abandon(location);
+            throw Unavailable.because("An erasure, deletion, move or failover has cancelled the upload; repeat it");
+        }
+        return true;
+    }
+
+    /** Moves an attachment from the database to the bucket. Returns false if it was deleted or moved meanwhile. */
+    public boolean move(DocumentKey document, GitBlob attachment) throws StoreException {
+        Location location = write(document, attachment);
+        // The database is about to lose the only other copy.
+        boolean intact = read(document, location) != null;
+        if (intact && keys.finishMove(document, location)) {
+            return true;
+        }
+        abandon(location);
+        if (!intact) {
+            throw Unavailable.because("The bucket has not returned the bytes that it has just stored");
+        }
+        return false;
+    }
+
+    private Location write(DocumentKey document, GitBlob attachment) throws StoreException {
+        // Devices repeat their uploads during an outage, which should not add a row each time.
+        bucket().requireAvailable();
+        Location location = keys.begin(document, attachment.id(), attachment.body().length);
+        return bucket().call("store", store -> {
+            store.put(location.key(), attachment.body());
+            return location;
+        });
+    }
+
+    private void abandon(Location location) throws StoreException {
+        keys.abandon(location.key());
+        deleteRecorded(List.of(location.key()));
+    }
+
+    /** Copies attachments to pending keys of another document, and returns these. Lost attachments are left out. */
+    public List<Location> copy(List<Location> sources, DocumentKey target) throws StoreException {
+        Collection<Location> copies = new ConcurrentLinkedQueue<>();
+        if (!sources.isEmpty()) {
+            bucket().forEach(sources, source -> {
+                Location copy = keys.begin(target, source.id(), source.size());
+                if (bucket().call("copy", store -> store.copy(source.key(), copy.key()))) {
+                    copies.add(copy);
+                }
+            });
+        }
+        return List.copyOf(copies);
+    }
+
+    @Override
+    public void purge(String tenantId, @Nullable String documentId) throws StoreException {
+        String document = documentId == null ? "" : documentId;
+        keys.erase(tenantId, document);
+        deleteAll(after -> keys.erased(tenantId, document, after));
+    }
+
+    /** Deletes the bytes that no object has needed for a time, and those that an erasure has left. */
+    public void sweep(Duration delay) throws StoreException {
+        keys.expire(Collections.max(List.of(delay, LONGEST_UPLOAD)));
+        deleteAll(after -> keys.due(delay, after));
+    }
+
+    /* A key that cannot be deleted, for example because it is locked, does not keep the others. */
+    private void deleteAll(Pages pages) throws StoreException {
+        StoreException failure = null;
+        for (List<String> page = pages.after(""); !page.isEmpty(); page = pages.after(page.getLast())) {
+            bucket().requireAvailable();
+            try {
+                deleteRecorded(page);
+            } catch (StoreException e) {
+                failure = e;
+            }
+        }
+        if (failure != null) {
+            throw failure;
+        }
+    }
+
+    private void deleteRecorded(List<String> page) throws StoreException {
+        Collection<String> deleted = new ConcurrentLinkedQueue<>();
+        try {
+            bucket().forEach(page, key -> deleted.add(delete(key)));
+        } finally {
+            keys.deleted(deleted);
+        }
+    }
+
+    private String delete(String key) throws StoreException {
+        return bucket().call("delete", store -> {
+            store.delete(key);
+            return key;
+        });
+    }
+
+    /** Returns the keys of attachments that the bucket has and the database does not know, and optionally deletes them. */
+    public List<String> unknown(boolean delete) throws StoreException {
+        List<String> unknown = new ArrayList<>();
+        Pages pages = after -> bucket().call("list", store -> store.list(after));
+        for (List<String> page = pages.after(""); !page.isEmpty(); page = pages.after(page.getLast())) {
+            for (String key : page) {
+                if (delete && key.startsWith(AttachmentKeys.MARKER) && !key.equals(keys.marker())) {
+                    throw new StoreException("Nothing was deleted, because another database has used this bucket and"
+                            + " prefix, and may need these keys. If neither that database nor its backups are needed"
+                            + " any more, delete its object " + key + " from the bucket, and try again");
+                }
+            }
+            // The database is asked after the bucket, so it knows the uploads that are under way.
+            unknown.addAll(keys.unknown(page.stream().filter(AttachmentKeys.KEY.asMatchPredicate()).toList()));
+        }
+        if (delete) {
+            bucket().forEach(unknown, this::delete);
+        }
+        return unknown;
+    }
+
+    @Override
+    public void close() {
+        Optional.ofNullable(worker).ifPresent(ExecutorService::shutdownNow);
+        Optional.ofNullable(bucket).ifPresent(Bucket::close);
+    }
+}
