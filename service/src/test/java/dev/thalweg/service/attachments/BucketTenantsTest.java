@@ -1,0 +1,74 @@
+package dev.thalweg.service.attachments;
+
+import static dev.thalweg.service.attachments.BucketService.MAP;
+import static dev.thalweg.service.attachments.BucketService.attach;
+import static dev.thalweg.service.attachments.BucketService.photo;
+import static dev.thalweg.service.attachments.BucketService.read;
+import static dev.thalweg.testkit.async.Futures.join;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.embedded.Tenant;
+import dev.thalweg.embedded.TenantQuota;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.service.postgres.TestDatabase;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import org.junit.jupiter.api.Test;
+
+/** Quotas, exports and deletions of tenants include the bucket. */
+class BucketTenantsTest {
+    private final MemoryBucket bucket = new MemoryBucket();
+
+    private BucketService start() throws Exception {
+        return new BucketService(TestDatabase.create(), builder -> builder.multiTenant().attachments(bucket));
+    }
+
+    @Test
+    void theQuotaCountsBytesInTheBucketUntilTheirDocumentIsDeleted() throws Exception {
+        try (BucketService app = start()) {
+            Tenant acme = app.service.tenants().create("acme", TenantQuota.DEFAULT.withBytes(500_000));
+            SharedDocument<SharedMap> notes = join(acme.client().open("notes", MAP));
+            attach(join(acme.client().open("report", MAP)), 1, 2);
+            assertThatThrownBy(() -> attach(notes, 3)).hasMessageContaining("quota");
+            assertThatThrownBy(() -> join(acme.client().duplicate("report", "copy", MAP, map -> {})))
+                    .hasMessageContaining("quota");
+            assertThat(bucket.attachments()).hasSize(2);
+            assertThat(acme.usage().bytes()).isBetween(400_000L, 450_000L);
+
+            join(acme.client().delete("report"));
+            attach(notes, 3);
+            assertThat(acme.usage().bytes()).isBetween(200_000L, 250_000L);
+        }
+    }
+
+    @Test
+    void anExportHasTheBytesAndADeletionRemovesThemDespiteAnOutage() throws Exception {
+        try (BucketService app = start()) {
+            app.open("report", 1);
+            join(app.backend.delete("report"));
+            Tenant acme = app.service.tenants().create("acme");
+            attach(join(acme.client().open("report", MAP)), 2);
+            attach(join(acme.client().open("old", MAP)), 3);
+            join(acme.client().delete("old"));
+            ByteArrayOutputStream zip = new ByteArrayOutputStream();
+            acme.exportTo(zip);
+
+            bucket.fault = MemoryBucket.DOWN;
+            assertThatThrownBy(() -> acme.exportTo(OutputStream.nullOutputStream())).hasMessageContaining("bucket");
+            assertThatThrownBy(acme::delete).hasMessageContaining("bucket");
+            bucket.fault = MemoryBucket.NONE;
+            await().ignoreExceptions().untilAsserted(acme::delete);
+            assertThat(bucket.attachments()).map(bucket.objects::get).containsExactly(photo(1));
+            assertThat(app.sql("SELECT count(*) FROM thalweg.attachment_key WHERE tenant = 'acme'")).isEqualTo("0");
+
+            Tenant again = app.service.tenants().create("acme");
+            again.importFrom(new ByteArrayInputStream(zip.toByteArray()));
+            assertThat(app.service.attachments().moveToBucket().attachments()).isOne();
+            assertThat(read(again.client(), "report", 2)).isEqualTo(photo(2));
+        }
+    }
+}
