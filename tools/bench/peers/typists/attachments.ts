@@ -11,6 +11,7 @@ import { promisify } from "node:util";
 import { buildSync } from "esbuild";
 import { chromium } from "playwright-core";
 import type * as Thalweg from "thalweg/full";
+import { startBucket } from "./bucket.ts";
 import { startLink } from "./link.ts";
 import { startService } from "./service.ts";
 import { repository, settings } from "./settings.ts";
@@ -18,6 +19,8 @@ import { KEY, TENANT, token } from "./tokens.ts";
 
 /** The function of pages/photos.ts. */
 declare const openReport: (url: string, key: string, id: string, html?: string) => Promise<void>;
+
+if (settings.bucket && !settings.database) throw new Error("--bucket needs --database");
 
 const BYTES = 3_000_000;
 const NETWORKS = [{ megabits: 6, roundTrip: 40 }, { megabits: 50, roundTrip: 20 }];
@@ -86,12 +89,20 @@ async function firstPhoto(port: number, report?: string): Promise<number> {
 }
 
 const links = ["| first photo | plain `img`, s | report, s | ratio |", "| --- | --: | --: | --: |"];
+const growth = ["| growth by the report and its duplicate | database, MB | share of their photos | write-ahead log, MB |", "| --- | --: | --: | --: |"];
 
-async function measure(title: string, database?: string): Promise<string> {
+/** Returns the bytes of the database, and those that its server has written to the write-ahead log. */
+async function databaseBytes(): Promise<number[]> {
+  const query = "SELECT pg_database_size(current_database()), pg_current_wal_lsn() - '0/0'";
+  const { stdout } = await promisify(execFile)("psql", ["-XAtc", query, settings.database!.replace(/^jdbc:/, "")]);
+  return stdout.split("|").map(Number);
+}
+
+async function measure(title: string, database?: string, bucket: string[] = []): Promise<string> {
   let folder = "";
   const service = await startService((port, own) => {
     folder = own;
-    return [settings.java, ...JVM, "--host", "127.0.0.1", "--port", port, "--metrics", "off", ...database ? ["--database", database] : ["--data", own]];
+    return [settings.java, ...JVM, "--host", "127.0.0.1", "--port", port, "--metrics", "off", ...database ? ["--database", database, ...bucket] : ["--data", own]];
   });
   const url = at(service.port);
   const client = new ThalwegClient({ url, tokenProvider: new InsecureTokenProvider(KEY, "Ada") });
@@ -120,6 +131,7 @@ async function measure(title: string, database?: string): Promise<string> {
   }
 
   const handles = new Map<string, Thalweg.Handle>();
+  const empty = database && settings.bucket ? await databaseBytes() : undefined;
   await step("only typing", () => sleep(3000));
   await step("upload", async () => {
     while (handles.size < settings.photos) {
@@ -151,8 +163,12 @@ async function measure(title: string, database?: string): Promise<string> {
   for (const [expected, handle] of handles) {
     if (storageId(await copy.readBlob(handle)) !== expected) throw new Error("a photo of the duplicate differs");
   }
+  if (empty) {
+    const [size, log] = (await databaseBytes()).map((bytes, index) => bytes - empty[index]);
+    growth.push(`| ${title} | ${(size / 1e6).toFixed(1)} | ${(100 * size / (2 * settings.photos * BYTES)).toFixed(2)} % | ${(log / 1e6).toFixed(1)} |`);
+  }
   const file = join(folder, "report.json");
-  await step("export", () => promisify(execFile)(settings.java, [...JVM, "export", database ?? folder, `${TENANT}/${id}`, file]));
+  await step("export", () => promisify(execFile)(settings.java, [...JVM, "export", ...bucket, database ?? folder, `${TENANT}/${id}`, file]));
   if (statSync(file).size < settings.photos * BYTES * 4 / 3) throw new Error("the export lacks photos");
 
   for (const { megabits, roundTrip } of NETWORKS) {
@@ -171,6 +187,11 @@ async function measure(title: string, database?: string): Promise<string> {
 }
 
 const tables = [await measure("SQLite"), ...settings.database ? [await measure("PostgreSQL", settings.database)] : []];
+if (settings.bucket) {
+  // A schema of its own, because the bucket does not outlast this run.
+  const url = `${settings.database}${settings.database!.includes("?") ? "&" : "?"}currentSchema=bucket_${Date.now()}`;
+  tables.push(await measure("PostgreSQL with a bucket", url, await startBucket()), growth.join("\n"));
+}
 console.log([...tables, links.join("\n")].join("\n\n"));
 await browser.close();
 process.exit(0);

@@ -44,7 +44,7 @@ const field = (stat: string, number: number) => Number(stat.slice(stat.lastIndex
 const micros = (stat: string) => (field(stat, 14) + field(stat, 15)) * MICROS_PER_TICK;
 
 /** Returns a port that stays free while a service starts: the system assigns only higher ones, and so does the testkit. */
-async function freePort(): Promise<number> {
+export async function freePort(): Promise<number> {
   for (;;) {
     const port = randomInt(10_100, 11_000);
     const server = createServer().listen(port, "127.0.0.1");

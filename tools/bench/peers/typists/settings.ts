@@ -25,6 +25,7 @@ const { values } = parseArgs({
     // For attachments.ts.
     photos: { type: "string", default: "100" },
     database: { type: "string" },
+    bucket: { type: "boolean", default: false },
   },
 });
 
@@ -46,6 +47,7 @@ export const settings = {
   rounds: Number(values.rounds),
   photos: Number(values.photos),
   database: values.database,
+  bucket: values.bucket,
 };
 
 /** Returns the absolute path of a file of the repository. */

@@ -15,6 +15,7 @@ import picocli.CommandLine.Unmatched;
     "Uploads, opens, duplicates and exports a report with photos of 3 MB. Needs Linux and Chromium; takes about three minutes.",
     "", "  --photos N          their number (default 100)",
     "  --database URL      also measure this PostgreSQL database, in which the documents remain",
+    "  --bucket            also measure that database with a bucket; needs psql, and weed of SeaweedFS",
     "  --rounds N          measurements of the first photo (default 3)", ""})
 public final class AttachmentsBenchmark implements Callable<Integer> {
     @Unmatched
