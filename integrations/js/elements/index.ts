@@ -10,6 +10,7 @@ import { ThreadsElement } from "./threads/element.js";
 import type { ThreadsProperties } from "./threads/types.js";
 import type { JsxProperties } from "./types.js";
 
+export { colorOf } from "../internal/colors.js";
 export { messages, type Messages } from "./messages/index.js";
 export { mentionPicker } from "./threads/tiptap.js";
 export type { FindUsers, ThreadsProperties } from "./threads/types.js";
