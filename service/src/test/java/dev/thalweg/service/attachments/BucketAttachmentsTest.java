@@ -66,8 +66,12 @@ class BucketAttachmentsTest {
             try (SharedDocument<SharedMap> report = app.open("report", 1, 2)) {
                 report.edit(map -> map.delete("photo1"));
             }
-            app.sql("DELETE FROM thalweg.upload WHERE id = '" + new GitBlob(photo(1)).id() + "'");
-            await().atMost(Duration.ofSeconds(90)).until(() -> bucket.attachments().size() == 1);
+            await().atMost(Duration.ofSeconds(90)).until(() -> {
+                // Retention keeps uploads, also those of summaries, for a day.
+                app.sql("UPDATE thalweg.upload SET time = 0 WHERE time < " + (System.currentTimeMillis() - 3000)
+                        + " AND id <> '" + new GitBlob(photo(2)).id() + "'");
+                return bucket.attachments().size() == 1;
+            });
             assertThat(app.service.warnings()).isEmpty();
             bucket.fault = MemoryBucket.NONE;
             app.assertHas("report", 2);
