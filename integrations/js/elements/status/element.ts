@@ -6,7 +6,7 @@ import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { Notices, WARNING } from "./notices.js";
-import { closedNotice, problemsOf } from "./problems.js";
+import { closedNotice, problemsOf, quotaNotice } from "./problems.js";
 import type { StatusProperties } from "./types.js";
 
 /* A client reconnects within this time after a new token or its first edit, which is not worth a message. */
@@ -101,8 +101,10 @@ export class StatusElement extends BaseElement implements StatusProperties {
         const { texts } = this;
         const container = this.#container;
         const status = this.#store?.get();
-        const notices = (status ? [closedNotice(status, texts, container), ...container ? problemsOf(container).notices(status, texts, this.describe) : []] : [])
-            .filter((notice) => notice !== false);
+        const notices = status ? [
+            closedNotice(status, texts, container) || quotaNotice(status, texts),
+            ...container ? problemsOf(container).notices(status, texts, this.describe) : [],
+        ].filter((notice) => notice !== false) : [];
         const [state, text] = status ? this.#stateOf(status, texts, notices.some(({ dismiss }) => dismiss)) : ["connecting", texts.statusConnecting] as const;
         const limit = container ? limitOf(container, texts) : "";
         setText(this.#text, text);
@@ -114,11 +116,12 @@ export class StatusElement extends BaseElement implements StatusProperties {
         this.#notices.show(notices, texts);
     }
 
-    #stateOf({ connectionState, dirty, unsaved, stored, readOnly, locked, deferred }: Status, texts: Messages, failed: boolean): [State, string] {
+    #stateOf({ connectionState, dirty, unsaved, stored, readOnly, locked, deferred, full }: Status, texts: Messages, failed: boolean): [State, string] {
         const [link] = linkAndContents(this.container!);
         const uploading = this.#container?.uploading || waitingImagesOf(link).any;
+        const waits = deferred !== undefined || full?.waiting === true && full.quota === "storage";
         // Each attempt to send a deferred edit ends the connection.
-        const offline = this.#offline.check(!deferred && (connectionState === "disconnected" || connectionState === "connecting"));
+        const offline = this.#offline.check(!waits && (connectionState === "disconnected" || connectionState === "connecting"));
         const idle = this.#idle.check(!dirty);
         const unstored = this.#unstored.check(!stored);
         const kept = this.#stored.check(stored);
@@ -135,7 +138,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (readOnly) {
             return locked ? ["locked", texts.statusLocked] : ["read-only", texts.statusReadOnly];
         }
-        if (deferred || unsaved && !dirty && !uploading) {
+        if (waits || unsaved && !dirty && !uploading) {
             return ["unsaved", texts.statusUnsaved];
         }
         if (unsaved || !idle) {

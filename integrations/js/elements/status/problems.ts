@@ -42,6 +42,18 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
     };
 }
 
+/** Returns the notice for work or a connection that waits because a quota is used up. */
+export function quotaNotice({ full, deferred, unsaved }: Status, texts: Messages): Notice | false {
+    return full?.waiting === true && {
+        key: "quota",
+        title: unsaved ? texts.noticeWaiting : texts.statusOffline,
+        text: { storage: texts.reasonStorageFull, documents: texts.reasonDocumentsFull, connections: texts.reasonConnectionsFull }[full.quota]
+            + (unsaved ? ` ${texts.noticeRetrying}` : ""),
+        words: [],
+        discard: deferred?.discard,
+    };
+}
+
 /** The rejections and the returned work of a container. */
 class Problems {
     #arrived: RejectedEdit[] = [];
@@ -52,6 +64,7 @@ class Problems {
     #work: readonly ReturnedWork[] = [];
     /* The pending edits while the user may not edit, and so cannot add any. */
     #blocked: Work | undefined;
+    #uploadDismissed = false;
 
     constructor(private readonly container: Container) {}
 
@@ -72,7 +85,8 @@ class Problems {
     }
 
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
-        const { returnedValues = [], replaced } = status;
+        const { returnedValues = [], replaced, full } = status;
+        this.#uploadDismissed &&= full !== undefined;
         const explain = (problem: Problem) => {
             const reason = plainReason(problem, texts);
             return describe?.({ ...problem, reason }) ?? reason;
@@ -86,6 +100,13 @@ class Problems {
                 words: wordsOf([{ document: replaced.previous, edits: replaced.unsentEdits }]),
                 dismiss: () => dismissedReplacements.add(replaced),
             },
+            full?.waiting === false && !this.#uploadDismissed && {
+                key: "upload",
+                title: texts.noticeNotUploaded,
+                text: texts.reasonStorageFull,
+                words: [],
+                dismiss: () => (this.#uploadDismissed = true),
+            },
             ...this.#returned(texts, explain),
             returnedValues.length > 0 && {
                 key: "values",
@@ -97,7 +118,7 @@ class Problems {
         ];
     }
 
-    #waiting({ deferred, readOnly, dirty, locked, connectionState }: Status, texts: Messages): Notice | false {
+    #waiting({ deferred, full, readOnly, dirty, locked, connectionState }: Status, texts: Messages): Notice | false {
         const { container } = this;
         // A draft is read-only while it is being merged.
         if (readOnly && dirty && connectionState !== "closed" && !("merge" in container)) {
@@ -110,11 +131,10 @@ class Problems {
             };
         }
         this.#blocked = undefined;
-        const full = deferred !== undefined && reasonKeyOf(deferred) === "reasonStorageFull";
-        return deferred !== undefined && (full || deferred.attempts >= REPORTED_ATTEMPTS) && {
+        return deferred !== undefined && !full?.waiting && deferred.attempts >= REPORTED_ATTEMPTS && {
             key: "deferred",
             title: texts.noticeWaiting,
-            text: `${full ? texts.reasonStorageFull : texts.reasonBusy} ${texts.noticeRetrying}`,
+            text: `${texts.reasonBusy} ${texts.noticeRetrying}`,
             words: [],
             discard: deferred.discard,
         };
