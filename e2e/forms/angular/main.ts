@@ -5,5 +5,6 @@ import { provideRouter, RouterOutlet, withHashLocation } from "@angular/router";
 @Component({ selector: "app-root", imports: [RouterOutlet], template: "<router-outlet />" })
 class App {}
 
-// Only the lazy route imports Thalweg, so that it does not count for the budget of the initial files.
-void bootstrapApplication(App, { providers: [provideRouter([{ path: "", loadComponent: () => import("./order") }], withHashLocation())] });
+// Only the lazy routes import Thalweg, so that it does not count for the budget of the initial files.
+const routes = [{ path: "", loadComponent: () => import("./order") }, { path: "elements", loadComponent: () => import("./elements") }];
+void bootstrapApplication(App, { providers: [provideRouter(routes, withHashLocation())] });

@@ -46,6 +46,14 @@ class FormsIT extends OrderForms {
         assertEquals(List.of(), browser.console().stream().filter(line -> line.contains("Thalweg")).toList());
     }
 
+    @Tag("deep")
+    @ParameterizedTest
+    @ValueSource(strings = {"vue", "angular"})
+    void elementsWorkInProjects(String name) throws IOException {
+        address(name);
+        ElementsScenario.runInChromium(this, name);
+    }
+
     /** Vite and Angular's own builder get the packed package. Installing and running them takes minutes. */
     @Tag("deep")
     @ParameterizedTest

@@ -52,6 +52,8 @@ abstract class OrderForms {
     private static final String TENANT = "tinylicious";
     private static final String KEY = "a key for tests, with at least 32 bytes";
     static final String TOO_MUCH = "At most <b>5000</b>";
+    /** A title on which the rule fails, so that the service defers the edit. */
+    static final String UNDECIDED = "Undecided";
     static final String EDITOR = "data-thalweg-editor";
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -122,6 +124,9 @@ abstract class OrderForms {
         if (edit.changes().stream().anyMatch(change -> String.valueOf(change.after()).contains("#"))) {
             edit.reject("No number signs");
         }
+        if (edit.after().order().root().value().title().equals(UNDECIDED)) {
+            throw new IllegalStateException("the rule fails on purpose");
+        }
         if (edit.after().order().root().value().lines().size() > 3) {
             edit.reject("At most three lines");
         }
@@ -162,9 +167,13 @@ abstract class OrderForms {
         return pages.address("/" + name + "/index.html");
     }
 
-    Page open(String name, String user, List<String> scopes) throws IOException {
-        String token = new TokenIssuer(TENANT, KEY).sign(id,
+    String token(String user, List<String> scopes) {
+        return new TokenIssuer(TENANT, KEY).sign(id,
                 JsonObject.of("id", JsonValue.of(user), "name", JsonValue.of(user)), scopes);
+    }
+
+    Page open(String name, String user, List<String> scopes) throws IOException {
+        String token = token(user, scopes);
         Page page = browser.visit(address(name) + "?url=" + service.address() + "&id=" + id + "&token=" + token,
                 new Browser.NewContextOptions().setLocale("en-US").setTimezoneId("Asia/Kolkata"));
         assertThat(page.locator("#status")).hasText("connected");

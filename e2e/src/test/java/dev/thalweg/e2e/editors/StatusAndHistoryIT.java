@@ -1,0 +1,307 @@
+package dev.thalweg.e2e.editors;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.editors.OrderPage.BOB;
+import static dev.thalweg.e2e.editors.OrderPage.WRITER;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
+import com.microsoft.playwright.options.AriaRole;
+import dev.thalweg.e2e.support.Axe;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+/** The elements {@code thalweg-status}, {@code thalweg-people} and {@code thalweg-history}. */
+class StatusAndHistoryIT extends OrderForms {
+    private static final String STORE = "&store=ada";
+    private static OrderPage site;
+
+    private Page page;
+    private Locator state;
+    private Locator notice;
+    private Locator steps;
+
+    @BeforeAll
+    static void serve() throws IOException {
+        site = new OrderPage("status");
+    }
+
+    @AfterAll
+    static void stopServing() {
+        if (site != null) {
+            site.close();
+        }
+    }
+
+    private void visit(List<String> scopes, String query) {
+        browser.expect("Thalweg: .*");
+        page = browser.visit(site.address(this, scopes) + query,
+                new Browser.NewContextOptions().setPermissions(List.of("clipboard-read", "clipboard-write")));
+        state = page.locator(".thalweg-state");
+        notice = page.locator(".thalweg-notice");
+        steps = page.locator(".thalweg-steps > li");
+        assertThat(steps.last()).hasText("backend created the document");
+        assertThat(state).containsText(Pattern.compile("Saved|View only"));
+    }
+
+    private Locator button(String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private void run(String statements) {
+        page.evaluate("async () => { const $ = (name) => document.querySelector(name); " + statements + " }");
+    }
+
+    private void asBob(String... edits) {
+        run(String.join("; await bob.container.synced(); ", edits) + "; await bob.container.synced()");
+    }
+
+    private Object returnedWork() {
+        return page.evaluate("new Promise((resolve) => ada.container.watchReturnedWork((all) => resolve(all.length))())");
+    }
+
+    @Test
+    void saysSavedOnlyWithoutTypedValuesUploadsAndPendingEdits() {
+        visit(WRITER, "");
+        Locator announced = page.locator("thalweg-status [role=status]");
+        type(control(page, "title"), "Saws");
+        assertThat(state).hasText("Not saved yet");
+        page.keyboard().press("Enter");
+        assertThat(state).hasText("Saved");
+
+        List<Route> uploads = new ArrayList<>();
+        page.route(Pattern.compile("blobs|attachments"), uploads::add);
+        run("void ada.container.uploadBlob(new Uint8Array(9))");
+        assertThat(state).hasText("Uploading…");
+        page.waitForCondition(() -> !uploads.isEmpty());
+        uploads.getFirst().resume();
+        assertThat(state).hasText("Saved");
+        assertThat(announced).isEmpty();
+
+        run("ada.container.disconnect(); ada.order.title = 'Files'");
+        assertThat(state).hasText("Offline, keep this page open");
+        assertThat(announced).hasText("Offline");
+        service.client("backend").delete(id).join();
+        browser.expect(".*404.*");
+        run("ada.container.connect()");
+        assertThat(state).hasText("Closed");
+        assertThat(notice).containsText("It has been deleted.Files");
+    }
+
+    @Test
+    void showsEachRejectionOnceAndKeepsWorkUntilItIsDismissed() throws IOException {
+        visit(WRITER, STORE);
+        enter(control(page, "budget"), "6000");
+        assertThat(page.getByText(TOO_MUCH)).hasCount(1);
+        assertThat(state).hasText("Not saved yet");
+        assertThat(notice).hasCount(0);
+        assertEquals(1, returnedWork());
+        enter(control(page, "budget"), "600");
+        assertThat(state).hasText("Saved");
+        assertEquals(0, returnedWork());
+
+        run("""
+                ada.text.insertText(0, 'Hall ');
+                await ada.container.synced();
+                for (const keys of ['#4 ', '#5']) {
+                    ada.text.insertText(5, keys);
+                    await ada.container.synced().catch(() => {});
+                }
+                ada.comments.add({ from: 0, to: 4 }, 'Is <i>#6</i> free?')""");
+        String shown = "This change was not savedNo number signs#4 #5Is <i>#6</i> free?CopyDismiss";
+        assertThat(notice).hasText(shown);
+        assertThat(page.getByText("No number signs")).hasCount(1);
+        run("await ada.container.stored()");
+        page.reload();
+        assertThat(notice).hasText(shown);
+        assertThat(state).hasText("Some changes were not saved");
+        Axe.findsNothingSerious(page, "returned work");
+
+        run("$('main').append($('thalweg-status')); $('dialog').showModal()");
+        button("Copy").click();
+        assertThat(button("Copied")).isVisible();
+        assertEquals("#4 #5\nIs <i>#6</i> free?", page.evaluate("navigator.clipboard.readText()"));
+        run("$('dialog').remove()");
+        button("Dismiss").click();
+        assertThat(state).hasText("Saved");
+        assertEquals(0, returnedWork());
+    }
+
+    @Test
+    void returnsTheWorkAndTheTypedValueOfADeletedRow() {
+        visit(WRITER, STORE);
+        run("ada.container.disconnect(); ada.order.lines[0].article = 'bow saw'");
+        assertThat(state).hasText("Offline, saved on this device");
+        type(control(page, "count"), "77");
+        asBob("bob.order.lines.removeAt(0)");
+        run("ada.container.connect()");
+        assertThat(notice).containsText(new String[] {"Another user deleted what you were editing.bow saw", "Quantity77"});
+        assertThat(page.locator(".thalweg-returned")).hasCount(0);
+        run("$('thalweg-status').remove()");
+        assertThat(page.locator(".thalweg-returned")).containsText("77");
+    }
+
+    @Test
+    void offersToDiscardDeferredEditsAndThoseOfALockedDocument() {
+        visit(WRITER, "");
+        run("ada.order.title = '" + UNDECIDED + "'");
+        assertThat(notice).containsText("The server cannot accept changes at the moment.");
+        assertThat(state).hasText("Not saved yet");
+        button("Discard").click();
+        assertThat(notice).containsText("Discard these changes?");
+        button("Discard").click();
+        assertThat(notice).containsText("You discarded it." + UNDECIDED);
+        button("Dismiss").click();
+
+        run("ada.container.disconnect(); ada.order.title = 'Late'");
+        service.client("backend").lock(id).join();
+        run("ada.container.connect()");
+        assertThat(state).hasText("Locked");
+        assertThat(notice).containsText(Pattern.compile("The document is locked.*Late"));
+        assertThat(button("Save version")).hasCount(0);
+        button("Discard").click();
+        button("Discard").click();
+        assertThat(control(page, "title")).hasValue("Tools");
+        assertThat(notice).hasCount(0);
+    }
+
+    @Test
+    void replacesTextsForDevelopersInTheLanguageOfThePage() {
+        visit(List.of("doc:read", "part:write:order"), STORE);
+        run("ada.order.priority = 'SOON'; await ada.container.synced().catch(() => {}); ada.extras.set('gate', 'north')");
+        String[] reasons = {"The value is not valid.SOON", "You do not have permission for this.north"};
+        assertThat(notice).containsText(reasons);
+        run("await ada.container.stored()");
+        page.reload();
+        assertThat(notice).containsText(reasons);
+        run("""
+                document.documentElement.lang = 'de-CH';
+                $('thalweg-status').describe = ({ code }) => code === 'unknown' ? 'Nein' : undefined""");
+        assertThat(notice).containsText(new String[] {"Der Wert ist ungültig.", "Dafür fehlt Ihnen die Berechtigung."});
+        run("$('thalweg-status').describe = ({ reason }) => reason.toUpperCase()");
+        assertThat(notice.first()).containsText("DER WERT");
+
+        for (var role : List.of(List.of("part:write:comments", "Nur Kommentare"),
+                List.of("part:suggest:text", "Nur Vorschläge"), List.of("doc:read", "Nur lesen"))) {
+            run("$('thalweg-status').container = (await join('" + token("Cy", List.of("doc:read", role.getFirst()))
+                    + "')).container");
+            assertThat(state).containsText(role.getLast());
+            assertThat(notice).hasCount(0);
+        }
+    }
+
+    @Test
+    void showsEachUserOnceInTheColourOfTheirCursor() {
+        visit(WRITER, "");
+        Locator people = page.locator("thalweg-people");
+        run("await join('" + token(BOB, WRITER) + "'); window.cy = await join('" + token("Cy", WRITER) + "')");
+        assertThat(people.locator("summary")).hasText("+2");
+        people.locator("summary").press("Enter");
+        assertThat(people.getByTitle("Cy")).isVisible();
+        assertThat(people.getByTitle(BOB)).hasCount(1);
+        page.keyboard().press("Escape");
+        assertThat(people.getByTitle("Cy")).isHidden();
+        run("await cy.container.close()");
+        assertThat(people.locator("summary")).hasText("+1");
+        run("$('thalweg-people').container = bob.container");
+        page.locator(".tiptap").pressSequentially("a");
+        assertThat(people.getByTitle("Ada").locator(".thalweg-avatar")).hasCSS("background-color", "rgb(0, 64, 128)");
+    }
+
+    @Test
+    void describesChangesWithTheLabelsOfTheFormAndRestoresAStep() throws IOException {
+        visit(WRITER, "");
+        page.locator(".tiptap").pressSequentially("Deliver in Mai");
+        page.keyboard().press("Backspace");
+        page.keyboard().type("y");
+        assertThat(steps.first()).hasText("Ada wrote “Deliver in May” in Text");
+        enter(page.getByLabel("Name of the version"), "First <b>draft</b>");
+        assertThat(page.locator(".thalweg-tag.thalweg-name")).hasText("First <b>draft</b>");
+        asBob("bob.order.budget = '12.50'", "bob.order.priority = 'HIGH'", "bob.order.due = '2031-03-04'",
+                "bob.order.lines[0].count = 3", "bob.order.lines.insertAtEnd({ article: 'file', count: 2 })",
+                "bob.order.lines.moveToStart(1)", "bob.order.lines.removeAt(0)", "bob.order.address = { city: 'Bonn' }",
+                "bob.extras.set('giftWrap', true)", "bob.order.budget = undefined",
+                "bob.editor.view.dispatch(bob.editor.state.tr.insertText('June', 12, 15))",
+                "bob.comments.resolve(bob.comments.add({ from: 1, to: 8 }, 'By ship?'))",
+                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('late ', 12))",
+                "bob.suggestions.declineAll()");
+        assertThat(steps.first()).containsText("declined");
+        Locator latest = page.locator(".thalweg-period").first();
+        latest.getByText("more changes").click();
+        assertThat(latest.locator("li bdi:last-child")).hasText("""
+                declined a suggestion
+                suggested “late” in Text
+                commented “By ship?”
+                resolved a thread
+                replaced “May” with “June” in Text
+                cleared Spending limit, which was 12.50
+                set Gift wrap to Yes
+                changed Address city from “Ulm” to “Bonn”
+                removed “file” from Lines
+                moved “file” within Lines
+                added “file” to Lines
+                changed Quantity of “saw” from 1 to 3
+                set Due to Mar 4, 2031
+                changed Priority from “Can wait” to “Pressing”
+                set Spending limit to 12.50""".split("\n", -1));
+        assertThat(latest.locator("del")).hasText("May");
+        assertThat(latest.locator("ins")).hasText("June");
+
+        latest.locator("li button").last().click();
+        Axe.findsNothingSerious(page, "confirmation");
+        run("ada.container.disconnect()");
+        button("Restore").click();
+        assertThat(latest.getByRole(AriaRole.ALERT)).hasText("This needs a connection to the server.");
+        run("ada.container.connect(); await ada.container.connected()");
+        button("Restore").click();
+        assertThat(page.locator(".thalweg-result")).hasText("The version was restored. Comments were kept.");
+        assertThat(control(page, "budget")).hasValue("12.50");
+        assertThat(control(page, "priority")).hasValue("LOW");
+        assertThat(steps.first()).hasText("Ada restored an earlier version");
+
+        run("$('thalweg-history').describe = ({ path }) => path[0] === 'priority' ? 'escalated' : ''");
+        assertThat(steps).containsText(new String[] {"restored", BOB + " escalated", "created"});
+        assertThat(steps).hasCount(3);
+    }
+
+    @Test
+    void needsThreeRequestsForAPageAndNoneWhileItIsHidden() {
+        visit(WRITER, "");
+        run("""
+                $('dialog').append($('thalweg-history'));
+                window.calls = [];
+                $('thalweg-history').client = new Proxy({}, { get: (_, name) => (...values) => {
+                    calls.push(name);
+                    return window.broken ? Promise.reject(new Error('tokenProvider: failed')) : ada.client[name](...values);
+                } });
+                for (let day = 1; day <= 45; day++) {
+                    bob.extras.set('day', day);
+                    await bob.container.synced();
+                    await bob.client.saveVersion(bob.container.id, `Day ${day}`);
+                }""");
+        assertEquals(List.of(), page.evaluate("calls"));
+        run("window.broken = true; $('dialog').showModal()");
+        assertThat(page.locator("thalweg-history")).hasText("The history could not be loaded.Try again");
+        run("window.broken = false; calls.length = 0");
+        button("Try again").click();
+        assertThat(steps).hasCount(20);
+        assertEquals(List.of("history", "namedVersions", "changes"), page.evaluate("calls.splice(0)"));
+        button("Show earlier changes").click();
+        assertThat(steps).hasCount(40);
+        assertThat(page.locator(".thalweg-period > button").nth(20)).isFocused();
+        assertEquals(List.of("history", "changes"), page.evaluate("calls.splice(0)"));
+        asBob("bob.extras.set('day', 46)");
+        assertThat(steps).hasCount(41);
+        assertEquals(List.of("history", "namedVersions", "changes"), page.evaluate("calls.splice(0)"));
+        page.getByLabel("Only named versions").check();
+        assertThat(page.locator(".thalweg-period")).hasCount(45);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.thalweg.e2e.support;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonParser;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.File;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** A WebDriver server for the installed Firefox or WebKit. Playwright controls only its own builds of these. */
+public final class WebDriver implements AutoCloseable {
+    private static final Map<String, String> KEYS = Map.of("Tab", "\uE004", "Enter", "\uE006", "Shift", "\uE008",
+            "ArrowLeft", "\uE012");
+
+    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final ChildProcess process;
+    private final int port;
+    private String session = "";
+
+    private WebDriver(ChildProcess process, int port) {
+        this.process = process;
+        this.port = port;
+    }
+
+    /** Starts {@code geckodriver} or {@code WebKitWebDriver}, or skips the test if that is not installed. */
+    public static WebDriver start(String program) throws Exception {
+        for (String needed : List.of("xvfb-run", program)) {
+            assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
+                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, needed))), needed + " is not installed");
+        }
+        int port = ChildProcess.freePort();
+        return new WebDriver(ProcessCommand.of("xvfb-run", "-a", program, "--port=" + port).start(), port);
+    }
+
+    /** Waits until the server listens, and returns its address. */
+    public String address() throws Exception {
+        process.awaitPort(port);
+        return "http://127.0.0.1:" + port;
+    }
+
+    /** Starts the browser with a page. */
+    public void open(String url) throws Exception {
+        String sessions = address() + "/session";
+        session = sessions + "/" + send("POST", sessions, Map.of("capabilities", Map.of())).getAsJsonObject()
+                .get("sessionId").getAsString();
+        send("POST", session + "/url", Map.of("url", url));
+    }
+
+    /** Returns the result of an expression, which must be a string or the promise of one. */
+    public String evaluate(String expression) {
+        return send("POST", session + "/execute/sync", Map.of("script", "return " + expression, "args", List.of()))
+                .getAsString();
+    }
+
+    /** Presses a key or a combination, such as {@code Shift+Tab}. */
+    public void press(String combination) {
+        List<String> keys = Stream.of(combination.split("\\+")).map(key -> KEYS.getOrDefault(key, key)).toList();
+        var actions = Stream.concat(keys.stream().map(key -> Map.of("type", "keyDown", "value", key)),
+                keys.reversed().stream().map(key -> Map.of("type", "keyUp", "value", key))).toList();
+        send("POST", session + "/actions",
+                Map.of("actions", List.of(Map.of("type", "key", "id", "keyboard", "actions", actions))));
+    }
+
+    private JsonElement send(String method, String url, Map<String, ?> body) {
+        HttpResponse<String> response = http.sendAsync(HttpRequest.newBuilder(URI.create(url))
+                .timeout(Duration.ofMinutes(3)).header("Content-Type", "application/json")
+                .method(method, HttpRequest.BodyPublishers.ofString(new Gson().toJson(body))).build(),
+                HttpResponse.BodyHandlers.ofString()).join();
+        assertThat(response.statusCode()).as(response::body).isEqualTo(200);
+        return JsonParser.parseString(response.body()).getAsJsonObject().get("value");
+    }
+
+    @Override
+    public void close() {
+        try (process; http) {
+            if (!session.isEmpty()) {
+                send("DELETE", session, Map.of());
+            }
+        }
+    }
+}
