@@ -118,7 +118,7 @@ export class Row {
             const key = JSON.stringify([point, text, restorable]);
             const create = () => {
                 const restore: HTMLElement = iconButton(RESTORE, texts.historyRestoreStep, () => this.#ask(point, restore));
-                return h("li", "", {}, h("span", "", {}, h("bdi", "", {}, user.name || texts.unknownUser), " ", h("bdi", "", {}, text)), restorable && restore);
+                return h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, user.name || texts.unknownUser), " ", h("span", "", {}, text)), restorable && restore);
             };
             return [key, this.#items.get(key) ?? create()];
         }));

@@ -29,6 +29,9 @@ const isText = ({ position, before, after }: StoredChange) => position !== undef
 const charactersOf = ({ before, after }: StoredChange) => (memberOf(after ?? before, "text") as string | undefined) ?? " ";
 const has = (content: unknown, key: string) => Object.keys(memberOf(content, "properties") ?? {}).some((each) => each.startsWith(key));
 const gains = ({ before, after }: StoredChange, key: string) => has(after, key) && !has(before, key);
+/* Returns the attributes except those of suggestions. */
+const formatOf = (content: unknown) =>
+    Object.fromEntries(Object.entries(memberOf(content, "properties") ?? {}).filter(([key]) => !/^\$(insertion|deletion:|format:|decided)/.test(key)));
 const isEmpty = (value: unknown) => value === undefined || value === null || value === "" || same(value, []);
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null && !Array.isArray(value) && !isHandle(value);
 const placeOf = (part: string, path: readonly string[]) => JSON.stringify([part, path]);
@@ -110,14 +113,15 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
 
 /* Describes an edit that decides on a suggestion. docs/specifications/suggestions.md has the attributes. */
 function decisionIn(changes: readonly StoredChange[], { texts }: Names): string | undefined {
-    if (!changes.some((change) => gains(change, "$decided")) || changes.some((change) => gains(change, "$insertion") || gains(change, "$deletion:"))) {
+    // Without a checksum, the attribute only guards an author's edit of their own suggestion.
+    const decides = changes.some(({ after }) => memberOf(memberOf(memberOf(after, "properties"), "$decided"), "checksum") !== undefined);
+    if (!decides || changes.some((change) => gains(change, "$insertion") || gains(change, "$deletion:"))) {
         return undefined;
     }
-    const formatOf = (content: unknown) => Object.entries(memberOf(content, "properties") ?? {}).filter(([key]) => !/^\$(format:|decided)/.test(key));
     // Declining removes what was suggested for insertion, keeps what was suggested for deletion, and takes formatting back.
     return changes.some(({ kind, before, after }) => (kind === "remove" ? has(before, "$insertion")
         : has(before, "$deletion:") && !has(after, "$deletion:")
-        || has(before, "$format:") && !has(before, "$insertion") && !same(Object.fromEntries(formatOf(before)), Object.fromEntries(formatOf(after)))))
+        || has(before, "$format:") && !same(formatOf(before), formatOf(after))))
         ? texts.changeDeclined : texts.changeAccepted;
 }
 
@@ -128,7 +132,11 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
         return [];
     }
     if (kind === "format") {
-        return [gains(change, "$deletion:") || gains(change, "$format:") ? texts.changeSuggested(names.field(change), "") : texts.changeFormatted(names.field(change))];
+        // An editor strikes what an author deletes from their own suggestion, before it removes that.
+        if (gains(change, "$deletion:") && !has(before, "$insertion") || gains(change, "$format:")) {
+            return [texts.changeSuggested(names.field(change), "")];
+        }
+        return same(formatOf(before), formatOf(after)) ? [] : [texts.changeFormatted(names.field(change))];
     }
     if (kind === "other" || position !== undefined) {
         return [texts.changeEdited(names.field(change))];

@@ -31,6 +31,11 @@ class Card {
     readonly #copy = button("", () => void this.#copyWords());
     readonly #cancel = button("", () => this.#ask(false));
     readonly #main = button("", () => void this.#act());
+    /* A notice that cannot be dismissed must not cover the page for as long as its cause lasts. */
+    readonly #fold = button(icon("M4 6l4 4 4-4"), () => {
+        this.#text.hidden = !this.#text.hidden;
+        this.changed();
+    }, "quiet square");
     #state: "idle" | "asking" | "copied" | "failed" = "idle";
     #shownWords: readonly Words[] = [];
 
@@ -55,7 +60,10 @@ class Card {
         // Cancel takes the place of Discard, so that a double click discards nothing.
         setChildren(this.#actions, [(asking || this.#state === "failed") && this.#question, !asking && words.some((each) => each.text) && this.#copy,
             (dismiss ?? discard ?? reload) && this.#main, asking && this.#cancel]);
-        setChildren(this.element, [this.#icon, this.#message, words.length > 0 && this.#words, this.#actions.hasChildNodes() && this.#actions]);
+        const open = !this.#text.hidden;
+        setAttributes(this.#fold, { "aria-label": texts.noticeDetails, "aria-expanded": String(open) });
+        setChildren(this.element, [this.#icon, this.#message, !dismiss && this.#fold,
+            open && words.length > 0 && this.#words, open && this.#actions.hasChildNodes() && this.#actions]);
     }
 
     #ask(asking: boolean): void {

@@ -31,12 +31,13 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
     if (connectionState !== "closed" || status < 400 && !dirty) {
         return false;
     }
-    const final = { 403: texts.reasonNoAccess, 404: texts.reasonDeleted }[status];
+    // Deleting a document also revokes its tokens, so the status does not tell which has happened.
+    const final = status === 403 || status === 404;
     const kept = dirty && status === 401 && container !== undefined && hasStore(container);
     return {
         key: "closed",
         title: texts.noticeClosed,
-        text: final ?? (status === 401 ? texts.reasonSignedOut : texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
+        text: final ? texts.reasonNoAccess : (status === 401 ? texts.reasonSignedOut : texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
         words: container && !kept ? wordsOf([{ document: container, edits: container.unsentEdits }]) : [],
         reload: !final,
     };
@@ -125,7 +126,7 @@ class Problems {
             return {
                 key: "blocked",
                 title: texts.noticeWaiting,
-                text: `${locked ? texts.reasonLocked : texts.reasonForbidden} ${texts.noticeRetrying}`,
+                text: `${locked ? texts.reasonLocked : texts.reasonForbidden} ${texts.noticeBlocked}`,
                 words: wordsOf([this.#blocked ??= { document: container, edits: container.unsentEdits }]),
                 discard: locked || hasStore(container) ? () => container.discardPending() : undefined,
             };

@@ -90,10 +90,10 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(state).hasText("Offline, keep this page open");
         assertThat(announced).hasText("Offline");
         service.client("backend").delete(id).join();
-        browser.expect(".*404.*");
+        browser.expect(".*40[34].*");
         run("ada.container.connect()");
         assertThat(state).hasText("Closed");
-        assertThat(notice).containsText("It has been deleted.Files");
+        assertThat(notice).containsText("It was deleted, or you no longer have access to it.Files");
     }
 
     @Test
@@ -166,6 +166,9 @@ class StatusAndHistoryIT extends OrderForms {
         run("ada.container.connect()");
         assertThat(state).hasText("Locked");
         assertThat(notice).containsText(Pattern.compile("The document is locked.*Late"));
+        button("Details").click();
+        assertThat(button("Discard")).hasCount(0);
+        button("Details").click();
         assertThat(button("Save version")).hasCount(0);
         button("Discard").click();
         button("Discard").click();
@@ -176,8 +179,8 @@ class StatusAndHistoryIT extends OrderForms {
     @Test
     void replacesTextsForDevelopersInTheLanguageOfThePage() {
         visit(List.of("doc:read", "part:write:order"), STORE);
-        run("ada.order.priority = 'SOON'; await ada.container.synced().catch(() => {}); ada.extras.set('gate', 'north')");
-        String[] reasons = {"The value is not valid.SOON", "You do not have permission for this.north"};
+        run("ada.order.payment = 'GOLD'; await ada.container.synced().catch(() => {}); ada.extras.set('gate', 'north')");
+        String[] reasons = {"The value is not valid.ToolsGOLD", "You do not have permission for this.north"};
         assertThat(notice).containsText(reasons);
         run("await ada.container.stored()");
         page.reload();
@@ -230,17 +233,18 @@ class StatusAndHistoryIT extends OrderForms {
                 "bob.order.lines.moveToStart(1)", "bob.order.lines.removeAt(0)", "bob.order.address = { city: 'Bonn' }",
                 "bob.extras.set('giftWrap', true)", "bob.order.budget = undefined",
                 "bob.editor.view.dispatch(bob.editor.state.tr.insertText('June', 12, 15))",
-                "bob.comments.resolve(bob.comments.add({ from: 1, to: 8 }, 'By ship?'))",
-                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('late ', 12))",
+                "const thread = bob.comments.add({ from: 1, to: 8 }, 'By ship?')", "bob.comments.resolve(thread)",
+                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('later ', 12))",
+                "bob.editor.view.dispatch(bob.editor.state.tr.delete(16, 17))",
                 "bob.suggestions.declineAll()");
         assertThat(steps.first()).containsText("declined");
         Locator latest = page.locator(".thalweg-period").first();
         latest.getByText("more changes").click();
-        assertThat(latest.locator("li bdi:last-child")).hasText("""
+        assertThat(latest.locator("li bdi + span")).hasText("""
                 declined a suggestion
                 suggested “late” in Text
-                commented “By ship?”
                 resolved a thread
+                commented “By ship?”
                 replaced “May” with “June” in Text
                 cleared Spending limit, which was 12.50
                 set Gift wrap to Yes
