@@ -62,8 +62,9 @@ export class Row {
         }
         this.#renderHead(texts);
         this.#describe(timeline.editsOf(entry), names);
-        this.#renderSteps(texts, open && mayRestore);
-        const hidden = this.#steps.length - this.#limit;
+        // A button for one more step would take as much room as that step.
+        const hidden = this.#steps.length > this.#limit + 1 ? this.#steps.length - this.#limit : 0;
+        this.#renderSteps(this.#steps.length - hidden, texts, open && mayRestore);
         setText(this.#more, texts.historyMore(hidden));
         setText(this.#note, this.#details === "failed" ? texts.historyChangesFailed : texts.loading);
         setText(this.#restore, texts.historyRestore);
@@ -111,8 +112,8 @@ export class Row {
         }
     }
 
-    #renderSteps(texts: Messages, mayRestore: boolean): void {
-        this.#items = new Map(this.#steps.slice(0, this.#limit).map(({ user, point, text }, i, steps) => {
+    #renderSteps(count: number, texts: Messages, mayRestore: boolean): void {
+        this.#items = new Map(this.#steps.slice(0, count).map(({ user, point, text }, i, steps) => {
             // The button of the row restores its last step.
             const restorable = mayRestore && i > 0 && point !== steps[i - 1]!.point;
             const key = JSON.stringify([point, text, restorable]);

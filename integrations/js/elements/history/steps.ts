@@ -42,8 +42,10 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
     const passages: Passage[] = [];
     /* By user, the passage that their next key may continue. */
     const open = new Map<string, Passage>();
+    let struckUntil: number | undefined;
     for (const { user, sequenceNumber: point, changes } of edits) {
         const decision = decisionIn(changes, names);
+        const replaces = changes.some(({ kind, after }) => kind === "insert" && has(after, "$insertion"));
         const parents = new Set(changes.filter(({ path, listsContent }) => path.length > 0 && !listsContent).map(({ part, path }) => placeOf(part, path.slice(0, -1))));
         for (const change of changes) {
             const own = describe?.(change);
@@ -51,6 +53,12 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                 let passage = open.get(user.id);
                 if (!passage || !continues(passage, change)) {
                     passage = { step: { user, point, text: "" }, first: change, suggested: has(change.after, "$insertion"), start: change.position!, inserted: "", deleted: "" };
+                    // A suggested replacement can strike the old words in an edit of its own.
+                    const last = steps.at(-1);
+                    if (passage.suggested && last?.user.id === user.id && struckUntil === passage.start
+                        && last.text === names.texts.changeSuggested(names.field(change), "")) {
+                        steps.pop();
+                    }
                     open.set(user.id, passage);
                     passages.push(passage);
                     steps.push(passage.step);
@@ -59,8 +67,9 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                 open.forEach((each) => (each === passage ? extend : shift)(each, change));
                 continue;
             }
-            // The fields of a new object of a tree are changes of their own.
-            const listed = change.kind === "set" && parents.has(placeOf(change.part, change.path));
+            struckUntil = gains(change, "$deletion:") ? change.position! + charactersOf(change).length : struckUntil;
+            // Other changes describe a suggested replacement, and the fields of a new object of a tree.
+            const listed = change.kind === "format" ? replaces : change.kind === "set" && parents.has(placeOf(change.part, change.path));
             for (const text of (own !== undefined ? [own] : listed ? [] : decision && isText(change) ? [decision] : sentencesOf(change, names)).filter(Boolean)) {
                 steps.push({ user, point, text });
                 open.delete(user.id);

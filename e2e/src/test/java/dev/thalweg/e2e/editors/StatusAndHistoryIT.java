@@ -234,15 +234,15 @@ class StatusAndHistoryIT extends OrderForms {
                 "bob.extras.set('giftWrap', true)", "bob.order.budget = undefined",
                 "bob.editor.view.dispatch(bob.editor.state.tr.insertText('June', 12, 15))",
                 "const thread = bob.comments.add({ from: 1, to: 8 }, 'By ship?')", "bob.comments.resolve(thread)",
-                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('later ', 12))",
-                "bob.editor.view.dispatch(bob.editor.state.tr.delete(16, 17))",
+                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('byy', 9, 11))",
+                "bob.editor.view.dispatch(bob.editor.state.tr.delete(13, 14))",
                 "bob.suggestions.declineAll()");
         assertThat(steps.first()).containsText("declined");
         Locator latest = page.locator(".thalweg-period").first();
         latest.getByText("more changes").click();
         assertThat(latest.locator("li bdi + span")).hasText("""
                 declined a suggestion
-                suggested “late” in Text
+                suggested “by” in Text
                 resolved a thread
                 commented “By ship?”
                 replaced “May” with “June” in Text
