@@ -187,6 +187,7 @@ class EventLoop implements Timers {
         };
     }
 
+    @SuppressWarnings("ThreadPriorityCheck") // Only fairness depends on the yield.
     private Runnable guarded(Runnable task) {
         return () -> {
             for (Runnable next = task; next != null; next = following.poll()) {

@@ -21,7 +21,7 @@ public interface AllTenants {
     /** Returns the ids of all tenants, including that of the client. */
     List<String> ids();
 
-    /** Returns the backend's client of a tenant, or null if the tenant is unknown, being imported or being deleted. */
+    /** Returns the backend's client of a tenant, or null if the tenant is unknown or being deleted. */
     @Nullable
     ThalwegClient client(String tenant);
 

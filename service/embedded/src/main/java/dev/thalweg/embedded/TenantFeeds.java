@@ -96,7 +96,7 @@ final class TenantFeeds implements AllTenants {
         return store.header(new DocumentKey(tenant, documentId)) != null;
     }
 
-    /* A tenant without a client waits until it has been imported, or until all its documents have been deleted. */
+    /* A tenant without a client waits until this instance knows it, or until all its documents have been deleted. */
     private boolean isServed(String tenant) throws StoreException {
         return client(tenant) != null || store.documents(new DocumentKey(tenant, ""), 1).stream()
                 .noneMatch(key -> key.tenantId().equals(tenant));

@@ -17,6 +17,9 @@ import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresStore;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -42,6 +45,21 @@ class FeedsTest {
 
     @Test
     void inSqlite(@TempDir Path folder) throws Exception {
+        check(SqliteStore.open(folder));
+    }
+
+    @Test
+    void inSqliteWithATriggerOfAnEarlierRelease(@TempDir Path folder) throws Exception {
+        SqliteStore.open(folder).close();
+        try (Connection connection = DriverManager.getConnection("jdbc:sqlite:" + folder.resolve("documents.sqlite"));
+                Statement statement = connection.createStatement()) {
+            statement.execute("DROP TRIGGER feed_created");
+            statement.execute("""
+                    CREATE TRIGGER feed_created AFTER INSERT ON document
+                    WHEN EXISTS (SELECT 1 FROM feed WHERE tenant = new.tenant) BEGIN
+                        INSERT OR IGNORE INTO changed_document VALUES (new.tenant, new.id);
+                    END""");
+        }
         check(SqliteStore.open(folder));
     }
 
