@@ -23,6 +23,7 @@ const sidebar = [
       page("React", "react"),
       page("Vue and Angular", "vue-and-angular"),
       page("Forms", "forms"),
+      page("AG Grid", "ag-grid"),
       page("Pages without npm", "webjar"),
       page("Kotlin", "kotlin"),
     ], false),
@@ -89,6 +90,7 @@ const sidebar = [
       page("Clusters", "operating/clusters"),
       page("Settings", "settings"),
       page("Limits of the service", "limits"),
+      page("Quotas", "quotas"),
     ], true),
     section("Maintain", [
       page("Storage and backup", "operating/storage"),

@@ -8,8 +8,12 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
+import dev.thalweg.server.http.internal.quota.Budgets;
+import dev.thalweg.server.http.internal.quota.TenantRates;
+import dev.thalweg.server.session.internal.TenantLimits;
 import dev.thalweg.server.storage.MemoryStore;
 import java.net.http.HttpResponse;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Clients of a tenant that has reached a quota receive the reason and a time to wait. */
@@ -92,6 +96,18 @@ class TenantQuotaTest {
                 assertThat(server.post("/api/push", TestTokens.of(id, Scopes.ALL), "{}").statusCode()).isEqualTo(429);
             }
         }
+    }
+
+    @Test
+    void aChangedRateAppliesAtOnce() {
+        TenantLimits quotas = new TenantLimits(ResourceLimits.DEFAULT);
+        TenantRates rates = new Budgets(ResourceLimits.DEFAULT, quotas, true).rates();
+        quotas.set("a", Map.of(Limit.TENANT_RATE, 1L));
+        assertThat(rates.take("a", 1000)).isZero();
+        assertThat(rates.take("a", 1)).isPositive();
+        assertThat(rates.take("b", 1)).isZero();
+        quotas.set("a", Map.of(Limit.TENANT_RATE, 100L));
+        assertThat(rates.take("a", 1)).isZero();
     }
 
     @Test

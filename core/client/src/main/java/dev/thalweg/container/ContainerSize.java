@@ -5,6 +5,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -99,7 +100,14 @@ final class ContainerSize implements ReplicaSize {
     @Override
     public long content() {
         var unused = measure();
-        return content(Set.of());
+        long total = content(Set.of());
+        for (Channel channel : channels.keySet()) {
+            // The estimate of a matrix has only its cells, but removing an empty row makes it smaller, too.
+            if (channel.object() instanceof SharedMatrix matrix) {
+                total += (long) matrix.rowCount() + matrix.colCount();
+            }
+        }
+        return total;
     }
 
     private long content(Set<Channel> except) {

@@ -85,6 +85,7 @@ public final class StorageMeter {
     }
 
     /** Reserves space within the quota. Blocks; the thread must not have another reservation. */
+    @SuppressWarnings("LockNotBeforeTry") // Closing the result releases the read lock.
     public Reservation reserve(long size, int newDocuments) {
         lock.readLock().lock();
         synchronized (this) {
