@@ -10,6 +10,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import java.io.IOException;
+import org.example.organizations.Organizations;
 import org.example.releases.Deployment;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -40,7 +41,8 @@ class Application {
             Deployment.run(args);
             return;
         }
-        SpringApplication.run(Application.class, args);
+        boolean organizations = args.length > 0 && args[0].equals("organizations");
+        SpringApplication.run(organizations ? Organizations.class : Application.class, args);
         System.out.println("Ready");
     }
 
