@@ -44,6 +44,8 @@ final class EditReplay {
     /** A replica, and what shows that the service still has its history. */
     private static final class Followed {
         final Replica replica;
+        /* A projection that is started again under its name may have other handlers. */
+        final EditFollower follower;
         final EditFollower.Document document;
         final double created;
         /* The messages after the summary that may name a user. The replacement of a user changes them. */
@@ -52,8 +54,9 @@ final class EditReplay {
         /* The point after which edits have not been delivered completely, or -1 if all have. */
         int undelivered = -1;
 
-        Followed(Replica replica, EditFollower.Document document, double created, List<SequencedMessage> naming,
-                SummaryVersion summary) {
+        Followed(Replica replica, EditFollower follower, EditFollower.Document document, double created,
+                List<SequencedMessage> naming, SummaryVersion summary) {
+            this.follower = follower;
             this.replica = replica;
             this.document = document;
             this.created = created;
@@ -97,7 +100,8 @@ final class EditReplay {
      */
     boolean follow(double created, int from, int to, EditFollower.Portion portion) throws Exception {
         Followed followed = platform.<@Nullable Object>runAndWait(() -> states.remove(key)) instanceof Followed kept
-                && kept.created == created && kept.continues(from, to) && hasSameHistory(kept) ? kept
+                && kept.follower.equals(follower) && kept.created == created && kept.continues(from, to)
+                && hasSameHistory(kept) ? kept
                         : start(created, from == 0 ? Math.min(to, pointBeforeSince(created)) : from, to);
         if (followed == null) {
             return true;
@@ -158,7 +162,8 @@ final class EditReplay {
         }
         EditFollower.Source source = new EditFollower.Source(settings.tenantId(), settings.addedTenant(),
                 key.documentId(), Instant.ofEpochMilli((long) created));
-        return new Followed(replica, follower.start(source, replica.container(), point, gap), created, naming, latest);
+        return new Followed(replica, follower, follower.start(source, replica.container(), point, gap), created,
+                naming, latest);
     }
 
     private Replica replicaAt(int point, List<SequencedMessage> naming) throws Exception {

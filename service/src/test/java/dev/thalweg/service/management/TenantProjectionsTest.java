@@ -153,6 +153,35 @@ class TenantProjectionsTest {
     }
 
     @Test
+    void aProjectionThatIsStartedAgainUsesItsNewHandlers() throws Exception {
+        try (EmbeddedService service = inMemory().start()) {
+            SharedDocument<Page> page = get(service.tenants().create("globex").client().open("page", Page.TYPE));
+            page.edit(now -> now.comment(new Author("ada", "ada"), "Too high"));
+            try (RunningProjection failing = service.tenants()
+                    .project(ReviewEvents.of("comments", "comments", id -> true).onComment(event -> {
+                        throw new IllegalStateException("the handler of the test fails");
+                    }).projection())) {
+                until(() -> failing.failures() > 0);
+            }
+            RunningProjection running = service.tenants().project(comments("comments"));
+            until(() -> running.backlog() == 0 || running.failures() > 0);
+            assertThat(events).hasSize(1);
+        }
+    }
+
+    @Test
+    void continuesWhenTheApplicationClosesTheClientOfATenant() throws Exception {
+        try (EmbeddedService service = inMemory().start()) {
+            try (ThalwegClient client = service.tenants().create("globex").client()) {
+                write(client, "plan", "a");
+            }
+            RunningProjection running = service.tenants().project(sizes);
+            until(() -> running.backlog() == 0 || running.failures() > 0);
+            assertThat(table).containsOnlyKeys("globex/plan");
+        }
+    }
+
+    @Test
     void aBusyAndAFailingTenantDoNotHoldUpAnother() throws Exception {
         try (EmbeddedService service = inMemory().start()) {
             ThalwegTenants tenants = service.tenants();
