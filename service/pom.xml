@@ -55,6 +55,8 @@
     <dependency>
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-s3</artifactId>
+      <!-- The jar contains it, but projects that depend on this artifact get no AWS SDK. -->
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>

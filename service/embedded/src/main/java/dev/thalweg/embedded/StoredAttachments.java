@@ -4,25 +4,15 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
-import dev.thalweg.server.storage.internal.ObjectBatches;
-import dev.thalweg.server.storage.internal.ObjectSet;
 import dev.thalweg.service.postgres.internal.AttachmentKeys;
+import dev.thalweg.service.postgres.internal.MoveToBucket;
 import dev.thalweg.service.postgres.internal.PostgresAttachments;
 import dev.thalweg.storage.GitBlob;
-import dev.thalweg.storage.GitCommit;
-import dev.thalweg.storage.GitTree;
-import dev.thalweg.storage.SummaryNode;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collection;
-import java.util.Deque;
 import java.util.IntSummaryStatistics;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
 
 /**
  * Moves attachments between the database and the bucket, and finds keys that the database does not know. Users can edit
@@ -31,7 +21,6 @@ import java.util.function.Predicate;
  */
 public final class StoredAttachments {
     private static final int PAGE = 1000;
-    private static final String FOLDER = ".blobs";
 
     /**
      * The result of a move.
@@ -76,19 +65,7 @@ public final class StoredAttachments {
                     + " last minute, and could not read the attachments. Upgrade all instances first");
         }
         external.keys().takeUploads(true);
-        return forAll((document, moved, damaged) -> {
-            Set<String> ids = attachments(document);
-            external.keys().locations(document).forEach(location -> ids.remove(location.id()));
-            for (String id : ids) {
-                if (store.object(document, id) instanceof GitBlob blob) {
-                    if (!blob.id().equals(id)) {
-                        damaged.accept(id);
-                    } else if (blob.body().length > 0 && external.move(document, blob)) {
-                        moved.accept(blob.body().length);
-                    }
-                }
-            }
-        });
+        return forAll(new MoveToBucket(store, external)::run);
     }
 
     /**
@@ -143,34 +120,5 @@ public final class StoredAttachments {
             page = store.documents(page.getLast(), PAGE);
         }
         return new Moved(sizes.getCount(), sizes.getSum(), damaged);
-    }
-
-    /* Only operations and summaries tell attachments from the blobs that are needed to open a document. */
-    private Set<String> attachments(DocumentKey document) throws StoreException {
-        ObjectSet attached = new ObjectSet(store, document);
-        attached.addAttachmentsAfter(-1);
-        Set<String> roots = parts(document, store.commits(document), entry -> false);
-        Set<String> folders = parts(document, roots, entry -> entry.folder() && entry.name().equals(FOLDER));
-        Set<String> ids = parts(document, folders,
-                entry -> !entry.folder() && SummaryNode.Attachment.standsAt(FOLDER + "/" + entry.name()));
-        ids.addAll(attached.ids());
-        return ids;
-    }
-
-    /* Returns the trees of commits, and the selected entries of trees. */
-    private Set<String> parts(DocumentKey document, Collection<String> ids, Predicate<GitTree.Entry> selected)
-            throws StoreException {
-        Set<String> parts = new TreeSet<>();
-        ObjectBatches batches = new ObjectBatches(store, document);
-        for (Deque<String> unread = new ArrayDeque<>(ids); !unread.isEmpty();) {
-            for (ObjectBatches.Found found : batches.take(unread)) {
-                if (found.object() instanceof GitCommit commit) {
-                    parts.add(commit.tree());
-                } else if (found.object() instanceof GitTree tree) {
-                    tree.entries().stream().filter(selected).forEach(entry -> parts.add(entry.id()));
-                }
-            }
-        }
-        return parts;
     }
 }

@@ -46,6 +46,21 @@ class BucketTenantsTest {
     }
 
     @Test
+    void aTemplateOfAnotherTenantGetsItsOwnBytesInTheBucket() throws Exception {
+        try (BucketService app = start()) {
+            app.open("template", 1);
+            Tenant acme = app.service.tenants().create("acme");
+            join(app.backend.duplicate("template", acme.client(), "report", MAP, map -> {}));
+            await().until(() -> app.photosInDatabase() == 0);
+            assertThat(bucket.attachments()).hasSize(2);
+            assertThat(read(acme.client(), "report", 1)).isEqualTo(photo(1));
+            acme.delete();
+            assertThat(bucket.attachments()).hasSize(1);
+            app.assertHas("template", 1);
+        }
+    }
+
+    @Test
     void anExportHasTheBytesAndADeletionRemovesThemDespiteAnOutage() throws Exception {
         try (BucketService app = start()) {
             app.open("report", 1);
@@ -67,7 +82,7 @@ class BucketTenantsTest {
 
             Tenant again = app.service.tenants().create("acme");
             again.importFrom(new ByteArrayInputStream(zip.toByteArray()));
-            assertThat(app.service.attachments().moveToBucket().attachments()).isOne();
+            await().until(() -> app.photosInDatabase() == 0);
             assertThat(read(again.client(), "report", 2)).isEqualTo(photo(2));
         }
     }

@@ -65,6 +65,9 @@ public interface ExternalBlobs {
         return false;
     }
 
+    /** Moves the attachments that a new document has brought along to the bucket. After a failure they stay. Does not block. */
+    default void moveLater(DocumentStore store, DocumentKey document) {}
+
     /**
      * Deletes the bytes of deleted attachments now instead of after the delay. It can be repeated after a failure.
      *

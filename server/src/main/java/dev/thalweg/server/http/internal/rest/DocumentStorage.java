@@ -158,6 +158,9 @@ public final class DocumentStorage {
             requireMissing(key);
             throw e;
         }
+        if (copied == null && summary.entries().containsKey(".blobs")) {
+            ExternalBlobs.of(store).moveLater(store, key);
+        }
     }
 
     private void requireMissing(DocumentKey key) throws Refusal, StoreException {

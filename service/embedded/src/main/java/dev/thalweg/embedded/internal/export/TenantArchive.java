@@ -13,6 +13,7 @@ import dev.thalweg.server.http.internal.rest.GitRoutes;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.ExternalBlobs;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -165,6 +166,7 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         try (BufferedReader text = new BufferedReader(
                 new InputStreamReader(zip.getInputStream(entry), StandardCharsets.UTF_8))) {
             ExportReader.read(store, text, key);
+            ExternalBlobs.of(store).moveLater(store, key);
         } catch (AlreadyImportedException e) {
             // An interrupted import is being repeated.
             return;

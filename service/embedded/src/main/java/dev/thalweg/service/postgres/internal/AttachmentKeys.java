@@ -86,6 +86,10 @@ public final class AttachmentKeys {
         return !texts("SELECT key FROM attachment_key WHERE state = 'used' LIMIT 1").isEmpty();
     }
 
+    boolean takesUploads() throws StoreException {
+        return !texts("SELECT marker FROM attachment_bucket WHERE uploads").isEmpty();
+    }
+
     /** Returns whether an upload belongs in the bucket: that is in use, and the database lacks these bytes. */
     boolean takesUpload(DocumentKey document, String id) throws StoreException {
         return !texts("SELECT marker FROM attachment_bucket WHERE uploads AND NOT EXISTS (SELECT FROM object WHERE"

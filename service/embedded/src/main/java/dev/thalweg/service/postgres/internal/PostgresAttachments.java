@@ -5,6 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.service.postgres.internal.AttachmentKeys.Location;
@@ -22,7 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +57,10 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     private final AttachmentKeys keys;
     private final Gate gate;
+    /* One at a time, and none after the end. */
+    private final ExecutorService mover = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
+            Thread.ofPlatform().name("thalweg-attachment-moves").daemon().factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
     private volatile @Nullable Bucket bucket;
     private volatile @Nullable ScheduledExecutorService worker;
     private volatile boolean permitted;
@@ -194,8 +202,24 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         return true;
     }
 
+    @Override
+    public void moveLater(DocumentStore store, DocumentKey document) {
+        if (permitted && store instanceof ManagedStore managed) {
+            mover.execute(() -> {
+                try {
+                    if (keys.takesUploads()) {
+                        new MoveToBucket(managed, this).run(document, size -> {}, id -> {});
+                    }
+                } catch (StoreException e) {
+                    LOG.log(System.Logger.Level.WARNING, "Attachments of {0} stay in the database: {1}", document,
+                            e.getMessage());
+                }
+            });
+        }
+    }
+
     /** Moves an attachment from the database to the bucket. Returns false if it was deleted or moved meanwhile. */
-    public boolean move(DocumentKey document, GitBlob attachment) throws StoreException {
+    boolean move(DocumentKey document, GitBlob attachment) throws StoreException {
         Location location = write(document, attachment);
         // The database is about to lose the only other copy.
         boolean intact = read(document, location) != null;
@@ -306,6 +330,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     @Override
     public void close() {
+        mover.shutdownNow();
         Optional.ofNullable(worker).ifPresent(ExecutorService::shutdownNow);
         Optional.ofNullable(bucket).ifPresent(Bucket::close);
     }
