@@ -167,7 +167,7 @@ public final class Tenant {
         AuditLog.tenant("export", id);
         try {
             archive().write(zip, this::requireStored);
-        } catch (StoreException | ProtocolException e) {
+        } catch (StoreException e) {
             throw new IOException("cannot export the tenant '" + id + "': " + e.getMessage(), e);
         }
     }

@@ -187,6 +187,41 @@ class TenantsTest {
         }
     }
 
+    @Test
+    void unsentEditsOfADeletedTenantDoNotReachANewOneWithItsId() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            Tenant old = service.tenants().create("north");
+            try (var ada = remote(service, "north", old.tokenIssuer())) {
+                for (String id : List.of("recreated", "missing")) {
+                    var plan = get(ada.open(id, TYPE, folder));
+                    set(plan, "sent");
+                    plan.disconnect();
+                    plan.edit(map -> map.set("unsent", JsonValue.of(1)));
+                    get(plan.stored());
+                }
+                var notes = get(ada.openText("notes", folder));
+                type(notes, "sent");
+                notes.disconnect();
+                notes.edit(text -> text.insert(0, "unsent"));
+                get(notes.stored());
+            }
+            old.delete();
+            Tenant again = service.tenants().create("north");
+            set(get(again.client().open("recreated")), "new");
+
+            try (var ada = remote(service, "north", again.tokenIssuer())) {
+                for (var opening : List.of(ada.open("recreated", TYPE, folder), ada.open("missing", TYPE, folder),
+                        ada.openText("notes", folder))) {
+                    assertThatThrownBy(() -> get(get(opening).synced())).satisfiesAnyOf(
+                            refused -> assertThat(refused).hasCauseInstanceOf(ServiceException.class),
+                            refused -> assertThat(refused).hasMessageContaining("is closed"));
+                }
+            }
+            assertThat(get(again.client().documents()).documents()).hasSize(1);
+            assertThat(get(again.client().read("recreated", SharedMap::keys))).containsExactly("new");
+        }
+    }
+
     private static byte[] export(Tenant tenant) throws IOException {
         ByteArrayOutputStream zip = new ByteArrayOutputStream();
         tenant.exportTo(zip);

@@ -25,6 +25,12 @@ import org.jspecify.annotations.Nullable;
 
 /** What every service of local-first documents does with a request, whichever platform it runs on. */
 public final class SyncRequests {
+    /**
+     * The scope of a token that cannot open local-first documents. Only the token names their tenant, so a client that
+     * expects another tenant would synchronize with the wrong document.
+     */
+    public static final String SERVICE_ONLY = "doc:service-only";
+
     /** Presence expires after a day, and the clock of a client may be a minute ahead. */
     public static final EphemeralLimits PRESENCE = EphemeralLimits.DEFAULT.withLifetime(24 * 3600 * 1000.0)
             .withMaxAhead(60_000);
@@ -80,6 +86,9 @@ public final class SyncRequests {
     public static @Nullable Failure refusal(TokenClaims claims, boolean writes) {
         if (claims.documentId().isEmpty()) {
             return Failure.permanent(403, "Token names no document");
+        }
+        if (claims.scopes().contains(SERVICE_ONLY)) {
+            return Failure.permanent(403, "Request the token with the parameter tenant");
         }
         for (String scope : claims.scopes()) {
             if (scope.startsWith(HistoryRequest.SINCE)) {

@@ -10,6 +10,7 @@ import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
+import dev.thalweg.sync.internal.SyncRequests;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -136,6 +137,10 @@ public final class DocumentTokens {
                 .ifPresent(since -> scopes.add(Scopes.historySince(since.getEpochSecond())));
         if (hasRules.getAsBoolean()) {
             scopes.addAll(Authorities.scopes(authorizer.authorities(user, documentId)));
+        }
+        if (tenant != null && tenantId == null) {
+            // The page may still show the tenant from which its user has switched.
+            scopes.add(SyncRequests.SERVICE_ONLY);
         }
         String token = limited.sign(documentId, claim, scopes);
         issued.increment();

@@ -9,6 +9,8 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.embedded.Tenant;
 import dev.thalweg.embedded.ThalwegTenants;
 import dev.thalweg.json.JsonValue;
@@ -17,6 +19,7 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.events.DocumentEdited;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
@@ -167,6 +170,36 @@ class TenantResolverTest {
 
         late.delete();
         await().atMost(PATIENCE).until(() -> count(both, ConnectionState.CLOSED) == 2);
+    }
+
+    /* Like a page of an earlier release, or like a present one whose first token was preloaded. */
+    private ThalwegClient page(EmbeddedService service, String tenant, boolean namesTenantLater) {
+        return ThalwegClient.at(ServiceEndpoint.at(service.address(), tenant), (request, outcome) -> {
+            try {
+                outcome.succeeded(json(get(port, "kim", "/thalweg/token?document=" + request.documentId()
+                        + (namesTenantLater && request.refresh() ? "&tenant=" + tenant : "")).body()).string("token"));
+            } catch (Exception e) {
+                outcome.failed(Failure.permanent(500, e.toString()));
+            }
+        });
+    }
+
+    @Test
+    void aPageThatNamesNoTenantNeverReachesTheOneToWhichItsUserHasSwitched(@Autowired EmbeddedService service) {
+        join("kim", "left");
+        try (var old = page(service, "left", false); var preloading = page(service, "left", true)) {
+            tenants.get("left").client().open("mine", TYPE, map -> map.set("left", JsonValue.of(1))).join().close();
+            assertThat(old.read("mine", SharedMap::keys).join()).containsExactly("left");
+            var notes = preloading.openText("notes").join();
+            notes.edit(text -> text.insert(0, "left"));
+            notes.synced().join();
+        }
+        Tenant right = join("kim", "right");
+        try (var old = page(service, "left", false)) {
+            assertThatThrownBy(() -> old.open("mine").join()).hasMessageContaining("do not match");
+            assertThatThrownBy(() -> old.openText("notes").join()).hasMessageContaining("the parameter tenant");
+        }
+        assertThat(right.client().documents().join().documents()).isEmpty();
     }
 
     private static long count(List<SharedDocument<?>> documents, ConnectionState state) {

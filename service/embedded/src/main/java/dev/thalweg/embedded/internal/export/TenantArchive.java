@@ -16,13 +16,11 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
-import java.io.BufferedWriter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
-import java.io.OutputStreamWriter;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -53,7 +51,7 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
     }
 
     /** Writes the file. Its manifest comes last, so that what a failed export has written cannot be imported. */
-    public void write(OutputStream output, Check check) throws IOException, StoreException, ProtocolException {
+    public void write(OutputStream output, Check check) throws IOException, StoreException {
         // Closing it would close the caller's stream, and make an incomplete file look complete.
         ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output));
         int count = writeServiceDocuments(zip) + writeLocalFirst(zip);
@@ -65,23 +63,34 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         zip.flush();
     }
 
-    private int writeServiceDocuments(ZipOutputStream zip) throws IOException, StoreException, ProtocolException {
-        Writer text = new BufferedWriter(new OutputStreamWriter(zip, StandardCharsets.UTF_8));
-        int count = 0;
-        // One at a time, so that documents which are deleted during a long export are not listed.
-        for (DocumentKey key = next(new DocumentKey(tenant, "")); key != null; key = next(key)) {
-            if (!key.documentId().equals(GitRoutes.SHARED)) {
-                zip.putNextEntry(new ZipEntry("documents/" + Percent.encode(key.documentId()) + ".json"));
-                try {
-                    ExportWriter.write(store, key, -1, text);
-                } catch (IllegalArgumentException e) {
-                    throw new StoreException(key + " was deleted during the export", e);
+    private int writeServiceDocuments(ZipOutputStream zip) throws IOException, StoreException {
+        // An entry cannot be taken back if its document is deleted while it is written.
+        Path file = Files.createTempFile("thalweg-export", ".json");
+        try {
+            int count = 0;
+            for (DocumentKey key = next(new DocumentKey(tenant, "")); key != null; key = next(key)) {
+                if (!key.documentId().equals(GitRoutes.SHARED) && writeUnlessDeleted(key, file)) {
+                    zip.putNextEntry(new ZipEntry("documents/" + Percent.encode(key.documentId()) + ".json"));
+                    Files.copy(file, zip);
+                    count++;
                 }
-                text.flush();
-                count++;
             }
+            return count;
+        } finally {
+            Files.deleteIfExists(file);
         }
-        return count;
+    }
+
+    private boolean writeUnlessDeleted(DocumentKey key, Path file) throws IOException, StoreException {
+        try (Writer text = Files.newBufferedWriter(file)) {
+            ExportWriter.write(store, key, -1, text);
+        } catch (StoreException | ProtocolException | IllegalArgumentException e) {
+            if (store.header(key) != null) {
+                throw new StoreException(String.valueOf(e.getMessage()), e);
+            }
+            return false;
+        }
+        return store.header(key) != null;
     }
 
     private @Nullable DocumentKey next(DocumentKey after) throws StoreException {
