@@ -48,6 +48,7 @@ export class ThalwegField extends NgControl implements OnInit {
         effect(() => {
             // The option `editable` may read signals.
             this.thalwegField();
+            this.#field()?.controlRef(this.#element);
             this.#field()?.refresh();
         });
         effect(() => {

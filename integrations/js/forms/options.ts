@@ -50,7 +50,7 @@ export interface FormOptions extends CommonOptions {
     readonly comments?: Pick<Comments, "threads" | "on"> | undefined;
 }
 
-export interface FieldOptions extends Omit<FormOptions, "newRow" | "comments"> {
+export interface FieldOptions extends Omit<FormOptions, "newRow"> {
     /** The field or key of `value`, like the name of a control. */
     readonly name: string;
 }
@@ -70,6 +70,8 @@ export interface BoundField<T = unknown> {
     readonly disabled: boolean;
     /** Call it when the control gets the focus, so that others see the user in this field before they type. */
     readonly onFocus: () => void;
+    /** The `ref` of the control or of an element around it. With it, users can start threads on the field, and the option `comments` marks it. */
+    readonly controlRef?: (control: unknown) => void;
 }
 
 export interface InputOptions extends CommonOptions {

@@ -1,6 +1,6 @@
 // One field for a control that a framework renders, such as those of component libraries.
 
-import { announce, editedBy } from "../internal/adapters.js";
+import { announce } from "../internal/adapters.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
@@ -12,10 +12,11 @@ import type { BoundField, FieldOptions } from "./options.js";
 import { INVALID } from "./problems.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
+import { markThreads } from "./threads.js";
 import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
 
 /** What a component shows of a field. */
-export type FieldState = Omit<BoundField, "setValue" | "onFocus">;
+export type FieldState = Omit<BoundField, "setValue" | "onFocus" | "controlRef">;
 
 /* A control must not replace a handle or a node by its value. */
 function fits(slot: Slot | undefined): boolean {
@@ -92,8 +93,6 @@ class ValueField extends Field {
         const visit = super.enter(element);
         if (visit) {
             guard(element);
-            editedBy.set(element, { node: this.scope.source.value, field: this.name });
-            announce(element);
             visit.area.addEventListener("keydown", (event) => this.keyPressed(event), visit.signalled);
             if (isTyping(element)) {
                 element.addEventListener("input", () => this.#awaitText(element), { ...visit.signalled, capture: true });
@@ -153,9 +152,6 @@ class ValueField extends Field {
     override close(): void {
         this.#noteUnreadable();
         this.#replaced = this.typed && this.#latest !== undefined && this.control !== undefined && this.control.value !== this.#latest.value;
-        if (this.element && editedBy.get(this.element)?.node === this.scope.source.value) {
-            editedBy.delete(this.element);
-        }
         super.close();
     }
 
@@ -276,6 +272,9 @@ export class SingleField extends Scope {
     #unwatch: (() => void) | undefined;
     /* The control that has had the focus while there was no field: by `autofocus`, or with the previous binding. */
     #element: HTMLElement | undefined;
+    /* The element that `controlRef` has got, and how it is marked at present. */
+    #control: Element | undefined;
+    #marked: { readonly control: Element; readonly comments: unknown; readonly end: () => void } | undefined;
 
     /**
      * @param options its functions are read anew for each call
@@ -300,8 +299,27 @@ export class SingleField extends Scope {
         this.#field?.focus();
     };
 
+    readonly controlRef = (control: unknown): void => {
+        // Vue passes the instance of a component.
+        const element = ((control as { $el?: unknown } | null)?.$el ?? control) as Element | null;
+        this.#control = element?.nodeType === 1 ? element : undefined;
+        this.#mark();
+    };
+
+    #mark(): void {
+        const [control, { comments }] = [this.#field && this.#control, this.options];
+        if (control !== this.#marked?.control || comments !== this.#marked?.comments) {
+            this.#marked?.end();
+            this.#marked = control && { control, comments, end: markThreads([control], { node: this.source.value, field: this.#name }, comments) };
+            if (control) {
+                announce(control);
+            }
+        }
+    }
+
     override refresh(): void {
         this.#field?.refresh();
+        this.#mark();
     }
 
     #read(): FieldState {
@@ -325,6 +343,7 @@ export class SingleField extends Scope {
             field.refresh();
             this.page.add(field);
             this.page.open(this);
+            this.#mark();
             if (isActive(this.#element)) {
                 field.focus();
             }
@@ -334,6 +353,7 @@ export class SingleField extends Scope {
                 this.#unwatch?.();
                 this.#field?.close();
                 this.#field = undefined;
+                this.#mark();
                 this.page.close(this);
             }
         };

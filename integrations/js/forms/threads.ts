@@ -18,6 +18,13 @@ export function markThreads(elements: readonly Element[], edited: Edited, commen
     if (comments) {
         mark();
     }
-    return all(comments?.on("changed", mark), comments && (() => show(0)),
-        () => elements.forEach((element) => editedBy.get(element) === edited && editedBy.delete(element)));
+    return all(comments?.on("changed", mark), () => {
+        // A framework can begin the next binding of a control before it ends this one.
+        for (const element of elements.filter((each) => editedBy.get(each) === edited)) {
+            editedBy.delete(element);
+            if (comments) {
+                element.removeAttribute("data-thalweg-threads");
+            }
+        }
+    });
 }

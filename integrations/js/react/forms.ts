@@ -49,5 +49,5 @@ export function useField<T = unknown>(options: FieldOptions): BoundField<T> {
         previous.current = field;
         field.refresh();
     });
-    return { ...state, value: state.value as T, setValue: field.setValue, onFocus: field.onFocus };
+    return { ...state, value: state.value as T, setValue: field.setValue, onFocus: field.onFocus, controlRef: field.controlRef };
 }

@@ -1,4 +1,4 @@
-import { computed, toValue, watchPostEffect, type MaybeRefOrGetter } from "vue";
+import { computed, shallowRef, toValue, watchPostEffect, type MaybeRefOrGetter } from "vue";
 import type { BoundField, FieldOptions } from "../forms/index.js";
 import { fieldFor, type SingleField } from "../forms/single.js";
 import { useStore } from "./store.js";
@@ -20,6 +20,8 @@ export function useField<T = unknown>(options: MaybeRefOrGetter<FieldOptions | n
     const state = useStore(field, (each) => each.store);
     // The option `editable` may read reactive state.
     watchPostEffect(() => toValue(options) && field.value?.refresh());
+    const control = shallowRef<unknown>();
+    watchPostEffect(() => field.value?.controlRef(control.value));
     const setValue = (value: unknown) => field.value?.setValue(value);
     return {
         get value() {
@@ -45,5 +47,6 @@ export function useField<T = unknown>(options: MaybeRefOrGetter<FieldOptions | n
         },
         setValue,
         onFocus: () => field.value?.onFocus(),
+        controlRef: (given) => void (control.value = given),
     };
 }

@@ -93,7 +93,7 @@ export class PageLink {
     }
 
     choices(texts: Messages): Subject[] {
-        return this.places.choices(this.#visited, this.#isChosen || this.#visited?.matches(":focus") === true, texts);
+        return this.places.choices(this.#visited, this.#isChosen || this.#visited?.matches(":focus-within") === true, texts);
     }
 
     #follow({ type, target }: Event): void {

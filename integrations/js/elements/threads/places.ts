@@ -16,21 +16,25 @@ const MAX_CHOICES = 100;
 
 const boundIn = (root: Element | undefined) => (root ? [root, ...root.querySelectorAll("*")].filter((element) => editedBy.has(element)) : []);
 const isRow = (element: Element) => editedBy.has(element) && editedBy.get(element)!.field === undefined;
-const rowOf = (element: Element | null | undefined): Element | undefined => (!element ? undefined : isRow(element) ? element : rowOf(element.parentElement));
+const nearest = (element: Element | null | undefined, matches: (element: Element) => boolean): Element | undefined =>
+    (!element ? undefined : matches(element) ? element : nearest(element.parentElement, matches));
+const rowOf = (element: Element | undefined) => nearest(element, isRow);
 
 /** Returns the bound control or row that an element is, labels, or is inside. */
-export function boundAt(element: Element): Element | undefined {
-    return [element, element.closest("label")?.control].find((each) => each && editedBy.has(each)) ?? rowOf(element);
-}
+export const boundAt = (element: Element): Element | undefined => nearest(element.closest("label")?.control ?? element, (each) => editedBy.has(each));
+
+/* A component of a library has its control inside. */
+const controlIn = (element: Element) => element.querySelector(":is(input, textarea, select, [role=combobox]):not([type=hidden], [aria-hidden=true])") ?? element;
 
 /* A row is named after its first text, because its position changes. */
 function labelOf(element: Element, texts: Messages): string {
     const row = rowOf(element);
-    const field = element === row ? "" : originOf([element]).label ?? editedBy.get(element)!.field!;
+    const field = element === row ? "" : originOf([element]).label ?? originOf([controlIn(element)]).label ?? editedBy.get(element)!.field!;
     if (!row) {
         return field;
     }
-    const first = (boundIn(row) as HTMLInputElement[]).find((each) => /^(?:text|output)/.test(each.type) && each.value !== "" && !originOf([each]).secret);
+    const first = (boundIn(row).filter((each) => !isRow(each)).map(controlIn) as HTMLInputElement[])
+        .find((each) => /^(?:text|output)/.test(each.type) && each.value !== "" && !originOf([each]).secret);
     const name = first ? shortened(first.value, MAX_ROW_NAME) : texts.rowLabel([...row.parentElement!.children].filter(isRow).indexOf(row) + 1);
     return field ? `${name} · ${field}` : name;
 }
