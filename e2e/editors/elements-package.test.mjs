@@ -1,9 +1,11 @@
 // What importing thalweg/elements loads and does.
 import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
 import { JSDOM } from "jsdom";
+import { reasonKeyOf, SENTENCES } from "./node_modules/thalweg/elements/reasons.js";
 
 const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
@@ -35,4 +37,21 @@ test("an element adopts earlier properties, and a second copy of the module does
     window.eval(script.text);
     await Promise.resolve();
     assert.deepEqual([element.selected, Object.hasOwn(element, "selected"), element.textContent], ["first", false, "Wird geladen …"]);
+});
+
+const javaIn = (folder) => readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory()
+    ? /^(target|test|node_modules)$/.test(entry.name) ? [] : javaIn(`${folder}/${entry.name}`)
+    : entry.name.endsWith(".java") ? [readFileSync(`${folder}/${entry.name}`, "utf8")] : []));
+
+test("the service and the client still write the sentences that the elements replace", () => {
+    const files = ["core", "jvm", "server", "service"].flatMap((name) => javaIn(`../../${name}`));
+    assert.deepEqual([...Object.values(SENTENCES).flat(), '" must have a value"*" cannot be "']
+        .filter((sentence) => !files.some((file) => sentence.split("*").every((part) => file.includes(part)))), []);
+});
+
+test("the reasons of an application's rules are not replaced", () => {
+    assert.deepEqual(["the part is out of stock", "amount cannot be 0", "header.amount cannot be 0", "title must have a value",
+        "the service is not offered in May", "The batch has more than 20 items", "The document is locked until Monday",
+        "You may not edit the document after its approval", "the title has 90 characters, the limit is 80",
+    ].filter((reason) => reasonKeyOf({ reason })), []);
 });

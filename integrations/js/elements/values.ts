@@ -4,6 +4,8 @@ export const memberOf = (value: unknown, name: string): unknown => (value as Rec
 
 export const isHandle = (value: unknown): boolean => memberOf(value, "type") === "__fluid_handle__";
 
+export const isUuid = (text: string): boolean => /^[\da-f-]{36}$/.test(text);
+
 /** Returns the body of a stored comment, or undefined for another value. */
 export function bodyOf(value: unknown): string | undefined {
     return ["author", "quote", "body"].every((name) => typeof memberOf(value, name) === "string") ? memberOf(value, "body") as string : undefined;
@@ -16,7 +18,7 @@ export const isResolution = (value: unknown): boolean => Object.keys(Object(valu
 export function titleOf(value: unknown): string | undefined {
     const strings = Object.entries(typeof value === "object" && !isHandle(value) ? value ?? {} : {})
         .filter((entry): entry is [string, string] => typeof entry[1] === "string" && entry[1].trim() !== "")
-        .filter(([key, text]) => !/^id$|Id$/.test(key) && !/^[\da-f-]{36}$/.test(text));
+        .filter(([key, text]) => !/^id$|Id$/.test(key) && !isUuid(text));
     return (strings.find(([key]) => /^(title|name|label|subject)$/i.test(key))
         // Decimals, dates and the constants of enums are strings, too.
         ?? strings.find(([, text]) => !/^([\d.:+TZ-]+|[A-Z_]+)$/.test(text)))?.[1];

@@ -4,13 +4,13 @@ import { originOf } from "../../forms/origin.js";
 import { displaysOf } from "../../stores/shown.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
-import { inWords, memberOf, titleOf } from "../values.js";
+import { inWords, isUuid, memberOf, titleOf } from "../values.js";
 
 const MAX_QUOTE_LENGTH = 120;
 
 const isIndex = (key: string) => /^\d+$/.test(key);
 /* Returns the keys after the last index, which are the name of a control in its row. */
-const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).join(".");
+const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).filter((key) => !isUuid(key)).join(".");
 
 /** It caches what it reads from the document and the page, so use it for one update only. */
 export class Names {
@@ -31,7 +31,10 @@ export class Names {
         const name = nameOf(path);
         const label = originOf(this.#controlsOf(part, path)).label?.replace(/[\s:*]+$/, "") ?? inWords(name || part);
         if (index < 0) {
-            return label;
+            // The keys of a map can be the identifiers of another part's rows.
+            const id = path.find(isUuid);
+            const owner = id && this.quote(titleOf(Object.keys(this.container.initialObjects).map((each) => this.#rowsOf(each).get(id)).find(Boolean)));
+            return owner ? this.texts.valueField(label, owner) : label;
         }
         const number = Number(path[index]) + 1;
         if (!name && isIndex(path[index - 1] ?? "")) {

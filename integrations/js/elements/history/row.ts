@@ -39,6 +39,7 @@ export class Row {
     readonly #restore = button("", () => this.#ask(this.entry.sequenceNumber, this.#restore));
     #items = new Map<string, HTMLElement>();
     #confirmation: HTMLElement | undefined;
+    #stepConfirmation: HTMLElement | undefined;
     #open = false;
     #limit = FOLDED_STEPS;
     #steps: readonly Step[] = [];
@@ -69,10 +70,10 @@ export class Row {
         setText(this.#note, this.#details === "failed" ? texts.historyChangesFailed : texts.loading);
         setText(this.#restore, texts.historyRestore);
         setAttributes(this.#comparison, { "aria-label": texts.historyText });
-        setChildren(this.element, [this.#head, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
+        const restore = open && mayRestore && (this.#confirmation ?? (entry.sequenceNumber < timeline.current && this.#restore));
+        setChildren(this.element, [this.#head, restore, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
             this.#details !== "loaded" && this.#note,
             this.#comparison.hasChildNodes() && this.#comparison,
-            mayRestore && (this.#confirmation ?? (entry.sequenceNumber < timeline.current && this.#restore)),
         ] : []]);
     }
 
@@ -166,11 +167,14 @@ export class Row {
 
     #ask(point: number, origin: HTMLElement): void {
         const { texts, update } = this.host.element;
-        const mark = (chosen?: Element) => this.#items.forEach((item) => setAttributes(item, { "aria-current": item.contains(chosen ?? null) && "true" }));
+        const question = origin === this.#restore ? texts.historyQuestion : texts.historyStepQuestion;
+        const close = () => {
+            this.#confirmation = undefined;
+            this.#stepConfirmation?.remove();
+        };
         const failure = h("div", "error", { role: "alert", dir: "auto" });
         const cancel = button(texts.cancel, () => {
-            this.#confirmation = undefined;
-            mark();
+            close();
             this.host.select(this, this.entry.sequenceNumber);
             queueMicrotask(() => origin.focus());
         });
@@ -184,9 +188,14 @@ export class Row {
             }
         };
         const confirm = button(texts.historyConfirm, () => void restore(), "primary");
-        this.#confirmation = h("div", "card", { "role": "group", "aria-label": texts.historyQuestion },
-            h("div", "", { dir: "auto" }, texts.historyQuestion), failure, h("div", "actions", {}, cancel, confirm));
-        mark(origin);
+        const card = h("div", "card", { "role": "group", "aria-label": question },
+            h("div", "", { dir: "auto" }, question), failure, h("div", "actions", {}, cancel, confirm));
+        close();
+        if (origin === this.#restore) {
+            this.#confirmation = card;
+        } else {
+            origin.after(this.#stepConfirmation = card);
+        }
         this.host.select(this, point);
         queueMicrotask(() => cancel.focus());
     }

@@ -45,8 +45,8 @@ class Card {
         const { title, text, words, dismiss, discard, reload } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
-            setChildren(this.#words, words.flatMap((each) =>
-                [!!each.label && h("div", "muted", { dir: "auto" }, each.label), h("div", "", { dir: "auto" }, each.text)]));
+            setChildren(this.#words, words.map((each) =>
+                h("div", "", {}, !!each.label && h("div", "muted", { dir: "auto" }, each.label), h("div", "", { dir: "auto" }, each.text))));
         }
         const asking = this.#state === "asking";
         setText(this.#title, title);

@@ -2,7 +2,7 @@
 
 import { affectedBy } from "../../stores/returned.js";
 import type { Container, UnsentEdit } from "../../thalweg.js";
-import { bodyOf, isResolution, memberOf, titleOf } from "../values.js";
+import { bodyOf, isHandle, isResolution, memberOf, titleOf } from "../values.js";
 
 export interface Work {
     readonly document: Container;
@@ -15,7 +15,7 @@ export interface Words {
     readonly text: string;
 }
 
-const found = new WeakMap<Work, Words>();
+const found = new WeakMap<Work, readonly Words[]>();
 
 const valueOf = ({ operation }: UnsentEdit) => memberOf(memberOf(operation, "value"), "value");
 
@@ -25,14 +25,27 @@ function newTextAt(document: Container, url: string): string | undefined {
     return resolved.kind === "structure" && "getText" in resolved.object ? (resolved.object as { getText(): string }).getText().trim() : undefined;
 }
 
-function find({ document, edits }: Work): Words {
-    const created = new Map(edits.filter(({ operation, path }) => operation === null && path !== "/").map(({ path }) => [path, newTextAt(document, path)]));
+/* Returns the paths of the data structures that an edit has created, or whose handles it has stored. */
+function addedBy({ path, operation }: UnsentEdit): string[] {
+    // The refreshers of a tree's operation are content that others have removed.
+    const handlesIn = (value: unknown): string[] => (isHandle(value) ? [String(memberOf(value, "url"))]
+        : Object.entries(typeof value === "object" ? value ?? {} : {}).flatMap(([key, member]) => (key === "refreshers" ? [] : handlesIn(member))));
+    return operation === null && path !== "/" ? [path] : handlesIn(operation);
+}
+
+function find({ document, edits }: Work): Words[] {
+    const added = new Map(edits.flatMap(addedBy).map((path) => [path, newTextAt(document, path)]));
     // Of a comment, only the body is the user's. An operation of the type "act" moves its anchor.
-    const others = edits.filter((edit) => created.get(edit.path) === undefined && bodyOf(valueOf(edit)) === undefined
+    const others = edits.filter((edit) => added.get(edit.path) === undefined && bodyOf(valueOf(edit)) === undefined
         && !isResolution(valueOf(edit)) && memberOf(edit.operation, "type") !== "act");
-    const { words, nodes } = affectedBy({ document, edits: others });
-    const titles = new Set(nodes.map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
-    return { label: [...titles].join(", "), text: [...words, ...created.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].filter(Boolean).join("\n") };
+    return [
+        ...[...new Set(others.map(({ path }) => path))].map((path) => {
+            const { words, nodes } = affectedBy({ document, edits: others.filter((edit) => edit.path === path) });
+            const titles = new Set(nodes.map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
+            return { label: [...titles].join(", "), text: words.join("\n") };
+        }),
+        ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) => (text ? [{ text }] : [])),
+    ];
 }
 
 /* Returns the characters of work that consists only of typing at one place. */
@@ -61,7 +74,7 @@ export function wordsOf(all: readonly Work[]): Words[] {
         } else {
             const words = found.get(work) ?? find(work);
             found.set(work, words);
-            result.push({ ...words, text: typing?.text ?? words.text });
+            result.push(...typing ? [{ ...words[0], text: typing.text }] : words);
         }
         previous = typing;
     }

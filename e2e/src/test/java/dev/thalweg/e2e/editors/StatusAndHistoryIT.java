@@ -150,6 +150,16 @@ class StatusAndHistoryIT extends OrderForms {
     }
 
     @Test
+    void returnsANewTextWithTheRejectedEditThatHasStoredItsHandle() {
+        visit(WRITER, "");
+        run("""
+                const notes = ada.container.create(SharedString);
+                notes.insertText(0, 'Use gate #2');
+                ada.order.notes = notes.handle""");
+        assertThat(notice.getByText("Use gate #2")).hasCount(1);
+    }
+
+    @Test
     void offersToDiscardDeferredEditsAndThoseOfALockedDocument() {
         visit(WRITER, "");
         run("ada.order.title = '" + UNDECIDED + "'");
@@ -231,10 +241,12 @@ class StatusAndHistoryIT extends OrderForms {
         asBob("bob.order.budget = '12.50'", "bob.order.priority = 'HIGH'", "bob.order.due = '2031-03-04'",
                 "bob.order.lines[0].count = 3", "bob.order.lines.insertAtEnd({ article: 'file', count: 2 })",
                 "bob.order.lines.moveToStart(1)", "bob.order.lines.removeAt(0)", "bob.order.address = { city: 'Bonn' }",
-                "bob.extras.set('giftWrap', true)", "bob.order.budget = undefined",
+                "bob.extras.set('giftWrap', true)", "bob.extras.set(bob.order.lines[0].id, 5)",
+                "bob.order.budget = undefined",
                 "bob.editor.view.dispatch(bob.editor.state.tr.insertText('June', 12, 15))",
                 "const thread = bob.comments.add({ from: 1, to: 8 }, 'By ship?')", "bob.comments.resolve(thread)",
-                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('byy', 9, 11))",
+                "bob.suggestions.suggesting = true; bob.editor.view.dispatch(bob.editor.state.tr.insertText('b', 9, 11))",
+                "bob.editor.view.dispatch(bob.editor.state.tr.insertText('yy', 12))",
                 "bob.editor.view.dispatch(bob.editor.state.tr.delete(13, 14))",
                 "bob.suggestions.declineAll()");
         assertThat(steps.first()).containsText("declined");
@@ -247,6 +259,7 @@ class StatusAndHistoryIT extends OrderForms {
                 commented “By ship?”
                 replaced “May” with “June” in Text
                 cleared Spending limit, which was 12.50
+                set Extras of “saw” to 5
                 set Gift wrap to Yes
                 changed Address city from “Ulm” to “Bonn”
                 removed “file” from Lines
