@@ -4,11 +4,12 @@ import { TableKit } from "@tiptap/extension-table";
 import StarterKit from "@tiptap/starter-kit";
 import { backendOptions } from "thalweg/backend";
 import { SharedString, ThalwegClient } from "thalweg/app";
-import { type Suggestion, Suggestions } from "thalweg/suggestions";
+import "thalweg/elements";
+import "thalweg/elements.css";
+import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 
-const HISTORY_DELAY_MILLIS = 1000;
 const answer = document.getElementById("answer")!;
 const form = document.querySelector("form")!;
 
@@ -31,31 +32,12 @@ const editor = new Editor({
     editorProps: { attributes: { role: "textbox", "aria-label": "Notes", "aria-multiline": "true" } },
 });
 
-function describe({ inserted, deleted }: Suggestion): string {
-    const [added, removed] = [inserted.trim(), deleted.trim()];
-    if (added && removed) {
-        return `Replace “${removed}” with “${added}”`;
-    }
-    return added ? `Add “${added}”` : removed ? `Delete “${removed}”` : "Change the formatting";
-}
-function button(label: string, action: () => unknown): HTMLButtonElement {
-    return Object.assign(document.createElement("button"), { textContent: label, onclick: action });
-}
-function showSuggestions(): void {
-    document.getElementById("no-suggestions")!.hidden = suggestions.list().length > 0;
-    document.getElementById("suggestions")!.replaceChildren(...suggestions.list().map((suggestion) => {
-        const item = document.createElement("li");
-        item.append(
-            Object.assign(document.createElement("span"), { textContent: describe(suggestion) }),
-            button("Accept", () => suggestions.accept(suggestion.id)),
-            button("Decline", () => suggestions.decline(suggestion.id)),
-        );
-        return item;
-    }));
-}
-suggestions.on("changed", showSuggestions);
-showSuggestions();
+document.querySelector("thalweg-status")!.container = notes;
+document.querySelector("thalweg-people")!.container = notes;
+Object.assign(document.querySelector("thalweg-threads")!, { suggestions, editor });
+Object.assign(document.querySelector("thalweg-history")!, { client, container: notes, text: "text" });
 
+// The assistant says whether it is reading or revising.
 const activity = notes.presence.latest("activity");
 function showPresence(): void {
     document.getElementById("presence")!.textContent = activity.others()
@@ -63,29 +45,11 @@ function showPresence(): void {
 }
 notes.presence.on("*", showPresence);
 notes.audience.on("*", showPresence);
-activity.set("here");
-
-async function showHistory(): Promise<void> {
-    const { periods } = await client.history("notes");
-    document.getElementById("history")!.replaceChildren(...periods.map(({ time, users }) => {
-        const item = document.createElement("li");
-        item.textContent = `${new Date(time).toLocaleString()}: ${users.map(({ name }) => name).join(", ")}`;
-        return item;
-    }));
-}
-let historyTimer: number | undefined;
-function refreshHistory(): void {
-    clearTimeout(historyTimer);
-    historyTimer = setTimeout(() => void notes.synced().then(showHistory).catch(report), HISTORY_DELAY_MILLIS);
-}
-editor.on("update", refreshHistory);
-suggestions.on("changed", refreshHistory);
-refreshHistory();
+showPresence();
 
 function report(error: Error): void {
     answer.textContent = error.message;
 }
-notes.on("closed", () => report(new Error("The notes were closed. Reload the page to log in again.")));
 
 async function ask(task: string, instruction: string): Promise<void> {
     // The assistant reads what the service has stored.

@@ -2,14 +2,13 @@ import { DragDropContext, Draggable, Droppable, type DropResult } from "@hello-p
 import { memo, useEffect, useState, type KeyboardEvent as KeyEvent } from "react";
 import { useComments } from "thalweg/comments/react";
 import { SharedString, Tree } from "thalweg/app";
-import { useDocument, usePresence, useStatus, useStructure, useTree, useValue, type Status } from "thalweg/react";
+import { useDocument, usePresence, useStructure, useTree, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
 import { storeOf, type BoardInfo, type User } from "./api";
 import { CardDialog, Picture } from "./Card";
 import { HistoryDialog } from "./History";
-import { Avatar, Form, Notice, Title } from "./parts";
+import { Avatar, Form, Title } from "./parts";
 import { findCard, type BoardDocument } from "./document";
-import { Returned } from "./Returned";
 import { configurations, schema, type Board, type Card, type Column } from "./schema";
 import { ShareDialog } from "./Share";
 
@@ -28,10 +27,9 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
     useEffect(() => void (closed && refresh()), [closed]);
     const [others, setOpenCard] = usePresence<string>(doc, "card");
     useEffect(() => setOpenCard(cardId ?? ""), [cardId, setOpenCard]);
-    if (closed) return <Closed doc={doc} />;
+    if (closed) return <main className="narrow"><thalweg-status container={doc} /> <a href="#/">Back to your boards</a></main>;
     return <>
-        <Header {...{ doc, info, readOnly }} online={[...new Set([user.name, ...others.map(({ name }) => name)])]} />
-        <Returned doc={doc} />
+        <Header {...{ doc, info, readOnly }} />
         <DragDropContext onDragEnd={(drop) => readOnly || move(board, drop)}>
             <Droppable droppableId="board" type="column" direction="horizontal">{(list) =>
                 <main className="board" ref={list.innerRef} {...list.droppableProps}>
@@ -63,20 +61,9 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
     target.moveToIndex(Math.min(gap, target.length), from, source);
 }
 
-function describe({ connectionState, unsaved, stored, readOnly }: Status, limit?: string): string {
-    const online = connectionState === "connected";
-    if (!unsaved) return !online ? "Offline" : readOnly ? "View only" : limit ?? "Saved";
-    if (!online) return stored ? "Offline, saved on this device" : "Offline, not saved yet";
-    return readOnly ? "View only, some edits are not saved" : "Saving…";
-}
-
-function Header({ doc, info, readOnly, online }: { doc: BoardDocument; info: BoardInfo; readOnly: boolean; online: string[] }) {
-    const status = useStatus(doc);
+function Header({ doc, info, readOnly }: { doc: BoardDocument; info: BoardInfo; readOnly: boolean }) {
     const [canUndo, canRedo] = useValue(doc, () => [doc.canUndo && !doc.readOnly, doc.canRedo && !doc.readOnly]);
-    const canSuggest = useValue(doc, () => !doc.disposed && doc.canSuggest("board"));
-    const limit = !readOnly ? undefined : canSuggest ? "Suggestions only" : "Comments only";
     const [dialog, setDialog] = useState<"history" | "share">();
-    const [dismissed, setDismissed] = useState<Status["rejected"]>();
     useEffect(() => {
         const shortcut = (event: KeyboardEvent) => {
             // Fields have their own undo, and the editor of a description calls that of the document.
@@ -89,8 +76,8 @@ function Header({ doc, info, readOnly, online }: { doc: BoardDocument; info: Boa
     return <header>
         <a className="button" href="#/" aria-label="All boards">←</a>
         <h1>{info.title}</h1>
-        <div className="people" role="group" aria-label="Online">{online.map((name) => <Avatar key={name} name={name} />)}</div>
-        <output aria-label="Status" className={status.connectionState}>{describe(status, limit)}</output>
+        <thalweg-people container={doc} />
+        <thalweg-status container={doc} />
         <nav>
             <button disabled={!canUndo} onClick={() => doc.undo()}>Undo</button>
             <button disabled={!canRedo} onClick={() => doc.redo()}>Redo</button>
@@ -98,19 +85,9 @@ function Header({ doc, info, readOnly, online }: { doc: BoardDocument; info: Boa
             <a className="button" href={`/api/boards/${info.id}/export`} download={`${info.title}.zip`}>Export</a>
             {info.role === "OWNER" && <button className="primary" onClick={() => setDialog("share")}>Share</button>}
         </nav>
-        {!!status.replaced?.unsentEdits.length
-            && <p role="alert">The board was loaded again, and some of your last edits are missing.</p>}
-        {status.rejected && status.rejected !== dismissed && <div className="toast">
-            <p role="alert">Your edit was taken back. {status.rejected.reason}</p>
-            <button onClick={() => setDismissed(status.rejected)}>OK</button>
-        </div>}
-        {dialog === "history" && <HistoryDialog {...{ doc, readOnly }} onClose={() => setDialog(undefined)} />}
+        {dialog === "history" && <HistoryDialog doc={doc} onClose={() => setDialog(undefined)} />}
         {dialog === "share" && <ShareDialog board={info} onClose={() => setDialog(undefined)} />}
     </header>;
-}
-
-function Closed({ doc }: { doc: BoardDocument }) {
-    return <Notice>This board was closed: {useStatus(doc).closed?.reason ?? "you have logged out"}.</Notice>;
 }
 
 interface Item { doc: BoardDocument; index: number; readOnly: boolean }

@@ -1,20 +1,20 @@
 import Image from "@tiptap/extension-image";
 import { EditorContent, useEditor } from "@tiptap/react";
 import StarterKit from "@tiptap/starter-kit";
-import { useRef, useState, type ReactNode } from "react";
+import { useEffect, useRef, useState, type ReactNode } from "react";
 import { useComments } from "thalweg/comments/react";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import { SharedString, Tree, type Handle } from "thalweg/app";
+import { colorOf } from "thalweg/elements";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { useBlobUrl, useStructure, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
-import { CommentList } from "./Comments";
-import { colorOf, Dialog, Form, Title } from "./parts";
+import { api } from "./api";
+import { Dialog, Form, Title } from "./parts";
 import type { BoardDocument } from "./document";
 import type { Card, Column } from "./schema";
-import { SuggestionList } from "./Suggestions";
 
 const MAX_IMAGE_BYTES = 5_000_000;
 
@@ -55,26 +55,23 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
 /** The editor with the suggestions and comments on its text. The children are shown below the editor. */
 function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { text: SharedString; children: ReactNode }) {
     const user = { id: name, name };
-    const { comments, threads, canComment } = useComments({ container: doc, text, user });
-    const { suggestions, list, suggesting, canSuggest, canEdit } = useSuggestions({ container: doc, text, user, part: "board" });
-    const [selectedSuggestions, setSelectedSuggestions] = useState<readonly string[]>([]);
-    const [selected, setSelected] = useState<readonly string[]>([]);
+    const { comments } = useComments({ container: doc, text, user });
+    const { suggestions, canSuggest } = useSuggestions({ container: doc, text, user, part: "board" });
+    const users = useMembers(doc);
     const chooser = useRef<HTMLInputElement>(null);
     const editor = useEditor({
         extensions: [
             StarterKit.configure({ undoRedo: false }),
             // With `part`, the editor is read-only for a user who may only comment.
-            Collaboration.configure({ text, container: doc, part: "board", suggestions, user: { name, color: colorOf(name) } }),
-            SuggestionHighlights.configure({ suggestions, onSelect: setSelectedSuggestions, colorOf: ({ id }) => colorOf(id) }),
-            CommentHighlights.configure({ comments, onSelect: setSelected }),
+            Collaboration.configure({ text, container: doc, part: "board", suggestions, user }),
+            SuggestionHighlights.configure({ suggestions, colorOf: (author) => colorOf(author.name) }),
+            CommentHighlights.configure({ comments }),
             Image,
             // An upload can fail after the dialog was closed.
             AttachedImages.configure({ container: doc, maxBytes: MAX_IMAGE_BYTES, onError: ({ message }) => alert(message) }),
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
     }, [text, comments, suggestions]);
-    // The replies to a suggestion are shown with it while it is pending.
-    const replies = new Set(list.map(({ id }) => suggestions.thread(id, comments)));
     return <div className="details">
         <div className="description">
             {canSuggest && <div role="group" aria-label="Format">
@@ -87,19 +84,20 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
                     editor.chain().focus().insertImages(target.files ?? []).run();
                     target.value = "";
                 }} />
-                <label>
-                    <input type="checkbox" role="switch" checked={suggesting} disabled={!canEdit}
-                        onChange={({ target }) => (suggestions.suggesting = target.checked)} /> Suggesting
-                </label>
             </div>}
             <EditorContent editor={editor} />
         </div>
-        <div className="review">
-            <SuggestionList {...{ editor, suggestions, list, canEdit, comments, canComment, name }} selected={selectedSuggestions} />
-            <CommentList {...{ editor, comments, canComment, selected, name }} threads={threads.filter((thread) => !replies.has(thread))} />
-        </div>
+        <thalweg-threads {...{ comments, suggestions, editor, users }} />
         <div>{children}</div>
     </div>;
+}
+
+/** Returns the search for users to mention. Offline there is none, and the picker offers the authors of comments. */
+function useMembers({ id }: BoardDocument) {
+    const [members, setMembers] = useState<{ name: string }[]>();
+    useEffect(() => void api<{ name: string }[]>("GET", `boards/${id}/members`).then(setMembers, () => {}), [id]);
+    return members && ((query: string) =>
+        members.filter(({ name }) => name.startsWith(query.toLowerCase())).map(({ name }) => ({ id: name, name })));
 }
 
 export function Picture({ doc, handle, alt }: { doc: BoardDocument; handle: Handle; alt: string }) {

@@ -1,4 +1,5 @@
 import { Component, useEffect, useRef, useState, type ReactNode, type SubmitEvent } from "react";
+import { colorOf } from "thalweg/elements";
 import { useValue } from "thalweg/react";
 import type { Card, Column } from "./schema";
 
@@ -51,15 +52,9 @@ export function Title({ node, label, readOnly }: { node: Card | Column; label: s
         onChange={(event) => setDraft(event.target.value)} onBlur={commit} onKeyDown={({ key }) => key === "Enter" && commit()} />;
 }
 
-const COLORS = ["#1f6f8b", "#b3402e", "#2e7d4f", "#7b4bb7", "#9a5b00", "#b02a6b", "#3552c4"];
-export const colorOf = (name: string) => COLORS[[...name].reduce((sum, letter) => sum + letter.charCodeAt(0), 0) % COLORS.length];
-
 export function Avatar({ name }: { name: string }) {
     return <span className="avatar" role="img" aria-label={name} title={name} style={{ background: colorOf(name) }}>{name[0]}</span>;
 }
-
-const TIME = new Intl.DateTimeFormat(undefined, { month: "short", day: "numeric", hour: "numeric", minute: "2-digit" });
-export const Time = ({ of }: { of: Date | number }) => <small>{TIME.format(of)}</small>;
 
 export function Notice({ children }: { children: ReactNode }) {
     return <main className="narrow"><p role="alert">{children}</p><a href="#/">Back to your boards</a></main>;

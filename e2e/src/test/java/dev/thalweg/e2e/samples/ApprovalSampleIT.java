@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.samples;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,7 +11,6 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Response;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.SelectOption;
 import com.microsoft.playwright.options.WaitUntilState;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
@@ -34,7 +34,8 @@ class ApprovalSampleIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String PASSWORD = "only-for-this-test";
     private static final String REASON = "The old level no longer holds its calibration.";
-    /* The label of the list of subjects contains the names of the fields. */
+    private static final String WORDS = ".thalweg-quote, .thalweg-name, .thalweg-body";
+    /* Other labels can contain the names of the fields. */
     private static final Page.GetByLabelOptions EXACT = new Page.GetByLabelOptions().setExact(true);
 
     @RegisterExtension
@@ -73,11 +74,12 @@ class ApprovalSampleIT {
             inspect(ada, "list");
             ada.navigate("about:blank");
 
-            grace.getByLabel("About").selectOption(new SelectOption().setLabel("Price of Tripod"));
-            comment(grace, "@bob Is <b>this</b> the list price?");
+            // The control is disabled.
+            grace.getByLabel("Price", EXACT).last().click(new Locator.ClickOptions().setForce(true));
+            threadsOf(grace).add("@bob Is <b>this</b> the list price?");
             assertThat(grace.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
             // Events follow an edit after a second.
-            grace.waitForCondition(() -> grace.locator("#connection").innerText().equals("Locked"));
+            grace.locator("#connection").evaluate("({ container }) => container.synced()");
             sample.kill();
             grace.navigate("about:blank");
         }
@@ -87,7 +89,7 @@ class ApprovalSampleIT {
             await().atMost(Duration.ofMinutes(1)).pollInSameThread()
                     .until(() -> bob.reload() != null && bob.locator("#inbox").isVisible());
             assertThat(bob.locator("#inbox :is(a, p)")).hasText(new String[] {
-                "grace mentioned you on “Price of Tripod” in Survey kit <2031>",
+                "grace mentioned you on “Tripod · Price” in Survey kit <2031>",
                 "@bob Is <b>this</b> the list price?"});
             inspect(bob, "inbox");
             bob.locator("#inbox a").click();
@@ -175,32 +177,36 @@ class ApprovalSampleIT {
 
     private static void discuss(Page ada, Page grace) {
         grace.locator("#reason").evaluate("text => (text.focus(), text.setSelectionRange(4, 13))");
-        comment(grace, "Can it be repaired?");
-        button(ada, "Reply").click();
-        comment(ada, "The workshop says no.");
-        assertThat(grace.locator("article :is(q, p)"))
-                .hasText(new String[] {"old level", "grace Can it be repaired?", "ada The workshop says no."});
+        threadsOf(grace).add("Can it be repaired?");
+        threadsOf(ada).reply(0, "The workshop says no.\n");
+        assertThat(threadsOf(grace).threads().locator(WORDS))
+                .hasText(new String[] {"old level", "grace", "Can it be repaired?", "ada", "The workshop says no."});
         grace.getByLabel("Price", EXACT).last().focus();
         assertThat(ada.locator(".thalweg-editor")).hasText("grace");
-        assertThat(ada.getByLabel("History")).containsText("ada commented");
-        assertThat(ada.getByLabel("History")).containsText("grace set the price of item 3 to “118.90”");
+        assertThat(ada.locator("#history")).containsText("ada commented");
+        Locator period = ada.locator(".thalweg-period > button").first();
+        period.click();
+        assertThat(ada.locator("#history")).containsText("grace changed Price of “Tripod” from 0.00 to 118.90");
+        assertThat(button(ada, "Restore")).hasCount(0);
+        period.click();
     }
 
     private static void keepAReply(Page ada, Page grace) {
         Locator quantity = ada.getByLabel("Quantity", EXACT).first();
         grace.getByLabel("Quantity", EXACT).first().click();
-        comment(grace, "Why not two?");
+        threadsOf(grace).add("Why not two?");
         assertThat(quantity).hasAttribute("data-thalweg-threads", "1");
-        button(ada, "Reply").last().click();
-        ada.keyboard().type("One is");
+        threadsOf(ada).reply(-1, "One is");
         button(grace, "Resolve").last().click();
         assertThat(quantity).not().hasAttribute("data-thalweg-threads", "1");
-        button(grace, "Delete").click();
-        assertThat(ada.locator("article")).hasCount(1);
+        button(grace, "Resolved 1").click();
+        threadsOf(grace).deleteLastComment();
+        button(grace, "Open 1").click();
+        assertThat(threadsOf(ada).threads()).hasCount(1);
         ada.keyboard().type(" enough.");
-        button(ada, "Send").click();
-        assertThat(grace.locator("article").last().locator(":is(q, p)"))
-                .hasText(new String[] {"Quantity of Automatic level", "ada One is enough."});
+        button(ada, "Start a new thread").click();
+        assertThat(grace.locator("article").last().locator(WORDS))
+                .hasText(new String[] {"Automatic level · Quantity", "ada", "One is enough."});
         assertThat(quantity).hasAttribute("data-thalweg-threads", "1");
     }
 
@@ -210,18 +216,12 @@ class ApprovalSampleIT {
         assertThat(button(ada, "Approve")).hasCount(0);
         button(grace, "Approve").click();
         for (Page page : List.of(ada, grace)) {
-            assertThat(page.locator("#connection")).hasText("Locked");
+            assertThat(page.locator("#connection")).containsText("Locked");
         }
-        grace.getByLabel("About").selectOption("request");
-        comment(grace, "Please order it this week.");
-        assertThat(ada.locator("article q"))
-                .hasText(new String[] {"old level", "Quantity of Automatic level", "The request"});
-        assertThat(grace.getByLabel("History")).containsText("grace approved it");
-    }
-
-    private static void comment(Page page, String body) {
-        page.locator("[name=body]").fill(body);
-        button(page, "Send").click();
+        threadsOf(grace).add("Please order it this week.");
+        assertThat(ada.locator(".thalweg-quote"))
+                .hasText(new String[] {"Whole document", "old level", "Automatic level · Quantity"});
+        assertThat(grace.locator("#history")).containsText("grace approved it");
     }
 
     private static void enter(Locator control, String text) {

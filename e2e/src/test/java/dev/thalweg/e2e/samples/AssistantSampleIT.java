@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.samples;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,7 +51,7 @@ class AssistantSampleIT {
             assertThat(notes).containsText("We leave on Monday");
             notes.press("Control+End");
             notes.pressSequentially(" And tea.");
-            Locator lastPeriod = page.getByLabel("History").locator("li").first();
+            Locator lastPeriod = page.locator(".thalweg-period").first();
             assertThat(lastPeriod).containsText("ada");
 
             // The point 0 is the first content, without Ada's words.
@@ -66,13 +67,14 @@ class AssistantSampleIT {
                     new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/assistant.png")));
             Axe.findsNothingSerious(page, "assistant");
 
-            Locator suggestions = page.getByLabel("Suggestions").locator("li");
-            assertThat(suggestions.first()).containsText("Replace “Monday” with “Friday”");
+            Locator suggestions = threadsOf(page).suggestions();
+            assertThat(suggestions.first()).containsText("Replace Monday with Friday");
             suggestions.first().getByText("Accept").click();
             assertThat(suggestions).hasCount(1);
             suggestions.getByText("Decline").click();
             assertThat(notes).containsText("We leave on Friday at eight. Everyone brings boots and lunch. And tea.");
             assertThat(suggestions).hasCount(0);
+            assertThat(page.locator("thalweg-status")).hasText("Saved");
             page.navigate("about:blank");
         }
     }

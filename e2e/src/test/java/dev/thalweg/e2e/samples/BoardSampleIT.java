@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.samples;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,7 +33,6 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -146,8 +146,8 @@ class BoardSampleIT {
             page.getByText("Spring release").click();
             assertCards(page, "To do", "Write the release notes", "Test on phones", "Use a <dialog> for cards");
         }
-        assertThat(owner.getByLabel("Online").getByRole(AriaRole.IMG)).hasCount(3);
-        assertThat(guest.getByLabel("Status")).hasText("View only");
+        assertThat(owner.locator("thalweg-people li")).hasCount(3);
+        assertThat(status(guest)).hasText("View only");
         assertThat(guest.getByLabel("New card")).hasCount(0);
     }
 
@@ -217,14 +217,13 @@ class BoardSampleIT {
         owner.getByLabel("Limit of Doing").selectOption("1");
         assertThat(column(editor, "Doing").locator(".count")).hasText("1 of 1");
         moveWithKeys(editor, card(editor, "Use a <dialog> for cards"), "ArrowRight");
-        assertThat(editor.getByRole(AriaRole.ALERT))
-                .hasText("Your edit was taken back. “Doing” would have 2 cards, and its limit is 1.");
+        assertThat(notices(editor)).containsText("“Doing” would have 2 cards, and its limit is 1.");
         for (Page page : List.of(editor, owner)) {
             assertCards(page, "Doing", "Test on phones");
         }
         check(editor, "rule");
-        button(editor, "OK").click();
-        assertThat(editor.getByRole(AriaRole.ALERT)).hasCount(0);
+        button(editor, "Dismiss").click();
+        assertThat(notices(editor)).hasCount(0);
         var refused = request("editor", "boards/" + board + "/cards", "{\"column\": \"Doing\", \"title\": \"More\"}");
         assertThat(refused.statusCode()).isEqualTo(409);
         assertThat(refused.body()).contains("its limit is 1");
@@ -238,7 +237,7 @@ class BoardSampleIT {
         button(owner, "Share").click();
         share("guest", "commenter");
         button(owner, "Close").click();
-        assertThat(guest.getByLabel("Status")).hasText("Comments only");
+        assertThat(status(guest)).containsText("Comments only");
         assertThat(guest.getByLabel("New card")).hasCount(0);
         assertRejected("guest", "limits", "You may not edit the part 'limits'");
         assertRejected("guest", "comments", "comment");
@@ -249,40 +248,39 @@ class BoardSampleIT {
 
         card(editor, NOTES).click();
         assertThat(editor.locator(".thalweg-comment")).hasText("offline");
-        assertThat(editor.locator(".comment p")).hasText("Also on <b>phones</b>?");
-        assertThat(button(editor, "Edit")).hasCount(0);
-        enter(editor.getByLabel("Reply"), "Yes, everywhere.");
-        button(guest, "Edit").click();
-        enter(guest.getByLabel("Your comment"), "Also on phones?");
+        assertThat(threadsOf(editor).bodies()).hasText("Also on <b>phones</b>?");
+        assertThat(button(editor, "Edit comment")).hasCount(0);
+        threadsOf(editor).reply(0, "Yes, everywhere.\n");
+        button(guest, "Edit comment").click();
+        enter(threadsOf(guest).input(), "Also on phones?");
         for (Page page : List.of(editor, guest)) {
-            assertThat(page.locator(".comment p")).hasText(new String[] {"Also on phones?", "Yes, everywhere."});
+            assertThat(threadsOf(page).bodies()).hasText(new String[] {"Also on phones?", "Yes, everywhere."});
         }
         select(editor, "li p").fill("And the translators.");
         check(editor, "comments");
         check(guest, "comments-phone");
-        button(editor, "Comment").click();
-        assertThat(guest.locator(".thread")).hasCount(2);
-        editor.getByLabel("Reply").last().pressSequentially("Half");
+        button(editor, "Send").click();
+        assertThat(threadsOf(guest).threads()).hasCount(2);
+        threadsOf(editor).reply(-1, "Half");
         button(guest, "Resolve").last().click();
-        assertThat(editor.locator(".thread").last()).containsText("Resolved by guest");
-        assertThat(editor.getByLabel("Reply").last()).hasValue("Half");
-        assertThat(editor.getByLabel("Reply").last()).isFocused();
-        editor.getByLabel("Reply").last().clear();
+        assertThat(threadsOf(editor).threads().last()).containsText("Resolved by guest");
+        assertThat(threadsOf(editor).input()).hasValue("Half");
+        assertThat(threadsOf(editor).input()).isFocused();
+        button(editor, "Cancel").click();
         assertThat(editor.locator(".thalweg-comment")).hasText("offline");
-        button(editor, "Reopen").click();
+        List.of("Resolved 1", "Reopen", "Open 2").forEach(name -> button(editor, name).click());
         assertThat(card(owner, NOTES)).containsText("2 open threads");
-        guest.getByLabel("Reply").last().pressSequentially("Ask @owner or @nobody");
-        button(editor, "Delete").last().click();
-        assertThat(guest.locator(".thread").last()).containsText("This thread was deleted.");
-        guest.waitForCondition(() -> {
-            guest.getByLabel("Description").locator("li p").selectText();
-            return guest.getByLabel("New comment").isVisible();
-        });
-        button(guest, "Send").last().click();
-        assertThat(editor.locator(".comment p").last()).hasText("Ask @owner or @nobody");
+        assertThat(threadsOf(guest).threads()).hasCount(2);
+        threadsOf(guest).reply(-1, "Ask @ow");
+        threadsOf(guest).element().getByRole(AriaRole.OPTION).click();
+        guest.keyboard().type("or @nobody?");
+        threadsOf(editor).deleteLastComment();
+        assertThat(threadsOf(guest).element()).containsText("This thread was deleted.");
+        button(guest, "Start a new thread").click();
+        assertThat(threadsOf(editor).bodies().last()).hasText("Ask @owner or @nobody?");
         followAMention();
-        button(guest, "Delete").last().click();
-        assertThat(guest.locator(".thread")).hasCount(1);
+        threadsOf(guest).deleteLastComment();
+        assertThat(threadsOf(guest).threads()).hasCount(1);
         button(guest, "Close").click();
     }
 
@@ -301,18 +299,18 @@ class BoardSampleIT {
         button(owner, "Share").click();
         share("guest", "reviewer");
         button(owner, "Close").click();
-        assertThat(guest.getByLabel("Status")).hasText("Suggestions only");
+        assertThat(status(guest)).containsText("Suggestions only");
         assertThat(guest.getByLabel("New card")).hasCount(0);
         card(guest, title).tap();
-        assertThat(guest.getByRole(AriaRole.SWITCH)).isChecked();
-        assertThat(guest.getByRole(AriaRole.SWITCH)).isDisabled();
+        assertThat(guest.getByLabel("Suggest changes")).isChecked();
+        assertThat(guest.getByLabel("Suggest changes")).isDisabled();
         typeOver(guest, 1, 8, "Sign");
         assertThat(card(owner, title)).containsText("1 suggestion");
         card(editor, title).click();
-        editor.getByRole(AriaRole.SWITCH).check();
+        editor.getByLabel("Suggest changes").check();
         typeOver(editor, 27, 27, " Soon.");
         for (Page page : List.of(editor, guest)) {
-            assertThat(page.locator(".change")).hasText(new String[] {"Replace Publish with Sign", "Add Soon."});
+            assertThat(threadsOf(page).bodies()).hasText(new String[] {"Replace Publish with Sign", "Add Soon."});
         }
         assertThat(button(guest, "Accept")).hasCount(0);
         assertThat(button(guest, "Decline")).hasCount(1);
@@ -322,17 +320,17 @@ class BoardSampleIT {
         discussSuggestions();
         check(editor, "suggestions");
         check(guest, "suggestions-phone");
-        guest.getByLabel("Reply to the suggestion").last().fill("When?");
+        threadsOf(guest).reply(-1, "When?");
         button(editor, "Decline").last().click();
-        assertThat(guest.getByText("This suggestion is no longer pending.")).isVisible();
-        assertThat(guest.getByLabel("Reply to the suggestion").last()).hasValue("When?");
-        guest.getByLabel("Reply to the suggestion").last().fill("");
+        assertThat(guest.getByText("This suggestion was accepted or declined.")).isVisible();
+        assertThat(threadsOf(guest).input()).hasValue("When?");
+        button(guest, "Cancel").click();
         button(editor, "Accept").click();
-        assertThat(guest.getByLabel("Suggestions")).hasCount(0);
+        assertThat(threadsOf(guest).suggestions()).hasCount(0);
         assertThat(guest.getByLabel("Description")).containsText("Sign the checksums.");
         assertThat(guest.getByLabel("Description")).not().containsText(Pattern.compile("Publish|Soon"));
         // The replies stay as a thread.
-        assertThat(guest.locator(".thread .comment p")).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
+        assertThat(threadsOf(guest).bodies()).hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
         button(guest, "Resolve").click();
         acceptAllFormats();
         button(editor, "Close").click();
@@ -340,21 +338,20 @@ class BoardSampleIT {
         button(owner, "Share").click();
         share("guest", "commenter");
         button(owner, "Close").click();
-        assertThat(guest.getByLabel("Status")).hasText("Comments only");
+        assertThat(status(guest)).containsText("Comments only");
     }
 
     private void discussSuggestions() {
-        enter(editor.getByLabel("Reply to the suggestion").first(), "Why <b>sign</b>?");
-        assertThat(guest.locator(".suggestions .comment p")).hasText("Why <b>sign</b>?");
-        guest.getByLabel("Reply to the suggestion").first().pressSequentially("It is safer.\n");
+        threadsOf(editor).reply(0, "Why <b>sign</b>?\n");
+        assertThat(threadsOf(guest).bodies().nth(1)).hasText("Why <b>sign</b>?");
+        threadsOf(guest).reply(0, "It is safer.\n");
         editor.reload();
-        assertThat(editor.locator(".suggestions .comment p"))
-                .hasText(new String[] {"Why <b>sign</b>?", "It is safer."});
-        assertThat(editor.locator(".thread")).hasCount(0);
-        select(editor, 15, 15);
-        for (String step : List.of("Next Replace", "Next Add", "Next Replace", "Previous Add")) {
-            button(editor, step.split(" ")[0]).press("Enter");
-            assertThat(editor.locator(".suggestions .selected .change")).containsText(step.split(" ")[1]);
+        assertThat(threadsOf(editor).bodies()).containsText(new String[] {"Why <b>sign</b>?", "It is safer."});
+        assertThat(threadsOf(editor).threads()).hasCount(0);
+        threadsOf(editor).suggestions().first().focus();
+        for (String step : List.of("ArrowDown Add", "ArrowUp Replace")) {
+            editor.keyboard().press(step.split(" ")[0]);
+            assertThat(editor.locator(".thalweg-thread[aria-current]")).containsText(step.split(" ")[1]);
         }
     }
 
@@ -365,12 +362,13 @@ class BoardSampleIT {
         guest.getByLabel("Description")
                 .evaluate("(element) => { element.editor.commands.setLink({ href: '/keys' }); }");
         button(guest, "Heading").click();
-        assertThat(editor.locator(".change > span")).containsText(new String[] {"Sign the checksums. level: none → 2",
-            "Sign the checksums. type: paragraph → heading", "Sign Add bold", "the link: none → /keys"});
+        assertThat(editor.locator(".thalweg-body > div")).containsText(new String[] {
+            "Change Sign the checksums. from paragraph to heading, level 2", "Format Sign as bold",
+            "Format the as link /keys"});
         assertThat(button(guest, "Accept all")).hasCount(0);
         check(editor, "suggested-formats");
         button(editor, "Accept all").click();
-        assertThat(guest.getByLabel("Suggestions")).hasCount(0);
+        assertThat(threadsOf(guest).suggestions()).hasCount(0);
         assertThat(guest.getByLabel("Description").locator("h2 a")).hasAttribute("href", "/keys");
     }
 
@@ -388,7 +386,7 @@ class BoardSampleIT {
     private void restoreAVersion() throws IOException {
         button(owner, "History").click();
         enter(owner.getByLabel("Name of the version"), "Before the review");
-        assertThat(owner.getByLabel("Versions")).containsText("Before the review");
+        assertThat(owner.locator("thalweg-history")).containsText("Before the review");
         button(owner, "Close").click();
         card(editor, "Build 1.4 has passed").click();
         addComment(editor, "em", "Which algorithm?");
@@ -401,29 +399,24 @@ class BoardSampleIT {
         assertThat(column(editor, "Done").locator(".count")).hasText("1 of 5");
 
         button(guest, "History").click();
-        assertThat(guest.getByLabel("Version", new Page.GetByLabelOptions().setExact(true)))
-                .containsText("editor deleted “Write the release notes”");
+        guest.locator(".thalweg-period > button").first().click();
+        assertThat(guest.locator("thalweg-history")).containsText("editor removed “Write the release notes”");
         assertThat(guest.locator(".preview")).containsText("Celebrate");
+        guest.getByText("Before the review").click();
+        assertThat(guest.locator(".preview")).containsText(NOTES);
         assertThat(button(guest, "Restore this version")).hasCount(0);
         check(guest, "history-phone");
         button(guest, "Close").click();
         button(editor, "History").click();
         editor.getByText("Before the review").click();
         assertThat(editor.locator(".preview")).containsText("Mention offline editing. Thank the testers");
-        assertThat(editor.getByRole(AriaRole.LISTITEM).first()).isVisible();
+        assertThat(editor.locator(".thalweg-steps li").first()).isVisible();
         check(editor, "history");
-        assertThat(editor.getByLabel("Versions")).containsText("Created by ");
-        List<String> questions = new ArrayList<>();
-        editor.onceDialog(question -> {
-            questions.add(question.message());
-            question.dismiss();
-        });
+        assertThat(editor.locator("thalweg-history")).containsText("created the document");
         button(editor, "Restore this version").click();
-        editor.waitForCondition(() -> !questions.isEmpty());
+        button(editor, "Cancel").click();
         assertCards(guest, "Later", "Celebrate");
-        editor.onceDialog(question -> question.accept());
-        button(editor, "Restore this version").click();
-        assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
+        restore(editor);
         assertCards(guest, "To do", NOTES, "Use a <dialog> for cards");
         assertThat(card(guest, "Celebrate")).hasCount(0);
         // Limits and comments stay, also those from after the version.
@@ -434,7 +427,7 @@ class BoardSampleIT {
         awaitImage(guest.getByAltText("Image 1"));
         button(guest, "Close").click();
         button(owner, "History").click();
-        assertThat(owner.getByLabel("Versions")).containsText("Restored by editor");
+        assertThat(owner.locator("thalweg-history")).containsText("editor restored an earlier version");
         button(owner, "Close").click();
     }
 
@@ -456,9 +449,8 @@ class BoardSampleIT {
         addComment(editor, "strong", "Or green?");
         button(editor, "Close").click();
         button(editor, "History").click();
-        editor.getByText("The earliest state").click();
-        editor.onceDialog(question -> question.accept());
-        button(editor, "Restore this version").click();
+        editor.locator(".thalweg-period > [aria-expanded]").last().click();
+        restore(editor);
         assertThat(editor.locator(".card")).hasCount(0);
         assertThat(editor.getByRole(AriaRole.ALERT)).hasCount(0);
     }
@@ -472,7 +464,7 @@ class BoardSampleIT {
         assertThat(request("editor", cards, card.replace("Done", "Gone")).body()).contains("There is no column Gone.");
         assertThat(request("editor", cards, card).statusCode()).isEqualTo(200);
         assertCards(guest, "Done", "Build 1.4 has passed");
-        assertThat(owner.getByLabel("Status")).hasText("Saved");
+        assertThat(status(owner)).hasText("Saved");
         check(owner, "laptop");
         check(guest, "phone");
 
@@ -529,7 +521,7 @@ class BoardSampleIT {
     }
 
     private void editOffline() {
-        assertThat(editor.getByLabel("Status")).hasText("Offline");
+        assertThat(status(editor)).hasText("Offline");
         // One user deletes the card whose description another one writes.
         card(editor, "Team lunch").click();
         button(editor, "Delete card").click();
@@ -543,18 +535,18 @@ class BoardSampleIT {
         awaitImage(editor.getByAltText("Image 1"));
         button(editor, "Close").click();
         assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
-        assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
+        assertThat(status(editor)).hasText("Offline, saved on this device");
         editor.reload();
         assertCards(editor, "Later", "Plan the next one");
         assertThat(editor.getByRole(AriaRole.DIALOG)).hasCount(0);
-        assertThat(editor.getByLabel("Status")).hasText("Offline, saved on this device");
+        assertThat(status(editor)).hasText("Offline, saved on this device");
         // The commenter has the image of another user, and comments, after a reload without the server.
         guest.reload();
         card(guest, NOTES).tap();
         awaitImage(guest.getByAltText("Image 1"));
         addComment(guest, "li p", "Written on the train.");
         button(guest, "Close").click();
-        assertThat(guest.getByLabel("Status")).hasText("Offline, saved on this device");
+        assertThat(status(guest)).containsText("Offline, saved on this device");
         screenshot(editor, "offline");
         // One user deletes the column to which another one adds a card.
         button(editor, "Delete Someday").click();
@@ -567,20 +559,20 @@ class BoardSampleIT {
         card(owner, "Test on phones").click();
         enter(owner.getByLabel("Card title"), "Test on tablets");
         button(owner, "Close").click();
-        assertThat(owner.getByLabel("Status")).hasText("Offline, saved on this device");
+        assertThat(status(owner)).hasText("Offline, saved on this device");
         // The login expires while this edit is unsent.
         owner.context().clearCookies();
     }
 
     private void receiveOfflineEdits() {
         // The deletions arrive before the owner's edits.
-        editor.locator("output.connected").waitFor();
-        assertThat(editor.getByLabel("Status")).hasText("Saved");
+        editor.locator("thalweg-people li").first().waitFor();
+        assertThat(status(editor)).hasText("Saved");
         submitLogin(owner, "owner", "Log in");
         for (Page page : List.of(owner, editor, guest)) {
-            page.locator("output.connected").waitFor();
+            page.locator("thalweg-people li").first().waitFor();
         }
-        assertThat(editor.getByLabel("Status")).hasText("Saved");
+        assertThat(status(editor)).hasText("Saved");
         assertThat(column(guest, "Done")).containsText("Test on tablets");
         assertThat(column(guest, "Doing").locator(".card")).hasCount(0);
         assertThat(card(owner, NOTES)).containsText("2 open threads");
@@ -595,16 +587,18 @@ class BoardSampleIT {
     }
 
     private void getWorkBack() throws IOException {
-        Locator returned = owner.getByLabel("Work that was not saved");
-        assertThat(returned).containsText("Another user has deleted the place of this edit");
+        Locator returned = notices(owner);
+        assertThat(returned).containsText("Another user deleted what you were editing");
         check(owner, "returned");
-        assertThat(owner.getByLabel("Status")).hasText("Saved");
+        assertThat(status(owner)).hasText("Some changes were not saved");
         owner.reload();
-        assertThat(returned.getByRole(AriaRole.LISTITEM))
-                .hasText(new String[] {"Team lunchAt noon", "Order <b>cake</b>With lemon"});
+        for (String words : List.of("Team lunch", "At noon", "Order <b>cake</b>", "With lemon")) {
+            assertThat(returned).containsText(words);
+        }
         button(owner, "Dismiss").click();
         assertThat(returned).hasCount(0);
-        assertThat(editor.getByLabel("Work that was not saved")).hasCount(0);
+        assertThat(status(owner)).hasText("Saved");
+        assertThat(notices(editor)).hasCount(0);
     }
 
     private void undoAcrossTheBoardAndADescription() {
@@ -635,7 +629,7 @@ class BoardSampleIT {
         check(guest, "phone-dark");
         button(owner, "Remove guest").click();
         assertThat(guest.getByRole(AriaRole.ALERT)).hasText("This board is not shared with you.");
-        assertThat(editor.getByLabel("Online").getByRole(AriaRole.IMG)).hasCount(2);
+        assertThat(editor.locator("thalweg-people li")).hasCount(2);
         assertThat(request("guest", "boards/" + board + "/export", null).statusCode()).isEqualTo(403);
         assertThat(request("guest", "search?query=checksums", null).body()).isEqualTo("[]");
 
@@ -647,7 +641,7 @@ class BoardSampleIT {
     }
 
     private void share(String name, String role) {
-        assertThat(owner.getByRole(AriaRole.LISTITEM).last()).containsText("owner");
+        assertThat(owner.locator("dialog li").last()).containsText("owner");
         owner.getByLabel("Role").selectOption(role.toUpperCase(Locale.ROOT));
         enter(owner.getByLabel("Name of the user"), name);
         assertThat(owner.getByRole(AriaRole.LISTITEM)
@@ -684,6 +678,21 @@ class BoardSampleIT {
         }
     }
 
+    private static void restore(Page page) {
+        button(page, "Restore this version").click();
+        button(page, "Restore").click();
+        assertThat(page.locator(".thalweg-result")).hasText("The version was restored.");
+        button(page, "Close").click();
+    }
+
+    private static Locator status(Page page) {
+        return page.locator("thalweg-status .thalweg-state");
+    }
+
+    private static Locator notices(Page page) {
+        return page.locator(".thalweg-notice");
+    }
+
     private static void submitLogin(Page page, String name, String action) {
         page.getByLabel("Password").fill(PASSWORD);
         page.getByLabel("Name").fill(name);
@@ -711,16 +720,17 @@ class BoardSampleIT {
     /** Comments on an element of the open description. */
     private static void addComment(Page page, String selector, String text) {
         enter(select(page, selector), text);
-        assertThat(page.locator(".comment p").filter(new Locator.FilterOptions().setHasText(text))).isVisible();
+        assertThat(threadsOf(page).bodies().filter(new Locator.FilterOptions().setHasText(text))).isVisible();
     }
 
     /** Returns the field for a comment. An editor that renders before it has noticed a selection resets it. */
     private static Locator select(Page page, String selector) {
         page.waitForCondition(() -> {
             page.getByLabel("Description").locator(selector).selectText();
-            return page.getByLabel("New comment").isVisible();
+            button(page, "Add comment").click();
+            return threadsOf(page).input().isVisible();
         });
-        return page.getByLabel("New comment");
+        return threadsOf(page).input();
     }
 
     private static Map<String, byte[]> unzip(Path file) throws IOException {

@@ -68,7 +68,7 @@ class BoardApi {
 
     @GetMapping("/boards/{id}/members")
     List<Member> members(Principal user, @PathVariable String id) {
-        return accounts.members(require(user, id, Role.OWNER).id());
+        return accounts.members(require(user, id, Role.VIEWER).id());
     }
 
     @PutMapping("/boards/{id}/members/{name}")
