@@ -3,8 +3,13 @@ import { ref } from "vue";
 import { withBase } from "vitepress";
 import { useSeen } from "./demo.js";
 
-/* A panel of the page local.html: editor, rich or table. The sheet "document" is that tab of the demo. */
-defineProps({ sheet: { type: String, required: true }, title: { type: String, required: true } });
+/*
+ * A panel of the page local.html: editor, rich or table. The sheet "document" is that tab of the demo. With `element`
+ * instead of `sheet`, it is the example of a ready-made element: threads, history, status or people.
+ */
+const props = defineProps({ sheet: String, element: String, title: { type: String, required: true } });
+const page = props.element ? `/example.html?element=${props.element}`
+  : props.sheet === "document" ? "/document.html" : `/panel.html?sheet=${props.sheet}`;
 
 const place = ref();
 const seen = useSeen(place);
@@ -17,7 +22,7 @@ function fit({ target: frame }) {
 </script>
 
 <template>
-  <div ref="place" class="demo panel">
-    <iframe v-if="seen" :src="withBase(sheet === 'document' ? '/document.html' : `/panel.html?sheet=${sheet}`)" :title="title" @load="fit"></iframe>
+  <div ref="place" class="demo panel" :class="element">
+    <iframe v-if="seen" :src="withBase(page)" :title="title" @load="fit"></iframe>
   </div>
 </template>

@@ -60,6 +60,21 @@ export async function findService(server: string, id?: string): Promise<Service>
     }
 }
 
+/** Returns a client of the user with the id `demo-NAME`. */
+export function clientOf({ url, tenant }: Service, name: string, link?: Link): ThalwegClient {
+    const fetchToken = async ({ documentId }: { documentId: string }) => {
+        const response = await requestToken(url, documentId, name);
+        if (!response.ok) {
+            throw new Error(`no token: status ${response.status}`);
+        }
+        return (await response.json()).token;
+    };
+    return new ThalwegClient({ url, tenant, tokenProvider: { fetchToken }, webSocket: link?.webSocket });
+}
+
+/** Browsers have randomUUID only on secure pages. */
+export const randomId = () => crypto.getRandomValues(new Uint32Array(4)).join("-");
+
 /**
  * Opens a document in both clients, each with a link of its own.
  *
@@ -70,16 +85,7 @@ export async function openBoth<S extends ContainerSchema>(service: Service, pref
     initialize: (objects: InitialObjects<S>) => void, latency: () => number): Promise<[Client<S>, Client<S>]> {
     const open = async (name: string): Promise<Client<S>> => {
         const link = new Link(latency);
-        const fetchToken = async ({ documentId }: { documentId: string }) => {
-            const response = await requestToken(service.url, documentId, name);
-            if (!response.ok) {
-                throw new Error(`no token: status ${response.status}`);
-            }
-            return (await response.json()).token;
-        };
-        const client = new ThalwegClient({
-            url: service.url, tenant: service.tenant, tokenProvider: { fetchToken }, webSocket: link.webSocket,
-        });
+        const client = clientOf(service, name, link);
         const container = await client.open(prefix + service.document, schema, { initialize });
         return { user: { id: `demo-${name}`, name }, link, client, container };
     };

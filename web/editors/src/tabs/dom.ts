@@ -46,11 +46,3 @@ export function arrange(parent: HTMLElement, children: readonly HTMLElement[]): 
 export function messageOf(error: unknown): string {
     return error instanceof Error ? error.message : String(error);
 }
-
-const QUOTED_CHARACTERS = 40;
-
-/** Returns the beginning of a text in quotation marks. */
-export function quoted(text: string): string {
-    const characters = [...text];
-    return `“${characters.slice(0, QUOTED_CHARACTERS).join("")}${characters.length > QUOTED_CHARACTERS ? "…" : ""}”`;
-}

@@ -1,9 +1,8 @@
 // The tab "Form": an ordinary form whose controls bindForm saves.
 import { bindForm } from "thalweg/forms";
 import { SharedMap, SharedString } from "thalweg/full";
-import { statusStore } from "thalweg/stores";
 import { openBoth, type Client, type Service } from "./clients.js";
-import { button, element, setText } from "./dom.js";
+import { button, element } from "./dom.js";
 import { Frame, type Content, type Tab } from "./frame.js";
 
 const SCHEMA = { initialObjects: { request: SharedMap, notes: SharedString } };
@@ -40,11 +39,7 @@ function form({ container }: Client<typeof SCHEMA>): Content {
         field("Notes", element("textarea", { name: "notes", rows: "2" })));
     controls.onsubmit = (event) => event.preventDefault();
     bindForm(controls, { value: request, container });
-    const saved = element("p", { class: "note received", role: "status", "data-saved": "" });
-    const status = statusStore(container);
-    const update = () => setText(saved, status.get().unsaved ? "Not saved yet" : "Saved");
-    status.subscribe(update);
-    return { elements: [controls, saved], update, state: () => JSON.stringify([...FIELDS.map((name) => request.get(name)), notes.getText()]) };
+    return { elements: [controls], state: () => JSON.stringify([...FIELDS.map((name) => request.get(name)), notes.getText()]) };
 }
 
 function field(label: string, control: HTMLElement): HTMLElement {

@@ -7,7 +7,7 @@ import { button, element, setText } from "./dom.js";
 export interface Content {
     readonly elements: readonly HTMLElement[];
     /** Shows the current state of the document. */
-    update(): void;
+    update?(): void;
     /** Returns a text that is equal in clients with equal documents. */
     state(): string;
 }
@@ -28,8 +28,6 @@ export interface FrameOptions<S extends ContainerSchema> {
     readonly action: HTMLButtonElement;
     /** The element between the clients. */
     readonly middle: HTMLElement;
-    /** Is called after each update. */
-    readonly updated?: () => void;
 }
 
 /** Two clients with their links, the latency, and the status. */
@@ -73,7 +71,7 @@ export class Frame<S extends ContainerSchema> {
     }
 
     update(): void {
-        const { clients, contents, latency, updated } = this.#options;
+        const { clients, contents, latency } = this.#options;
         this.#slider.value = latency.value;
         setText(this.#millis, `${latency.value} ms`);
         this.#updates.forEach((update) => update());
@@ -87,7 +85,6 @@ export class Frame<S extends ContainerSchema> {
         this.element.dataset.state = state;
         setText(this.#title, title);
         setText(this.#detail, ` — ${detail}`);
-        updated?.();
     }
 
     /* Events come in bursts, and in the middle of edits. */
@@ -102,7 +99,8 @@ export class Frame<S extends ContainerSchema> {
     }
 
     #client({ user: { name }, link, container }: Client<S>, content: Content): HTMLElement {
-        const pending = element("span", { class: "pending-count" });
+        const people = Object.assign(element("thalweg-people"), { container });
+        const status = Object.assign(element("thalweg-status"), { container });
         const toggle = button("", "link", () => {
             if (link.isCut) {
                 link.restore();
@@ -115,16 +113,15 @@ export class Frame<S extends ContainerSchema> {
             this.update();
         });
         const section = element("section", { class: "client", "data-client": name.toLowerCase(), "aria-label": `Client ${name}` },
-            element("div", { class: "client-head" }, element("h3", {}, `Client ${name}`), pending),
+            element("div", { class: "client-head" }, element("h3", {}, `Client ${name}`), people, status),
             element("div", { class: "client-foot" }, toggle), ...content.elements);
         this.#updates.push(() => {
             const count = container.dirty ? container.unsentEdits.length : 0;
             section.dataset.pending = String(count);
             section.dataset.connection = link.isCut ? "disconnected" : container.connectionState === "connected" ? "connected" : "connecting";
-            setText(pending, count === 0 ? "nothing pending" : `${count} pending`);
             setText(toggle, link.isCut ? "Restore link" : "Cut link");
             toggle.ariaLabel = `${toggle.textContent} of client ${name}`;
-            content.update();
+            content.update?.();
         });
         return section;
     }

@@ -1,6 +1,7 @@
 // The tabs "Document", "Form", "Rule" and "History" of the front page, which page.js loads on demand. They use the npm
 // package as an application does.
-import { findService, type Service } from "./clients.js";
+import "thalweg/elements";
+import { findService, randomId, type Service } from "./clients.js";
 import { element, messageOf } from "./dom.js";
 import { openForm } from "./form.js";
 import type { Tab } from "./frame.js";
@@ -11,6 +12,9 @@ type Opener = (service: Service, latency: HTMLInputElement) => Promise<Tab>;
 
 /** The history is that of the document, so these two tabs are one element. */
 const OPENERS: Record<string, Opener> = { document: openReport, history: openReport, form: openForm, rule: openOrder };
+
+// The stylesheet is built with this program, so the page cannot request it earlier. The page's own styles must follow it.
+document.head.prepend(element("link", { rel: "stylesheet", href: new URL("elements.css", import.meta.url).href }));
 
 const opened = new Map<Opener, Promise<Tab>>();
 let wanted = "";
@@ -52,9 +56,7 @@ export async function show(place: HTMLElement, name: string, server: string, lat
 /** Shows the tab "Document" with a new document, on a page that has no other tabs. Throws an error if there is no service. */
 export async function embedDocument(place: HTMLElement, server: string): Promise<void> {
     const latency = element("input", { type: "range", min: "0", max: "2000", step: "50", value: "300", "data-control": "latency" });
-    // Browsers have randomUUID only on secure pages.
-    const id = crypto.getRandomValues(new Uint32Array(4)).join("-");
-    const tab = await openReport(await findService(server, id), latency);
+    const tab = await openReport(await findService(server, randomId()), latency);
     place.replaceChildren(tab.element);
     tab.shown("document");
 }

@@ -8,12 +8,10 @@ import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration, setInitialContent } from "thalweg/tiptap";
 import { addButtons, starterKit } from "../toolbar.js";
 import { Board, initializeBoard } from "./board.js";
-import { openBoth, proofread, type Client, type Service } from "./clients.js";
+import { openBoth, type Client, type Service } from "./clients.js";
 import { button, element } from "./dom.js";
 import { Frame, type Content, type Tab } from "./frame.js";
-import { History } from "./history.js";
-import { Review } from "./review.js";
-import { Threads } from "./threads.js";
+import { Proofreading } from "./proofreading.js";
 import { wordControls } from "./word.js";
 
 const SCHEMA = { initialObjects: { text: SharedString, comments: SharedMap, board: SharedTree } };
@@ -27,8 +25,6 @@ const EXPLANATIONS: Record<string, string> = {
     document: "Type, comment, drag cards, and accept or decline what the Java service suggests. Cut a link: all edits merge when it is restored.",
     history: "The service knows who changed what. Edit the document, then restore any point: that is one more edit.",
 };
-/** The colours of the cursors, on which white text is readable. */
-const COLORS: Record<string, string> = { A: "#1d4f7c", B: "#3d4650" };
 const TOOLBAR_BUTTONS = 3;
 
 export async function openReport(service: Service, latency: HTMLInputElement): Promise<Tab> {
@@ -41,37 +37,45 @@ export async function openReport(service: Service, latency: HTMLInputElement): P
     const contents = clients.map((client) => new Report(client, service));
     if (created) {
         contents[1].comment("at six", "Is that early enough?");
-        void contents[0].review.ask();
+        void contents[0].proofreading.ask();
     }
-    const history = new History(clients[0]);
+    const history = historyOf(clients[0]);
     const action = button("Race: type and move at once", "race", () => {
         contents[0].race(" Bring lamps.", 1);
         contents[1].race(" Bring ropes.", 2);
     });
-    const frame = new Frame({ clients, contents, latency, action, middle: history.element, updated: () => history.update() });
+    const frame = new Frame({ clients, contents, latency, action, middle: history });
     const word = wordControls(service, clients[0]);
     frame.element.append(word);
     return {
         element: frame.element,
         shown(name) {
-            history.element.hidden = name !== "history";
+            history.hidden = name !== "history";
             word.hidden = name !== "document";
             frame.show(name, EXPLANATIONS[name]);
         },
     };
 }
 
+function historyOf({ client, container, user }: Client<typeof SCHEMA>): HTMLElement {
+    // By default, a restore leaves comments as they are. Here they are restored like all other edits.
+    const history = Object.assign(element("thalweg-history"), { client, container, parts: Object.keys(SCHEMA.initialObjects) });
+    return element("section", { class: "sequencer", "aria-label": "History in the service", hidden: "" },
+        element("div", { class: "station" }, element("h3", {}, "History in the service"),
+            element("p", { class: "note" }, `read and restored by client ${user.name}`)), history);
+}
+
 /** The document in one client. */
 class Report implements Content {
     readonly elements: HTMLElement[];
-    readonly review: Review;
+    readonly proofreading: Proofreading<typeof SCHEMA>;
     readonly #objects;
     readonly #editor: Editor;
     readonly #comments: Comments;
-    readonly #threads: Threads;
     readonly #board: Board;
 
-    constructor({ container, link, user }: Client<typeof SCHEMA>, service: Service) {
+    constructor(client: Client<typeof SCHEMA>, service: Service) {
+        const { container, user } = client;
         const { text, board } = (this.#objects = container.initialObjects);
         const writing = element("div", { class: "writing" });
         this.#comments = new Comments({ container, text, user });
@@ -80,35 +84,23 @@ class Report implements Content {
             element: writing,
             extensions: [
                 KIT,
-                Collaboration.configure({ text, container, suggestions, user: { name: user.name, color: COLORS[user.name] } }),
+                Collaboration.configure({ text, container, suggestions, user }),
                 CommentHighlights.configure({ comments: this.#comments }),
                 SuggestionHighlights.configure({ suggestions }),
             ],
             editorProps: { attributes: { role: "textbox", "aria-label": `Text of client ${user.name}`, "aria-multiline": "true", spellcheck: "false" } },
         });
-        this.#threads = new Threads(this.#comments, this.#editor, user.name);
-        this.#comments.on("changed", () => this.#threads.update());
-        this.review = new Review(suggestions, user.name, async () => {
-            if (link.isCut) {
-                throw new Error("the link is cut.");
-            }
-            // The service reads what it has stored.
-            await container.synced();
-            return proofread(service, container.id!);
-        });
-        // The other client has decided on the same suggestion first.
-        container.onRejectedEdit(({ reason }) => this.review.say(`Rejected and undone: ${reason}.`));
-        this.#editor.on("focus", () => this.review.say(""));
+        const threads = Object.assign(element("thalweg-threads"), { comments: this.#comments, suggestions, editor: this.#editor });
+        this.proofreading = new Proofreading(service, client);
+        this.#editor.on("focus", () => this.proofreading.hint.replaceChildren());
         this.#board = new Board(board);
         const toolbar = element("div", { class: "toolbar" });
         addButtons(toolbar, this.#editor, TOOLBAR_BUTTONS);
-        toolbar.append(this.#threads.button);
-        this.elements = [element("div", { class: "report" }, toolbar, writing, this.review.element, this.#threads.element), this.#board.element];
+        toolbar.append(this.proofreading.button, this.proofreading.hint);
+        this.elements = [element("div", { class: "report" }, toolbar, writing, threads, this.#board.element)];
     }
 
     update(): void {
-        this.review.update();
-        this.#threads.update();
         this.#board.update();
     }
 

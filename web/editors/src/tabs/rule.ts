@@ -43,14 +43,11 @@ function order({ container }: Client<typeof SCHEMA>): Content {
     const rows = [row("sandbags", sandbags, () => String(amount()), fewer, more),
         row("approved", approved, () => (approved.get() ? "yes" : "no"), approve)];
 
-    const rejection = element("p", { class: "rejection", role: "alert", "data-rejection": "" });
-    container.onRejectedEdit(({ reason }) => setText(rejection, `Rejected and undone: ${reason}.`));
-    container.on("dirty", () => setText(rejection, ""));
     const seen = element("p", { class: "note received" });
     let received = 0;
     container.on("op", ({ messageType, local }) => (received += messageType === "op" && !local ? 1 : 0));
     return {
-        elements: [element("ul", { class: "rows" }, ...rows.map((each) => each.element)), rejection, seen],
+        elements: [element("ul", { class: "rows" }, ...rows.map((each) => each.element)), seen],
         update() {
             rows.forEach((each) => each.update());
             enable(fewer, amount() > 0);

@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.demo;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
@@ -33,6 +34,7 @@ class DemoTabsIT {
     private static final int LAPTOP_HEIGHT = 768;
     private static final int PHONE_WIDTH = 390;
     private static final int PHONE_HEIGHT = 844;
+    private static final String NAMES_AND_BODIES = ".thalweg-name, .thalweg-body";
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
@@ -60,25 +62,26 @@ class DemoTabsIT {
         assertThat(page.locator("[data-rig] .columns")).isHidden();
         assertThat(a.locator(".thalweg-comment")).hasText("at six");
 
-        a.locator("[data-review]").waitFor();
+        threadsOf(a).suggestions().waitFor();
         assertThat(a.locator(".thalweg-deletion")).hasText("asap");
         assertThat(b.locator(".thalweg-insertion")).hasText("at once");
         screenshot("suggestion-laptop");
         Axe.findsNothingSerious(page, "suggestion");
-        control(b, "decline").click();
-        assertThat(a.locator("[data-review]")).hasCount(0);
+        threadsOf(b).button("Decline").click();
+        assertThat(threadsOf(a).suggestions()).hasCount(0);
         assertThat(a.locator(".tiptap li")).not().containsText("at once");
         control(a, "proofread").click();
-        assertThat(b.locator("[data-review]")).containsText("Java suggests “at once”");
+        assertThat(b.getByLabel("Suggestion by Java")).containsText("Replace asap with at once");
         // Of two opposite decisions, the one that reaches the service first counts.
         control(b, "link").click();
-        control(b, "decline").click();
-        control(a, "accept").click();
-        assertThat(control(a, "proofread")).isFocused();
+        threadsOf(b).button("Decline").click();
+        threadsOf(a).button("Accept").click();
+        assertThat(threadsOf(a).threads()).isFocused();
         assertThat(a.locator("[data-suggestion]")).hasCount(0);
         assertThat(a).hasAttribute("data-pending", "0");
         control(b, "link").click();
-        assertThat(b).containsText("Rejected and undone");
+        assertThat(b.locator(".thalweg-notice")).containsText("was decided or changed in the meantime");
+        b.getByText("Dismiss").click();
         assertThat(b.locator(".tiptap li")).containsText("mill at once");
         assertThat(b.locator("[data-suggestion]")).hasCount(0);
         control(b, "proofread").click();
@@ -90,9 +93,7 @@ class DemoTabsIT {
 
         control(b, "link").click();
         selectWords(b, "river rises");
-        control(b, "comment").click();
-        control(b, "body").fill("<b>How far?</b>");
-        control(b, "post").click();
+        threadsOf(b).add("<b>How far?</b>");
         drag(b, "Fill bags", "done");
         typeAfter(a, "The river", " Ouse");
         a.locator("[data-card='Warn ferry'] button").press("ArrowRight");
@@ -110,29 +111,29 @@ class DemoTabsIT {
             assertThat(client.locator("[data-column=done] [data-card='Fill bags']")).isVisible();
             assertThat(client.locator("[data-column=started] [data-card='Warn ferry']")).isVisible();
             assertThat(client.locator(".tiptap")).containsText("river Ouse");
-            assertThat(client.locator("[data-comments]").first()).containsText("B <b>How far?</b>");
+            assertThat(threadsOf(client).threads().first().locator(NAMES_AND_BODIES))
+                    .hasText(new String[] {"B", "<b>How far?</b>"});
         }
-        Locator thread = a.locator("[data-comments]").first();
-        control(thread, "reply").click();
-        control(a, "body").fill("Two metres");
-        control(a, "body").press("Enter");
-        assertThat(b.locator("[data-comments]").first()).containsText("A Two metres");
-        control(thread, "resolve").click();
+        threadsOf(a).reply(0, "Two metres\n");
+        assertThat(threadsOf(b).threads().first().locator(NAMES_AND_BODIES)).containsText(new String[] {"A", "Two metres"});
+        threadsOf(a).button("Resolve").first().click();
         assertThat(b.locator(".thalweg-comment")).hasText("at six");
 
         select("history");
+        tab.locator(".thalweg-period > button").first().click();
         assertThat(step("Java suggested “at once”")).hasCount(2);
         assertThat(step("B declined a suggestion")).isVisible();
         assertThat(step("A accepted a suggestion")).isVisible();
         assertThat(step("B moved “Fill bags” to Done")).isVisible();
         assertThat(step("A commented “Two metres”")).isVisible();
-        control(step("A typed “race”"), "restore").click();
-        assertThat(step("A restored #")).isVisible();
+        step("A wrote “race”").locator("button").click();
+        tab.locator(".thalweg-period .thalweg-primary").click();
+        assertThat(step("A restored an earlier version")).isVisible();
         converges();
         for (Locator client : List.of(a, b)) {
             assertThat(client.locator(".tiptap")).containsText("mill race");
             assertThat(client.locator(".tiptap")).not().containsText("Ouse");
-            assertThat(client.locator("[data-comments]")).hasCount(1);
+            assertThat(threadsOf(client).threads()).hasCount(1);
             assertThat(client.locator(".thalweg-comment")).hasText("at six");
             assertThat(client.locator("[data-column=planned] [data-card]"))
                     .hasText(new String[] {"Fill bags", "Warn ferry"});
@@ -142,7 +143,7 @@ class DemoTabsIT {
 
         page.reload();
         converges();
-        assertThat(step("A restored an earlier point")).isVisible();
+        assertThat(step("A restored an earlier version")).isVisible();
         assertThat(b.locator(".tiptap")).containsText("mill race");
         page.locator("[data-pick=map]").click();
         assertThat(tab).isHidden();
@@ -154,7 +155,7 @@ class DemoTabsIT {
         assumeTrue(LibreOffice.isInstalled(), "needs libreoffice-writer and python3-uno");
         use(browser.visit(browser.server().address("/?latency=0&tab=document"),
                 new NewContextOptions().setViewportSize(1280, 900)));
-        a.locator("[data-review]").waitFor();
+        threadsOf(a).suggestions().waitFor();
         converges();
         Path file = folder.resolve("plan.docx");
         page.waitForDownload(() -> control(tab, "download").click()).saveAs(file);
@@ -179,10 +180,10 @@ class DemoTabsIT {
         converges();
         page.reload();
         converges();
-        assertThat(a.locator("[data-review]")).containsText(new String[] {"Reviewer suggests “Rescue”",
-            "Rita suggests “tomorrow”", "Rita suggests “upper”", "Java suggests “at once”"});
-        assertThat(a.locator("[data-comments]"))
-                .containsText(new String[] {"replaced “low” by “upper”", "Is that early enough?", "Rita How many?"});
+        assertThat(threadsOf(a).suggestions().locator(".thalweg-name, ins")).containsText(
+                new String[] {"Reviewer", "Rescue", "Rita", "tomorrow", "Rita", "upper", "Java", "at once"});
+        assertThat(threadsOf(a).element().locator(NAMES_AND_BODIES))
+                .containsText(new String[] {"replaced “low” by “upper”", "Is that early enough?", "Rita", "How many?"});
         assertThat(a.locator(".tiptap")).containsText("The river Ouse rises tonighttomorrow.");
         assertThat(a.locator(".tiptap")).containsText("mill by the bridge");
 
@@ -204,7 +205,7 @@ class DemoTabsIT {
         a.locator("[name=article]").click();
         page.keyboard().press("End");
         page.keyboard().type(" <b>");
-        assertThat(a.locator("[data-saved]")).hasText("Not saved yet");
+        assertThat(a.locator(".thalweg-state")).hasText("Not saved yet");
         assertThat(b.locator("[name=article]")).hasAttribute("data-thalweg-editor", "A");
         page.keyboard().press("Tab");
         assertThat(b.locator("[name=article]")).hasValue("Pumps <b>");
@@ -216,7 +217,7 @@ class DemoTabsIT {
         page.keyboard().press("Escape");
         control(b, "link").click();
         control(tab, "race").click();
-        assertThat(b.locator("[data-saved]")).hasText("Not saved yet");
+        assertThat(b.locator(".thalweg-state")).hasText("Offline, keep this page open");
         control(b, "link").click();
         converges();
         page.reload();
@@ -224,7 +225,7 @@ class DemoTabsIT {
             assertThat(client.locator("[name=notes]")).hasValue("Call first. Deliver to the weir. Bring hoses.");
             assertThat(client.locator("[name=count]")).hasValue("3");
             assertThat(client.locator("[name=urgent]")).isChecked();
-            assertThat(client.locator("[data-saved]")).hasText("Saved");
+            assertThat(client.locator(".thalweg-state")).hasText("Saved");
         }
     }
 
@@ -237,7 +238,8 @@ class DemoTabsIT {
         control(a, "increment").click();
         assertThat(value(b, "sandbags")).hasText("500");
         control(a, "increment").click();
-        assertThat(a.locator("[data-rejection]")).hasText("Rejected and undone: The depot has 500 bags.");
+        assertThat(a.locator(".thalweg-notice")).containsText("The depot has 500 bags");
+        a.getByText("Dismiss").click();
         assertThat(value(a, "sandbags")).hasText("500");
         converges();
 
@@ -245,9 +247,9 @@ class DemoTabsIT {
         control(tab, "latency").fill("200");
         Number shownMillis = (Number) tab.evaluate("""
                 tab => new Promise(resolve => {
-                  const start = performance.now(), alert = tab.querySelector("[data-client=a] [data-rejection]");
+                  const start = performance.now(), alert = tab.querySelector("[data-client=a] thalweg-status");
                   new MutationObserver(() => alert.textContent.includes("Only B") && resolve(performance.now() - start))
-                    .observe(alert, { childList: true });
+                    .observe(alert, { childList: true, subtree: true });
                   tab.querySelector("[data-control=race]").click();
                 })""");
         Assertions.assertThat(shownMillis.doubleValue()).as("a round trip").isGreaterThan(390);
@@ -276,7 +278,7 @@ class DemoTabsIT {
         for (String name : List.of("document", "history", "form", "rule")) {
             select(name);
             if (name.equals("document")) {
-                b.locator("[data-review]").waitFor();
+                threadsOf(b).suggestions().waitFor();
                 for (Locator client : List.of(a, b)) {
                     assertThat(client.locator(".tiptap")).isInViewport(new IsInViewportOptions().setRatio(1));
                 }
@@ -340,7 +342,7 @@ class DemoTabsIT {
     }
 
     private Locator step(String words) {
-        return tab.locator("[data-point]").filter(new Locator.FilterOptions().setHasText(words));
+        return tab.locator(".thalweg-steps li").filter(new Locator.FilterOptions().setHasText(words));
     }
 
     /* Returns the end of the words. */

@@ -122,7 +122,7 @@ class DocumentationSiteIT {
                     } else {
                         page.evaluate(FOLLOW, path);
                     }
-                    demos.addAll(demoConverges(page));
+                    page.locator(".demo").all().forEach(demo -> demos.addAll(demoConverges(page, demo)));
                 }
                 if (!(boolean) page.evaluate("document.documentElement.scrollWidth <= innerWidth")) {
                     problems.add(path + " is wider than a window of " + window[0] + " px");
@@ -192,12 +192,8 @@ class DocumentationSiteIT {
         return moved;
     }
 
-    /** Waits until the demo of a page converges; returns the data structures that it shows. */
-    private List<String> demoConverges(Page page) {
-        Locator demo = page.locator(".demo");
-        if (demo.count() == 0) {
-            return List.of();
-        }
+    /** Waits until a demo converges; returns the data structures that it shows. */
+    private List<String> demoConverges(Page page, Locator demo) {
         demo.scrollIntoViewIfNeeded();
         if (demo.getAttribute("class").contains("panel")) {
             PlaywrightAssertions.assertThat(demo.frameLocator("iframe").locator("[data-state]").first())
@@ -248,9 +244,10 @@ class DocumentationSiteIT {
         PlaywrightAssertions.assertThat(demo.page()).hasURL(browser.server().address("/docs/"));
         PlaywrightAssertions.assertThat(demo.page().locator("h1")).hasText(Pattern.compile("Thalweg.*"));
         demo.page().locator(".demo").scrollIntoViewIfNeeded();
-        Locator suggestion = demo.page().frameLocator(".demo iframe").locator("[data-client=b] [data-review]");
+        Locator suggestion = demo.page().frameLocator(".demo iframe").locator("[data-client=b]")
+                .getByLabel("Suggestion by Java");
         suggestion.waitFor();
-        PlaywrightAssertions.assertThat(suggestion).containsText("Java suggests");
+        PlaywrightAssertions.assertThat(suggestion).containsText("Replace asap with at once");
         demo.page().screenshot(
                 new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/documentation.png")));
 
