@@ -10,9 +10,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.embedded.StoredAttachments;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
@@ -108,6 +111,24 @@ class BucketAttachmentsTest {
             bucket.at("put", (step, key) -> join(app.backend.eraseHistory("report")));
             assertThatThrownBy(() -> attach(report, 1)).hasMessageContaining("cancelled the upload");
             assertThat(bucket.attachments()).isEmpty();
+        }
+    }
+
+    @Test
+    void thePoolOfAnApplicationNeedNotCommitByItself() throws Exception {
+        try (HikariDataSource pool = new HikariDataSource()) {
+            pool.setDataSource(TestDatabase.plain(TestDatabase.create()));
+            pool.setAutoCommit(false);
+            pool.setMaximumPoolSize(4);
+            try (EmbeddedService service = EmbeddedService.builder().port(0).tenant("acme", "k".repeat(32))
+                    .postgres(pool).attachments(bucket).start()) {
+                ThalwegClient backend = service.client("backend");
+                attach(join(backend.open("report", MAP)), 1, 2, 3, 4, 5);
+                join(backend.duplicate("report", "copy", MAP, map -> {}));
+                assertThat(bucket.attachments()).hasSize(10);
+                assertThat(service.attachments().unknownKeys()).isEmpty();
+                assertThat(read(backend, "copy", 5)).isEqualTo(photo(5));
+            }
         }
     }
 
