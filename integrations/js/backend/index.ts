@@ -87,6 +87,8 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
         if (!known) throw new BackendError(`${error.message}; to start offline, pass the option tenant`, error.status, true);
         service = known;
     }
+    // For forms/kept.ts.
+    if (service.multiTenant) Reflect.set(globalThis, Symbol.for("thalweg.multiTenant"), true);
     return { url: new URL(service.url, url).href, tenant: service.tenant, tokenProvider: backendTokens(base, options) };
 }
 

@@ -7,6 +7,8 @@ import type { Container } from "../thalweg.js";
 /* A container with a store has the beginning of its keys in the local storage under this name. */
 const PREFIX = Symbol.for("thalweg.typed");
 const TENANT = Symbol.for("thalweg.tenant");
+/* `backendOptions` sets this global if the user can switch between tenants. */
+const MULTI_TENANT = Symbol.for("thalweg.multiTenant");
 /* The reason with which `clearStore` closes containers. */
 const CLEARED = "the store was cleared";
 /* A page that has just ended may still have its lock. */
@@ -132,9 +134,10 @@ export class KeptValues {
      */
     take(inUse: () => readonly (KeptValues | undefined)[] | undefined, receive: (value: Kept) => void): boolean {
         return this.#use((storage, prefix) => {
-            // Earlier releases did not record the tenant in the storage of a tab.
+            // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
             const earlier = tabPrefix(this.#user(), this.container.id);
-            const isOther = (key: string) => key.startsWith(earlier) || key.startsWith(prefix) && key !== prefix + this.#id;
+            const isOther = (key: string) => key.startsWith(earlier) && !(MULTI_TENANT in globalThis)
+                || key.startsWith(prefix) && key !== prefix + this.#id;
             for (const key of Object.keys(storage).filter(isOther)) {
                 const take = () => {
                     if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {

@@ -9,10 +9,36 @@ export interface FullQuota {
     readonly quota: QuotaName;
     /** Whether the device keeps the work and tries again. Otherwise an upload has failed. */
     readonly waiting: boolean;
+    /** Exists while uploads wait in the store. It deletes them and keeps all other edits; their handles can then not be read. */
+    readonly discardUploads?: () => void;
 }
 
 /* Under this name, a container has a function that returns why an upload waits in the store, and why the last one failed. */
 const UPLOAD_REFUSALS = Symbol.for("thalweg.uploadRefusals");
+const DISCARD_UPLOADS = Symbol.for("thalweg.discardUploads");
+
+/** Discards the waiting uploads of a document, which has no event for that. */
+class WaitingUploads {
+    readonly #listeners = new Set<() => void>();
+
+    constructor(private readonly document: object) {}
+
+    readonly discard = (): void => {
+        (Reflect.get(this.document, DISCARD_UPLOADS) as () => void)();
+        this.#listeners.forEach((listener) => listener());
+    };
+
+    subscribe(listener: () => void): () => void {
+        this.#listeners.add(listener);
+        return () => void this.#listeners.delete(listener);
+    }
+}
+
+const waitingUploads = new WeakMap<object, WaitingUploads>();
+
+export function waitingUploadsOf(document: object): WaitingUploads {
+    return waitingUploads.get(document) ?? waitingUploads.set(document, new WaitingUploads(document)).get(document)!;
+}
 
 function quotaIn(reason = ""): QuotaName | undefined {
     return reason.includes(" bytes; its quota is ") ? "storage"
@@ -31,5 +57,5 @@ export function fullQuotaOf(document: object, ...reasons: (string | undefined)[]
     const [stored, failed] = (Reflect.get(document, UPLOAD_REFUSALS) as (() => string[]) | undefined)?.() ?? [];
     const awaited = [...reasons, stored].map((reason) => quotaIn(reason)).find(Boolean);
     const quota = awaited ?? quotaIn(failed);
-    return quota && { quota, waiting: awaited !== undefined };
+    return quota && { quota, waiting: awaited !== undefined, ...quotaIn(stored) && { discardUploads: waitingUploadsOf(document).discard } };
 }

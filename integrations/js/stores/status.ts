@@ -1,6 +1,6 @@
 import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
-import { fullQuotaOf, type FullQuota } from "./quota.js";
+import { fullQuotaOf, waitingUploadsOf, type FullQuota } from "./quota.js";
 import { all, storeOf, type Store } from "./store.js";
 import { typedValuesOf, type ReturnedValue } from "./typed.js";
 import { waitingImagesOf } from "./uploads.js";
@@ -135,7 +135,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
         }) : undefined;
         const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
         return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, images.subscribe(changed),
-            typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
+            waitingUploadsOf(link).subscribe(changed), typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
         dirty: link.dirty,

@@ -45,6 +45,11 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
 
 /** Returns the notice for work or a connection that waits because a quota is used up. */
 export function quotaNotice({ full, deferred, unsaved }: Status, texts: Messages): Notice | false {
+    if (full?.discardUploads && full.quota === "storage" && !deferred) {
+        // With its own key, a confirmation for the files never becomes one for an edit.
+        const text = `${texts.reasonStorageFull} ${texts.noticeRetrying} ${texts.noticeDiscardFiles}`;
+        return { key: "files", title: texts.noticeFilesWaiting, text, words: [], discard: full.discardUploads };
+    }
     return full?.waiting === true && {
         key: "quota",
         title: unsaved ? texts.noticeWaiting : texts.statusOffline,

@@ -55,6 +55,11 @@ final class JsStore {
         JSObject get();
     }
 
+    @JSFunctor
+    private interface Discard extends JSObject {
+        void run();
+    }
+
     /** Opens a document; see {@link StoredContainer#open}. */
     static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
@@ -150,6 +155,10 @@ final class JsStore {
             Failure waiting = store == null ? null : store.stored.refusedBlob();
             return Js.array(List.of(JsonValue.of(waiting == null ? "" : waiting.message()),
                     JsonValue.of(container.uploads.refusal)));
+        }, () -> {
+            if (store != null) {
+                store.stored.discardRefusedBlobs();
+            }
         });
         if (store != null && store.typed != null) {
             tellForms(container, store.typed);
@@ -174,10 +183,11 @@ final class JsStore {
     private static native void tellForms(Object container, String prefix);
 
     /* For forms/kept.ts and stores/quota.ts. */
-    @JSBody(params = {"container", "tenant", "refusals"}, script = """
+    @JSBody(params = {"container", "tenant", "refusals", "discard"}, script = """
             container[Symbol.for('thalweg.tenant')] = tenant;
-            container[Symbol.for('thalweg.uploadRefusals')] = refusals;""")
-    private static native void tellBindings(Object container, String tenant, Refusals refusals);
+            container[Symbol.for('thalweg.uploadRefusals')] = refusals;
+            container[Symbol.for('thalweg.discardUploads')] = discard;""")
+    private static native void tellBindings(Object container, String tenant, Refusals refusals, Discard discard);
 
     @JSBody(params = "container", script = "return container[Symbol.for('thalweg.tenant')] || '';")
     static native String tenant(Object container);

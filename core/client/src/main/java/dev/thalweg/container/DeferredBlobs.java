@@ -49,6 +49,14 @@ final class DeferredBlobs {
         }
     }
 
+    /** Deletes the blobs. An upload that is running then adds nothing to the document. */
+    void discard() {
+        List<UnsentEdit> blobs = deferred();
+        copy.removeUnsent(blobs);
+        blobs.forEach(blob -> owner.batches().blobs.remove(StoredBlobs.localId(blob)));
+        owner.writer.changed(true);
+    }
+
     void stop() {
         if (timer != null) {
             timer.cancel();

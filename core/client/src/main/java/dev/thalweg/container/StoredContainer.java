@@ -200,6 +200,16 @@ public final class StoredContainer {
         }
     }
 
+    /**
+     * Deletes the {@linkplain #refusedBlob refused blobs} that would be uploaded again, and keeps all other edits. Their
+     * handles can then no longer be read. Has no effect if the document no longer uses the store.
+     */
+    public void discardRefusedBlobs() {
+        if (!released) {
+            deferred.discard();
+        }
+    }
+
     /** Returns why edits are lost when this closed document ends, or null if the store or the service has them all. */
     public @Nullable Failure loss() {
         return writer.isFailing() && copy.hasEdits()

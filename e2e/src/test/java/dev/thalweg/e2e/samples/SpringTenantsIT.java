@@ -7,6 +7,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Files;
@@ -200,7 +201,8 @@ class SpringTenantsIT {
                 map.set("title", "Later");""");
         page.waitForFunction("other.map.get('title') === 'Later'");
         assertStatus("storage is full");
-        assertThat(run("return state.get().full")).isEqualTo(Map.of("quota", "storage", "waiting", true));
+        assertThat(run("const { quota, waiting } = state.get().full; return { quota, waiting }"))
+                .isEqualTo(Map.of("quota", "storage", "waiting", true));
         assertThat(run("return other.client.open('second').catch(fullQuota)")).isEqualTo("documents");
 
         request("/quota/10000000/1/10");
@@ -208,6 +210,48 @@ class SpringTenantsIT {
         assertStatus("Saved");
         assertThat(run("return (await (await load()).container.readBlob(map.get('video'))).length"))
                 .isEqualTo(5_000_000);
+    }
+
+    @Test
+    void aUserDiscardsAnUploadThatNeverFitsAndKeepsOtherEdits() {
+        switchTo("narrow", "'ada'");
+        request("/quota/100000/1/10");
+        run("map.set('video', await container.uploadBlob(new Uint8Array(200_000)))");
+        assertStatus("files are not uploaded");
+        run("container.disconnect(); map.delete('video'); map.set('title', 'Unsent')");
+        page.click("button:text-is('Discard')");
+        page.click("button:text-is('Discard')");
+        page.waitForFunction("!state.get().full && container.dirty");
+        run("await container.stored()");
+
+        switchTo("narrow", "'ada'");
+        run("await container.synced(); globalThis.other = await load()");
+        page.waitForFunction("[...other.map.keys()].join() === 'title'");
+
+        run("await container.uploadBlob(new Uint8Array(200_000))");
+        assertStatus("files are not uploaded");
+        run("state.get().full.discardUploads()");
+        assertStatus("Saved");
+    }
+
+    @Test
+    void typedValuesOfAnEarlierReleaseReturnOnlyIfThereIsOneTenant() {
+        page.onDialog(dialog -> dialog.accept());
+        switchTo("old", "undefined");
+        page.locator("input").pressSequentially("unfinished@");
+        page.reload();
+        run("""
+                const [[key, record]] = Object.entries(sessionStorage).filter(([name]) => name.startsWith("thalweg/typed/"));
+                sessionStorage.removeItem(key);
+                sessionStorage.setItem('thalweg/typed/["ada","order"]/earlier', record);""");
+        switchTo("new", "undefined");
+        PlaywrightAssertions.assertThat(page.locator("input")).hasValue("");
+        assertThat(run("return Object.keys(sessionStorage).join()")).asString().contains("/earlier");
+
+        page.route("**/thalweg/service*", route -> route.fulfill(
+                new Route.FulfillOptions().setBody(route.fetch().text().replace("multiTenant", "ignored"))));
+        switchTo("old", "undefined");
+        PlaywrightAssertions.assertThat(page.locator("input")).hasValue("unfinished@");
     }
 
     @Test
