@@ -104,7 +104,7 @@
                     <tokenfilter>
                       <filetokenizer/>
                       <replacestring from="./browser/target/module/" to="./"/>
-                      <replacestring from='"browser/target/module"' to='"NOTICE", "*.js", "*.js.map", "*.d.ts", "*.wasm", "*/*.js", "*/*.d.ts"'/>
+                      <replacestring from='"browser/target/module"' to='"NOTICE", "*.js", "*.js.map", "*.d.ts", "*.wasm", "*/*.js", "*/*.d.ts", "elements"'/>
                       <replaceregex pattern='"scripts": \{[^}]*\},\s*' replace=""/>
                     </tokenfilter>
                   </filterchain>
