@@ -98,7 +98,9 @@ export class Buttons {
             if (!slot || slot.fixed) {
                 throw new TypeError(`data-set must name a field that can be set, was "${name}"`);
             }
-            slot.set(valueOf(button, slot));
+            const value = valueOf(button, slot);
+            slot.set(value);
+            form.page.clicked.set(name, value);
         });
         if (problem) {
             form.page.report(problem);

@@ -12,6 +12,7 @@ import { returnedNote } from "./marks.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
+import { mentions } from "./sent.js";
 import { isDraft, Unsaved } from "./unsaved.js";
 import { afterGestures } from "./widgets.js";
 
@@ -34,6 +35,8 @@ export class Page {
     rejections = 0;
     /** How many others there were, of values that the user had corrected already. */
     corrections = 0;
+    /** The values that buttons have set, by the names of their fields. A rejection of one leaves nothing to give back. */
+    readonly clicked = new Map<string, unknown>();
     readonly #scopes = new Set<Scope>();
     /* The scopes with the option `editable`, whose result any change of the document can affect. */
     readonly #guarded = new Set<Scope>();
@@ -80,7 +83,10 @@ export class Page {
                 this.#clearReport();
             }
         };
-        const settle = () => this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
+        const settle = () => {
+            this.clicked.clear();
+            this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
+        };
         return all(
             container.onReadOnlyChanged(refresh),
             // A new token can be limited to other parts, and a missing part or string can arrive.
@@ -158,10 +164,12 @@ export class Page {
         }
         if (takenBack.length + named.length > 0) {
             const [typed, writes] = [takenBack.filter((field) => field.typed), this.#writes];
+            const entered = rejected.edits.filter(({ operation }) =>
+                ![...this.clicked].some(([name, value]) => mentions(operation, name.split(".").at(-1)) && mentions(operation, value)));
             markShown(this.container, rejected, {
                 // What was typed into a string does not return to its control.
-                withWork: rejected.edits.length <= takenBack.filter((field) => field.string === undefined).length,
-                settled: () => (typed.length > 0 ? !typed.some((field) => field.typed) : this.#writes > writes),
+                withWork: entered.length <= takenBack.filter((field) => field.string === undefined).length,
+                settled: () => (typed.length > 0 ? !typed.some((field) => field.typed) : entered.length === 0 || this.#writes > writes),
             });
         } else if (!displaysOf(this.container).hasStatus) {
             this.report(problem);

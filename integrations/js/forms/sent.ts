@@ -11,7 +11,7 @@ export interface Sent {
 }
 
 /** Whether an encoded operation has a value or a member name anywhere in it. */
-function mentions(json: unknown, value: unknown): boolean {
+export function mentions(json: unknown, value: unknown): boolean {
     return sameJson(json, value) || typeof json === "object" && json !== null
         && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
 }

@@ -17,6 +17,8 @@ export interface Words {
 
 const found = new WeakMap<Work, readonly Words[]>();
 
+/* The root of a tree is no row whose title would tell where the work was. */
+const isInside = (node: object) => memberOf((Reflect.get(node, Symbol.for("thalweg.place")) as () => unknown).call(node), "parent") !== undefined;
 const valueOf = ({ operation }: UnsentEdit) => memberOf(memberOf(operation, "value"), "value");
 
 /* The content of a new string is in no operation. */
@@ -41,7 +43,7 @@ function find({ document, edits }: Work): Words[] {
     return [
         ...[...new Set(others.map(({ path }) => path))].map((path) => {
             const { words, nodes } = affectedBy({ document, edits: others.filter((edit) => edit.path === path) });
-            const titles = new Set(nodes.map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
+            const titles = new Set(nodes.filter(isInside).map(titleOf).filter((title) => title !== undefined && !words.includes(title)));
             return { label: [...titles].join(", "), text: words.join("\n") };
         }),
         ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) => (text ? [{ text }] : [])),

@@ -99,11 +99,14 @@ class StatusAndHistoryIT extends OrderForms {
     @Test
     void showsEachRejectionOnceAndKeepsWorkUntilItIsDismissed() throws IOException {
         visit(WRITER, STORE);
+        button("Maximum").click();
+        assertThat(page.getByText(TOO_MUCH)).hasCount(1);
+        assertThat(state).hasText("Saved");
         enter(control(page, "budget"), "6000");
         assertThat(page.getByText(TOO_MUCH)).hasCount(1);
         assertThat(state).hasText("Not saved yet");
+        page.waitForCondition(() -> returnedWork().equals(1));
         assertThat(notice).hasCount(0);
-        assertEquals(1, returnedWork());
         enter(control(page, "budget"), "600");
         assertThat(state).hasText("Saved");
         assertEquals(0, returnedWork());
@@ -190,7 +193,7 @@ class StatusAndHistoryIT extends OrderForms {
     void replacesTextsForDevelopersInTheLanguageOfThePage() {
         visit(List.of("doc:read", "part:write:order"), STORE);
         run("ada.order.payment = 'GOLD'; await ada.container.synced().catch(() => {}); ada.extras.set('gate', 'north')");
-        String[] reasons = {"The value is not valid.ToolsGOLD", "You do not have permission for this.north"};
+        String[] reasons = {"The value is not valid.GOLD", "You do not have permission for this.north"};
         assertThat(notice).containsText(reasons);
         run("await ada.container.stored()");
         page.reload();
