@@ -113,7 +113,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             if (visible !== this.#visible) {
                 // Saving a version is no edit, so other users may have done that unnoticed.
                 [this.#visible, this.#outdatedSince] = [visible, 0];
-                resume();
+                // A request that fails at once would resize the element inside the callback of its observer.
+                clearTimeout(this.#timer);
+                this.#timer = setTimeout(resume);
             }
         };
         const observer = new ResizeObserver(look);
