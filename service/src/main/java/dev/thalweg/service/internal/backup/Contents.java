@@ -40,6 +40,6 @@ record Contents(int serviceDocuments, int localFirstDocuments, int users, int te
     @Override
     public String toString() {
         return count(serviceDocuments, "service document") + ", " + count(localFirstDocuments, "local-first document")
-                + ", " + accounts();
+                + ", " + (hasAccounts() || webhooks > 0 ? accounts() : "and no accounts");
     }
 }
