@@ -1,5 +1,6 @@
 // Opens the order of OrderForms for order.html, with a form and an editor. A second user, bob, has no interface.
 import { Editor } from "@tiptap/core";
+import Mention from "@tiptap/extension-mention";
 import StarterKit from "@tiptap/starter-kit";
 import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
@@ -31,6 +32,7 @@ function editorOf({ text, container, comments, suggestions }, element, color) {
     const content = { type: "doc", content: [{ type: "paragraph" }] };
     return new Editor({ element, content, injectCSS: false, editorProps: { attributes: { "aria-label": "Text", "role": "textbox" } }, extensions: [
         StarterKit.configure({ undoRedo: false }),
+        Mention,
         Collaboration.configure({ text, container, suggestions, user: { name: container.user.name, color } }),
         CommentHighlights.configure({ comments }),
         SuggestionHighlights.configure({ suggestions }),

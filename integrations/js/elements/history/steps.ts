@@ -20,13 +20,11 @@ interface Passage {
     readonly first: StoredChange;
     readonly suggested: boolean;
     start: number;
-    inserted: string;
-    deleted: string;
+    inserted: readonly string[];
+    deleted: readonly string[];
 }
 
 const isText = ({ position, before, after }: StoredChange) => position !== undefined && typeof (after ?? before) === "object";
-/* A marker takes one position. */
-const charactersOf = ({ before, after }: StoredChange) => (memberOf(after ?? before, "text") as string | undefined) ?? " ";
 const has = (content: unknown, key: string) => Object.keys(memberOf(content, "properties") ?? {}).some((each) => each.startsWith(key));
 const gains = ({ before, after }: StoredChange, key: string) => has(after, key) && !has(before, key);
 /* Returns the attributes except those of suggestions. */
@@ -35,6 +33,13 @@ const formatOf = (content: unknown) =>
 const isEmpty = (value: unknown) => value === undefined || value === null || value === "" || same(value, []);
 const isObject = (value: unknown): value is object => typeof value === "object" && value !== null && !Array.isArray(value) && !isHandle(value);
 const placeOf = (part: string, path: readonly string[]) => JSON.stringify([part, path]);
+
+/* Returns what is shown for each position of changed text. A marker takes one, also if it is a mention. */
+function charactersOf({ before, after }: StoredChange): string[] {
+    const { text, properties = {} } = (after ?? before) as { text?: string; properties?: Record<string, unknown> };
+    const name = properties["$.label"] ?? properties["$.id"];
+    return text?.split("") ?? [properties.$embed === "mention" && typeof name === "string" ? `@${name}` : " "];
+}
 
 /** Returns the steps of some edits, the latest one first. */
 export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: HistoryProperties["describe"]): Step[] {
@@ -52,7 +57,7 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
             if (own === undefined && !decision && isText(change) && change.kind !== "format" && !change.listsContent && change.part) {
                 let passage = open.get(user.id);
                 if (!passage || !continues(passage, change)) {
-                    passage = { step: { user, point, text: "" }, first: change, suggested: has(change.after, "$insertion"), start: change.position!, inserted: "", deleted: "" };
+                    passage = { step: { user, point, text: "" }, first: change, suggested: has(change.after, "$insertion"), start: change.position!, inserted: [], deleted: [] };
                     // A suggested replacement can strike the old words in an edit of its own.
                     const last = steps.at(-1);
                     if (passage.suggested && last?.user.id === user.id && struckUntil === passage.start
@@ -91,10 +96,10 @@ function extend(passage: Passage, change: StoredChange): void {
     const { inserted } = passage;
     const [characters, offset] = [charactersOf(change), change.position! - passage.start];
     if (change.kind === "insert") {
-        passage.inserted = inserted.slice(0, offset) + characters + inserted.slice(offset);
+        passage.inserted = inserted.slice(0, offset).concat(characters, inserted.slice(offset));
     } else {
-        passage.deleted = characters.slice(0, Math.max(0, -offset)) + passage.deleted + characters.slice(inserted.length - offset);
-        passage.inserted = inserted.slice(0, Math.max(0, offset)) + inserted.slice(offset + characters.length);
+        passage.deleted = characters.slice(0, Math.max(0, -offset)).concat(passage.deleted, characters.slice(inserted.length - offset));
+        passage.inserted = inserted.slice(0, Math.max(0, offset)).concat(inserted.slice(offset + characters.length));
         passage.start += Math.min(0, offset);
     }
 }
@@ -107,8 +112,8 @@ function shift(passage: Passage, change: StoredChange): void {
 
 function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Names): string {
     const { texts } = names;
-    const [field, before, after] = [names.field(first), names.quote(deleted), names.quote(inserted)];
-    if (inserted === deleted) {
+    const [field, before, after] = [names.field(first), names.quote(deleted.join("")), names.quote(inserted.join(""))];
+    if (inserted.join("") === deleted.join("")) {
         return "";
     }
     if (suggested) {

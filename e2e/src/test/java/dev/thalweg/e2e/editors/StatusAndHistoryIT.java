@@ -237,8 +237,9 @@ class StatusAndHistoryIT extends OrderForms {
         visit(WRITER, "");
         page.locator(".tiptap").pressSequentially("Deliver in Mai");
         page.keyboard().press("Backspace");
-        page.keyboard().type("y");
-        assertThat(steps.first()).hasText("Ada wrote “Deliver in May” in Text");
+        page.keyboard().type("y ");
+        run("ada.editor.commands.insertContent({ type: 'mention', attrs: { id: 'u7', label: 'Cy' } })");
+        assertThat(steps.first()).hasText("Ada wrote “Deliver in May @Cy” in Text");
         enter(page.getByLabel("Name of the version"), "First <b>draft</b>");
         assertThat(page.locator(".thalweg-tag.thalweg-name")).hasText("First <b>draft</b>");
         asBob("bob.order.budget = '12.50'", "bob.order.priority = 'HIGH'", "bob.order.due = '2031-03-04'",
