@@ -43,6 +43,8 @@ export const en = {
     mentionNotFound: "No people found",
     mentionFailed: "The search failed.",
     suggestChanges: "Suggest changes",
+    /** Beside a form, whose edits are never suggestions. */
+    suggestTextChanges: "Suggest changes to the text",
     suggestionBy: (name: string) => `Suggestion by ${name}`,
     suggestionDecided: "This suggestion was accepted or declined.",
     acceptSuggestion: "Accept",
@@ -106,6 +108,7 @@ export const de: typeof en = {
     mentionNotFound: "Keine Personen gefunden",
     mentionFailed: "Die Suche ist fehlgeschlagen.",
     suggestChanges: "Änderungen vorschlagen",
+    suggestTextChanges: "Änderungen am Text vorschlagen",
     suggestionBy: (name) => `Vorschlag von ${name}`,
     suggestionDecided: "Dieser Vorschlag wurde angenommen oder abgelehnt.",
     acceptSuggestion: "Annehmen",

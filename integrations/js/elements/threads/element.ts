@@ -117,7 +117,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const hasFilter = target ? resolved > 0 || this.#showsResolved : sources.length > 0;
         const toolbar = this.#toolbar.show({
             counts: hasFilter ? [this.#items.length - resolved, resolved] : undefined,
-            showsResolved: this.#showsResolved, canStart, hasEditor: editor !== undefined, suggestions, notice: this.#notice,
+            showsResolved: this.#showsResolved, canStart, hasEditor: editor !== undefined, hasForm: form !== undefined, suggestions, notice: this.#notice,
         }, texts);
         setAttributes(list, { "role": "group", "tabindex": "-1", "aria-label": suggestions && sources.length === 0 ? texts.suggestions : texts.comments });
         setChildren(list, cards.length > 0 ? cards.map(({ element }) => element) : [this.#placeholder(texts, canStart)]);

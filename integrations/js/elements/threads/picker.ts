@@ -42,6 +42,8 @@ export class Picker {
     /* Undefined during a search, when the box may still show the previous results. */
     #found: readonly Person[] | undefined;
     #index = 0;
+    /* Whether the user has pressed Enter during the search. That picks its result if there is only one. */
+    #confirmed = false;
 
     constructor(private readonly input: HTMLElement, private readonly options: PickerOptions) {
         this.#box.addEventListener("mousedown", (event) => event.preventDefault());
@@ -54,7 +56,7 @@ export class Picker {
         this.#search?.abort();
         const { signal } = this.#search = new AbortController();
         const texts = messagesFor(languageOf(this.input));
-        [this.#query, this.#found] = [query, undefined];
+        [this.#query, this.#found, this.#confirmed] = [query, undefined, false];
         this.input.addEventListener("blur", () => this.close(), { signal });
         addEventListener("scroll", () => this.#place(), { signal, capture: true });
         // After a space, the user may be writing on, and only a match opens the box.
@@ -73,7 +75,9 @@ export class Picker {
         }
         if (!signal.aborted) {
             this.#found = found;
-            if (found.length > 0 || isName) {
+            if (this.#confirmed && found.length === 1) {
+                this.#pick(found[0]!);
+            } else if (found.length > 0 || isName) {
                 this.#show(found, found.length > 0 ? texts.mentionList : note);
             } else {
                 this.close();
@@ -126,7 +130,9 @@ export class Picker {
             this.#pick(found[this.#index]!);
         } else if (key === "Escape" || key === "Enter" && found) {
             this.close();
-        } else if (key !== "Enter") {
+        } else if (key === "Enter") {
+            this.#confirmed = true;
+        } else {
             return false;
         }
         // Escape must not also close a dialog.

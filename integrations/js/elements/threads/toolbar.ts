@@ -17,6 +17,7 @@ interface State {
     readonly showsResolved: boolean;
     readonly canStart: boolean;
     readonly hasEditor: boolean;
+    readonly hasForm: boolean;
     readonly suggestions: Suggestions | undefined;
     readonly notice: string;
 }
@@ -41,13 +42,13 @@ export class Toolbar {
         this.#suggesting.addEventListener("change", () => actions.change((suggestions) => (suggestions.suggesting = this.#suggesting.checked)));
     }
 
-    show({ counts, showsResolved, canStart, hasEditor, suggestions, notice }: State, texts: Messages): HTMLElement {
+    show({ counts, showsResolved, canStart, hasEditor, hasForm, suggestions, notice }: State, texts: Messages): HTMLElement {
         [texts.openThreads, texts.resolvedThreads].forEach((label, i) => {
             setText(this.#filters[i]!, counts?.[i] ? `${label} ${counts[i]}` : label);
             setAttributes(this.#filters[i]!, { "aria-pressed": String(showsResolved === (i === 1)) });
         });
         setText(this.#start.lastElementChild!, texts.addComment);
-        setText(this.#mode.lastElementChild!, texts.suggestChanges);
+        setText(this.#mode.lastElementChild!, hasForm ? texts.suggestTextChanges : texts.suggestChanges);
         setText(this.#decline, texts.declineAllSuggestions);
         setText(this.#accept, texts.acceptAllSuggestions);
         setText(this.#notice, notice);

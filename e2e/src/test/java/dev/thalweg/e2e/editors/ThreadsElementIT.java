@@ -337,6 +337,12 @@ class ThreadsElementIT {
         assertThat(page.locator(".thalweg-picker")).hasText("The search failed.");
         press("Escape");
         assertThat(page.locator(".thalweg-picker")).hasCount(0);
+
+        page.keyboard().type(" @ev");
+        page.waitForFunction("'ev' in asked");
+        press("Enter");
+        page.evaluate("asked.ev.resolve([{ id: 'eve', name: 'Eve' }])");
+        assertThat(page.locator("[data-type=mention]").last()).hasText("@Eve");
     }
 
     @Test
