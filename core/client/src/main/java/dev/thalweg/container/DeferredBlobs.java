@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class DeferredBlobs {
     private static final double FIRST_MILLIS = 2_000;
     private static final double MAX_MILLIS = 300_000;
+    /* A user who frees space waits for the upload. But each attempt sends the whole blob, so only the first ones are frequent. */
+    private static final double QUOTA_MILLIS = 30_000;
+    private static final int QUOTA_ATTEMPTS = 40;
 
     private final StoredContainer owner;
     private final StoredCopy copy;
@@ -24,6 +27,7 @@ final class DeferredBlobs {
     private @Nullable Subscription timer;
     private boolean uploading;
     private int attempts;
+    private int quotaRefusals;
 
     DeferredBlobs(StoredContainer owner) {
         this.owner = owner;
@@ -42,7 +46,8 @@ final class DeferredBlobs {
     /** Plans the next upload, if there is a blob and none is planned. */
     void schedule() {
         if (timer == null && !uploading && owner.container().connection.sends() && !deferred().isEmpty()) {
-            timer = owner.opening.services.timers().schedule(backoff.next(), () -> {
+            double limit = quotaRefusals > 0 && quotaRefusals < QUOTA_ATTEMPTS ? QUOTA_MILLIS : MAX_MILLIS;
+            timer = owner.opening.services.timers().schedule(Math.min(limit, backoff.next()), () -> {
                 timer = null;
                 upload();
             });
@@ -51,6 +56,9 @@ final class DeferredBlobs {
 
     /** Deletes the blobs. An upload that is running then adds nothing to the document. */
     void discard() {
+        stop();
+        backoff.reset();
+        quotaRefusals = 0;
         List<UnsentEdit> blobs = deferred();
         copy.removeUnsent(blobs);
         blobs.forEach(blob -> owner.batches().blobs.remove(StoredBlobs.localId(blob)));
@@ -84,6 +92,7 @@ final class DeferredBlobs {
             public void succeeded(String storageId) {
                 uploading = false;
                 backoff.reset();
+                quotaRefusals = 0;
                 if (container.connection.sends() && copy.removeUnsent(List.of(blob))) {
                     owner.batches().blobs.add(StoredBlobs.localId(blob), StoredBlobs.bytes(blob), storageId);
                 }
@@ -93,6 +102,7 @@ final class DeferredBlobs {
             @Override
             public void failed(Failure failure) {
                 uploading = false;
+                quotaRefusals = StoredBlobs.exceedsQuota(failure) ? quotaRefusals + 1 : 0;
                 if (StoredBlobs.isFinal(failure) && !container.disposed() && copy.removeUnsent(List.of(blob))) {
                     owner.batches().blobs.refused(blob, failure);
                     owner.writer.changed(true);

@@ -246,7 +246,7 @@ final class StoredBlobs {
     }
 
     /* Later edits must not wait for such a blob. The status alone can also mean too many requests. */
-    private static boolean exceedsQuota(Failure failure) {
+    static boolean exceedsQuota(Failure failure) {
         return failure.code() == 429 && failure.message().contains(" bytes; its quota is ");
     }
 

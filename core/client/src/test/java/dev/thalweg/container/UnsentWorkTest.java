@@ -231,6 +231,19 @@ class UnsentWorkTest {
     }
 
     @Test
+    void aBlobIsUploadedSoonAfterItsTenantHasFreedSpace() {
+        device.refusedBlobs.put(3, Failure.temporary(429, "The tenant has 9 bytes; its quota is 10"));
+        Handle blob = attachOffline(3);
+        first.link.restore();
+        rig.service.advance(600_000);
+        assertThat(first.opened.get().refusedBlob()).isNotNull();
+        device.refusedBlobs.clear();
+        rig.service.advance(31_000);
+        assertThat(first.opened.get().refusedBlob()).isNull();
+        assertThat(read(atService(), blob).get()).hasSize(3);
+    }
+
+    @Test
     void aRefusedBlobIsUploadedByTheNextOpening() {
         device.refusedBlobs.put(3, Failure.temporary(507, "full"));
         Handle blob = attachOffline(3);
