@@ -44,7 +44,7 @@ const javaIn = (folder) => readdirSync(folder, { withFileTypes: true }).flatMap(
     : entry.name.endsWith(".java") ? [readFileSync(`${folder}/${entry.name}`, "utf8")] : []));
 
 test("the service and the client still write the sentences that the elements replace", () => {
-    const files = ["core", "jvm", "server", "service"].flatMap((name) => javaIn(`../../${name}`));
+    const files = ["core", "integrations/spring", "jvm", "server", "service"].flatMap((name) => javaIn(`../../${name}`));
     assert.deepEqual([...Object.values(SENTENCES).flat(), '" must have a value"*" cannot be "']
         .filter((sentence) => !files.some((file) => sentence.split("*").every((part) => file.includes(part)))), []);
 });

@@ -20,7 +20,7 @@ addEventListener("unhandledrejection", ({ reason }) => window.errors.push(String
 addEventListener("securitypolicyviolation", ({ violatedDirective, sample }) => window.errors.push(`${violatedDirective} ${sample}`));
 
 window.join = async (token, store) => {
-    const client = new ThalwegClient({ url: query.url, tokenProvider: { fetchToken: () => token }, store });
+    const client = new ThalwegClient({ url: query.url, tokenProvider: { fetchToken: () => (window.refusal ? Promise.reject(window.refusal) : token) }, store });
     const container = await client.open(query.id, SCHEMA, { addMissing: true });
     const { order, extras, text } = container.initialObjects;
     await container.synced();

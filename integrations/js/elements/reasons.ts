@@ -28,6 +28,7 @@ export const SENTENCES: { readonly [Key in ReasonKey]?: readonly string[] } = {
     reasonDecided: ["The suggestion was decided or changed in the meantime"],
     reasonDocumentFull: ["The document would be too large: it would need*"],
     reasonStorageFull: ["* bytes; its quota is *"],
+    reasonSuspended: ["*Your organization is suspended"],
     reasonTooLarge: ["The batch has more than * characters, the limit is *", "a comment* the limit is *"],
     reasonBusy: ["The edit could not be checked*", "The edit was made with release *", "The document cannot be read at the moment",
         "The document was edited during its migration", "Earlier edits of this user are still being checked", "Refused edits of this document*",

@@ -71,6 +71,7 @@ class Problems {
     /* The pending edits while the user may not edit, and so cannot add any. */
     #blocked: Work | undefined;
     #uploadDismissed = false;
+    #suspended = false;
 
     constructor(private readonly container: Container) {}
 
@@ -83,6 +84,10 @@ class Problems {
                 this.#codes.set(rejected.reason, rejected.code);
                 changed();
             }),
+            container.on("reconnectScheduled", ({ reason }) => {
+                this.#suspended = reasonKeyOf({ reason }) === "reasonSuspended";
+                changed();
+            }),
             container.watchReturnedWork((work) => {
                 this.#work = work;
                 changed();
@@ -93,11 +98,13 @@ class Problems {
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
         const { returnedValues = [], replaced, full } = status;
         this.#uploadDismissed &&= full !== undefined;
+        this.#suspended &&= status.connectionState === "disconnected" || status.connectionState === "connecting";
         const explain = (problem: Problem) => {
             const reason = plainReason(problem, texts);
             return describe?.({ ...problem, reason }) ?? reason;
         };
         return [
+            this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
             this.#waiting(status, texts),
             replaced !== undefined && replaced.unsentEdits.length > 0 && !dismissedReplacements.has(replaced) && {
                 key: "replaced",

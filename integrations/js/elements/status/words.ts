@@ -80,5 +80,7 @@ export function wordsOf(all: readonly Work[]): Words[] {
         }
         previous = typing;
     }
-    return result.map(({ label, text }) => ({ label, text: text.trim() })).filter(({ label, text }) => label || text);
+    // A move has only the name of its row, which is shown once.
+    return result.map(({ label, text }) => ({ label, text: text.trim() }))
+        .filter(({ label, text }, i, list) => text || label && !list.some((other, k) => other.label === label && (other.text || k < i)));
 }

@@ -163,6 +163,18 @@ class StatusAndHistoryIT extends OrderForms {
     }
 
     @Test
+    void explainsASuspensionAndAnExpiredLogin() throws Exception {
+        visit(WRITER, STORE);
+        browser.expect(".*40[13].*");
+        run("window.refusal = Object.assign(new Error('Your organization is suspended'), { status: 503 })");
+        service.revoke("Ada", id);
+        assertThat(notice).hasText("OfflineYour organization’s access is suspended.");
+        run("ada.order.title = 'Files'");
+        run("window.refusal = Object.assign(new Error('no session'), { status: 401, retryable: false })");
+        assertThat(notice).containsText("Please sign in again. Your changes are kept on this device.Reload");
+    }
+
+    @Test
     void offersToDiscardDeferredEditsAndThoseOfALockedDocument() {
         visit(WRITER, "");
         run("ada.order.title = '" + UNDECIDED + "'");
