@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * id.
  */
 public final class Tenant {
+    private static final int DISCONNECT_MILLIS = 250;
+
     private final TenantContext context;
     private final TenantDeletion deletion;
     private final String id;
@@ -116,10 +118,12 @@ public final class Tenant {
 
     /**
      * Refuses its tokens and disconnects its users, whose devices keep their unsent edits. Its {@link #client()},
-     * projections and exports keep working.
+     * projections and exports keep working. Takes up to a second, in which the instances close the connections.
      */
     public void suspend() {
         context.update("suspend", id, () -> requireExisting().with(State.SUSPENDED));
+        // Connections end on their own threads, and edits that they have received are still stored.
+        TenantContext.attempt("suspend", id, () -> Thread.sleep(DISCONNECT_MILLIS));
     }
 
     /** Ends its suspension. */

@@ -63,6 +63,9 @@ public final class ThalwegTenants {
     private void changed(String id) {
         StoredTenant stored = registry.find(id);
         context.server().setQuota(id, stored == null ? Map.of() : stored.quota());
+        if (stored != null && stored.state() != State.ACTIVE) {
+            context.server().connections().checkKeys();
+        }
         Tenant known = tenants.get(id);
         if (known != null && known.isDeleted()) {
             tenants.remove(id);

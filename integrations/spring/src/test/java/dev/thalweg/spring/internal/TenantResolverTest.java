@@ -158,9 +158,9 @@ class TenantResolverTest {
         await().atMost(PATIENCE).until(() -> count(both, ConnectionState.CONNECTED) == 2);
 
         late.suspend();
-        await().atMost(PATIENCE).until(() -> count(both, ConnectionState.CONNECTED) == 0);
         plan.edit(map -> map.set("waiting", JsonValue.of(1)));
         notes.edit(text -> text.insert(0, "waiting"));
+        await().atMost(PATIENCE).until(() -> count(both, ConnectionState.CONNECTED) == 0);
         assertThat(get(port, "eve", "/thalweg/token?document=plan").statusCode()).isEqualTo(503);
         assertThat(late.client().read("plan", SharedMap::keys).join()).isEmpty();
 
