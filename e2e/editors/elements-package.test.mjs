@@ -5,6 +5,7 @@ import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
 import { JSDOM } from "jsdom";
+import { en as formTexts } from "./node_modules/thalweg/elements/messages/forms.js";
 import { reasonKeyOf, SENTENCES } from "./node_modules/thalweg/elements/reasons.js";
 
 const bundle = (contents, loader = "js") =>
@@ -54,4 +55,10 @@ test("the reasons of an application's rules are not replaced", () => {
         "the service is not offered in May", "The batch has more than 20 items", "The document is locked until Monday",
         "You may not edit the document after its approval", "the title has 90 characters, the limit is 80",
     ].filter((reason) => reasonKeyOf({ reason })), []);
+});
+
+test("forms still have the texts that the elements translate", () => {
+    const source = ["problems", "values"].map((name) => readFileSync(`node_modules/thalweg/forms/${name}.js`, "utf8")).join();
+    const parts = Object.values(formTexts).flatMap((text) => (typeof text === "string" ? text : text("*", "*", "*").split("*")));
+    assert.deepEqual(parts.filter((part) => !source.includes(part)), []);
 });

@@ -1,6 +1,8 @@
 // Custom elements for threads, history, status and connected users. Importing this module defines them.
 
+import { wording } from "../forms/problems.js";
 import { BaseElement } from "./base.js";
+import { formText } from "./forms.js";
 import { HistoryElement } from "./history/element.js";
 import type { HistoryProperties } from "./history/types.js";
 import { PeopleElement } from "./people.js";
@@ -17,6 +19,7 @@ export type { FindUsers, ThreadsProperties } from "./threads/types.js";
 export type { Person } from "./types.js";
 export type { HistoryProperties, PeopleProperties, StatusProperties };
 
+wording.translate = formText;
 BaseElement.define("thalweg-history", HistoryElement);
 BaseElement.define("thalweg-people", PeopleElement);
 BaseElement.define("thalweg-status", StatusElement);

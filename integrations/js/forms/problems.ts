@@ -10,6 +10,9 @@ export const INVALID: Problem = { code: "invalid", reason: "Enter a valid value.
 export const RETURNED: Problem = { code: "returned", reason: "This was not saved:" };
 export const DISMISS: Problem = { code: "dismiss", reason: "Dismiss" };
 
+/** Importing `thalweg/elements` sets `translate`, so that forms use its messages. */
+export const wording: { translate?: (problem: Problem, element: Element | undefined) => string } = {};
+
 /* The service writes the reasons of these rejections for developers. */
 const TECHNICAL = new Map<unknown, Problem>([["invalid-value", INVALID], ["unreadable-value", FAILED], ["batch-too-large", FAILED]]);
 

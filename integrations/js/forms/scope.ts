@@ -1,7 +1,7 @@
 import type { Container } from "../thalweg.js";
 import type { FormOptions, Problem } from "./options.js";
 import { pageOf, type Page } from "./page.js";
-import { BLOCKED, FAILED, INCOMPLETE } from "./problems.js";
+import { BLOCKED, FAILED, INCOMPLETE, wording } from "./problems.js";
 import { IncompleteObject, type Source } from "./sources.js";
 
 export const invalidArgument = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
@@ -95,6 +95,6 @@ export abstract class Scope {
     }
 
     describe(problem: Problem): string {
-        return this.options.describe?.(problem) || problem.reason;
+        return this.options.describe?.(problem) || wording.translate?.(problem, (this as { root?: Element }).root) || problem.reason;
     }
 }

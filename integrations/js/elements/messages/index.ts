@@ -1,10 +1,11 @@
 import * as common from "./common.js";
+import * as forms from "./forms.js";
 import * as history from "./history.js";
 import * as status from "./status.js";
 import * as threads from "./threads.js";
 
-const en = { ...common.en, ...history.en, ...status.en, ...threads.en };
-const de = { ...common.de, ...history.de, ...status.de, ...threads.de };
+const en = { ...common.en, ...forms.en, ...history.en, ...status.en, ...threads.en };
+const de = { ...common.de, ...forms.de, ...history.de, ...status.de, ...threads.de };
 
 /** All texts of the elements. Later releases add texts, so give a translation the type `Partial<Messages>`. */
 export type Messages = typeof en;

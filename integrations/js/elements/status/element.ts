@@ -1,3 +1,4 @@
+import { displaysOf } from "../../stores/shown.js";
 import { linkAndContents, statusStore, type Status } from "../../stores/status.js";
 import { all, type Store, type Unsubscribe } from "../../stores/store.js";
 import { waitingImagesOf } from "../../stores/uploads.js";
@@ -105,7 +106,9 @@ export class StatusElement extends BaseElement implements StatusProperties {
             closedNotice(status, texts, container) || quotaNotice(status, texts),
             ...container ? problemsOf(container).notices(status, texts, this.describe) : [],
         ].filter((notice) => notice !== false) : [];
-        const [state, text] = status ? this.#stateOf(status, texts, notices.some(({ dismiss }) => dismiss)) : ["connecting", texts.statusConnecting] as const;
+        const unsent = container && displaysOf(container).hasUnsentComment ? { unsaved: true, stored: false } : {};
+        const [state, text] = status ? this.#stateOf({ ...status, ...unsent }, texts, notices.some(({ dismiss }) => dismiss))
+            : ["connecting", texts.statusConnecting] as const;
         const limit = container ? limitOf(container, texts) : "";
         setText(this.#text, text);
         setText(this.#limit, limit);

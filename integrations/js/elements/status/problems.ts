@@ -78,7 +78,7 @@ class Problems {
     subscribe(changed: () => void): Unsubscribe {
         const { container } = this;
         return all(
-            displaysOf(container).addStatus(),
+            displaysOf(container).addStatus(changed),
             container.onRejectedEdit((rejected) => {
                 this.#arrived.push(rejected);
                 this.#codes.set(rejected.reason, rejected.code);

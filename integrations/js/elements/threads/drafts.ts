@@ -2,7 +2,7 @@
 
 import type { Comments } from "../../comments/index.js";
 import { MAX_BODY } from "../../comments/shared.js";
-import { markShown } from "../../stores/shown.js";
+import { displaysOf, markShown } from "../../stores/shown.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import type { Container, RejectedEdit } from "../../thalweg.js";
@@ -41,6 +41,7 @@ export class Drafts {
     /* By their keys in the map of comments. */
     readonly #sent = new Map<string, Draft>();
     readonly #rejections = new Map<Container, Unsubscribe>();
+    #unsent: readonly Container[] = [];
 
     constructor(private readonly host: { readonly texts: Messages; update(): void }) {}
 
@@ -58,6 +59,13 @@ export class Drafts {
         this.#open.delete(draft);
     }
 
+    /** Tells `thalweg-status` which documents have a draft with words. */
+    readonly report = (): void => {
+        const unsent = this.all.filter(hasWords).map(({ subject }) => containerOf(subject.comments));
+        [...this.#unsent, ...unsent].forEach((container) => displaysOf(container).setUnsentComment(this, unsent.includes(container)));
+        this.#unsent = unsent;
+    };
+
     /** Keeps the drafts of these comments, and lets all others wait. */
     follow(sources: readonly Comments[]): void {
         const byIdentity = new Map(sources.map((comments) => [identityOf(comments), comments]));
@@ -74,6 +82,7 @@ export class Drafts {
                 waiting.set(draft, identity);
             }
         }
+        this.report();
         // The first listener takes the rejections that had none, so there is no listener before a comment is sent.
         const containers = this.#sent.size > 0 ? sources.map(containerOf) : [];
         this.#rejections.forEach((stop, container) => containers.includes(container) || (stop(), this.#rejections.delete(container)));

@@ -86,6 +86,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
         const warn = (event: Event) => this.#drafts.all.some(hasWords) && event.preventDefault();
         addEventListener("beforeunload", warn);
+        this.addEventListener("input", this.#drafts.report);
         return all(...sources.map((each) => each.on("changed", () => (this.#places.forget(), update()))), suggestions?.on("changed", update),
             this.#link.watch(), () => removeEventListener("beforeunload", warn));
     }

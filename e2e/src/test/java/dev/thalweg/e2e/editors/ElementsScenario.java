@@ -52,6 +52,7 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
         activate("Add comment");
         type("why @b");
         shows("[role=option]", BOB);
+        shows(".thalweg-state", "Not saved yet");
         check();
         keys("Enter", "Enter");
         yields("bob.comments.threads().map(({ quote, comments }) => quote + comments[0].mentions[0].name)", "may" + BOB);

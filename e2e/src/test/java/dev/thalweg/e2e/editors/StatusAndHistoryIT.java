@@ -216,6 +216,8 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(notice).containsText(new String[] {"Der Wert ist ungültig.", "Dafür fehlt Ihnen die Berechtigung."});
         run("$('thalweg-status').describe = ({ reason }) => reason.toUpperCase()");
         assertThat(notice.first()).containsText("DER WERT");
+        enter(control(page, "budget"), "viel");
+        assertThat(page.locator("form .thalweg-error")).hasText("Geben Sie eine Zahl wie 1234.5 ein.");
 
         for (var role : List.of(List.of("part:write:comments", "Nur Kommentare"),
                 List.of("part:suggest:text", "Nur Vorschläge"), List.of("doc:read", "Nur lesen"))) {
