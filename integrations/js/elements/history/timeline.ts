@@ -50,7 +50,7 @@ export class Timeline {
     entries(onlyNamed: boolean): Entry[] {
         const { periods = [], oldest = 0 } = this.#page ?? {};
         const points = new Map<number, Omit<Entry, "key" | "names">>();
-        if (oldest > 0 && !this.hasEarlier) {
+        if ((oldest > 0 || this.current > 0) && !this.hasEarlier) {
             points.set(oldest, { from: oldest, sequenceNumber: oldest, users: [] });
         }
         const first = onlyNamed || !this.hasEarlier ? 0 : periods.at(-1)?.sequenceNumber ?? 0;
