@@ -578,6 +578,11 @@
           <version>3.12.0</version>
           <configuration>
             <quiet>true</quiet>
+            <!-- As for the compiler, these halve the processor time. -->
+            <additionalJOptions>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
+            </additionalJOptions>
             <!-- The class path, as when compiling: the server uses packages that Vert.x does not export to modules. -->
             <legacyMode>true</legacyMode>
             <!-- Replacements of JDK classes, which programs use under the original names, and internal packages. A
