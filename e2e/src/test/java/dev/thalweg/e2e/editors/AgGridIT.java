@@ -76,6 +76,7 @@ class AgGridIT {
             sort();
             filter();
             scrollAway();
+            doubleClickWhileEditing();
 
             ada.reload();
             assertThat(cell(ada, 1, "article")).hasText("<b>Nut</b>");
@@ -83,7 +84,8 @@ class AgGridIT {
             List<Item> stored = backend.read(tree -> tree.root().value().items());
             assertThat(stored.stream().filter(item -> !items.contains(item))
                     .map(item -> item.article() + " " + item.count())).as("the rows that were added or changed")
-                    .containsExactly(" 0", " 0", " 0", " 0", "Hook 7", "<b>Nut</b> 11", "Pin 30006", "Clip 61");
+                    .containsExactly(" 0", " 0", " 0", " 0", "Hook 7", "<b>Nut</b> 11", "Pin 30006", "Clip 61",
+                            "Bolt 1000 10025", "Bolt 1001 10011");
 
             service.client("backend").lock(ID).join();
             assertThat(ada.locator("thalweg-status")).containsText("Locked");
@@ -134,7 +136,7 @@ class AgGridIT {
         assertThat(bob.locator("thalweg-status")).containsText("Not thirteen");
         assertThat(cell(bob, 2, "count")).hasText("20");
         bob.keyboard().press("Delete");
-        assertThat(bob.locator("#unsaved")).hasText("Not saved: an empty cell");
+        assertThat(bob.locator("#unsaved")).hasText("This cell could not be cleared.");
         bob.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/ag-grid.png")));
     }
 
@@ -193,6 +195,18 @@ class AgGridIT {
         assertIndex(1000, 1002);
         assertThat(cell(ada, 1000, "count")).isInViewport();
         ada.keyboard().type("98\n");
+    }
+
+    /** The first click ends an edit that changes the order. */
+    private void doubleClickWhileEditing() {
+        cell(ada, 1000, "count").click();
+        ada.keyboard().type("10025");
+        cell(ada, 1001, "count").dblclick(new Locator.DblclickOptions().setDelay(30));
+        cell(ada, 1001, "count").locator("input").fill("10011");
+        ada.keyboard().press("Enter");
+        assertIndex(1001, 1002);
+        assertThat(ada.locator("#unsaved")).isEmpty();
+        assertThat(ada.locator("thalweg-status")).hasText("Saved");
     }
 
     private static void check(Edit<TypedTree<Stock>> edit) {
