@@ -47,7 +47,7 @@ class DocumentedRulesTest {
 
     record Card(@Identifier String id, String title, Handle description) {}
 
-    record Column(String title, List<Card> cards) {}
+    record Column(@Identifier String id, String title, List<Card> cards) {}
 
     record Board(List<Column> columns) {}
 
@@ -208,7 +208,7 @@ class DocumentedRulesTest {
             team.describe(0);
             team.cards(0).add(team.card());
             team.columns().node().insert(0, List.of(TreeTypes.of("board", Column.class)
-                    .content(new Column("Ideas", List.of()))));
+                    .content(new Column(null, "Ideas", List.of()))));
         })).isEmpty();
         assertThat(edit("bob", "team", TEAM, team -> team.describe(2))).containsExactly(DONE);
         assertThat(edit("ada", "team", TEAM, team -> team.cards(2).node().move(0, team.cards(1).node(), 0, 1)))
@@ -225,7 +225,8 @@ class DocumentedRulesTest {
         EditRule<?> rule = ReflectionTestUtils.invokeMethod(rules, "onlyAdaFinishesCards");
         service.rule(Objects.requireNonNull(rule));
         service.client("bob").open("team", TEAM, team -> team.tree().initialize(new Board(
-                List.of(new Column("Doing", List.of(team.card())), new Column("Done", List.of(team.card())))))).join();
+                List.of(new Column(null, "Doing", List.of(team.card())),
+                        new Column(null, "Done", List.of(team.card())))))).join();
     }
 
     private static void approve(Request request) {
