@@ -60,6 +60,8 @@ class ApprovalSampleIT {
             editBeforeTheDocumentIsOpen(ada, grace);
             discuss(ada, grace);
             keepAReply(ada, grace);
+            // The form has shown the rejections, and the users have corrected their values.
+            List.of(ada, grace).forEach(page -> assertThat(page.locator("#connection")).hasText("Saved"));
             inspect(ada, "draft");
             approve(ada, grace);
             inspect(grace, "approved");
