@@ -50,6 +50,10 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
     let struckUntil: number | undefined;
     for (const { user, sequenceNumber: point, changes } of edits) {
         const decision = decisionIn(changes, names);
+        if (decision) {
+            open.clear();
+        }
+        const deletesComment = changes.some(({ kind, before }) => kind === "remove" && bodyOf(before) !== undefined);
         const replaces = changes.some(({ kind, after }) => kind === "insert" && has(after, "$insertion"));
         const parents = new Set(changes.filter(({ path, listsContent }) => path.length > 0 && !listsContent).map(({ part, path }) => placeOf(part, path.slice(0, -1))));
         for (const change of changes) {
@@ -69,12 +73,13 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                     steps.push(passage.step);
                 }
                 passage.step.point = point;
-                open.forEach((each) => (each === passage ? extend : shift)(each, change));
+                open.forEach((each, id) => (each === passage ? extend(each, change) : isInside(each, change) ? open.delete(id) : shift(each, change)));
                 continue;
             }
             struckUntil = gains(change, "$deletion:") ? change.position! + charactersOf(change).length : struckUntil;
-            // Other changes describe a suggested replacement, and the fields of a new object of a tree.
-            const listed = change.kind === "format" ? replaces : change.kind === "set" && parents.has(placeOf(change.part, change.path));
+            // Other changes describe a suggested replacement, a deleted thread, and the fields of a new object of a tree.
+            const listed = change.kind === "format" ? replaces : change.kind === "remove" ? deletesComment && isResolution(change.before)
+                : change.kind === "set" && parents.has(placeOf(change.part, change.path));
             for (const text of (own !== undefined ? [own] : listed ? [] : decision && isText(change) ? [decision] : sentencesOf(change, names)).filter(Boolean)) {
                 steps.push({ user, point, text });
                 open.delete(user.id);
@@ -102,6 +107,12 @@ function extend(passage: Passage, change: StoredChange): void {
         passage.inserted = inserted.slice(0, Math.max(0, offset)).concat(inserted.slice(offset + characters.length));
         passage.start += Math.min(0, offset);
     }
+}
+
+/* Whether another user's change alters the words of a passage, which ends it. */
+function isInside({ first, start, inserted }: Passage, change: StoredChange): boolean {
+    return first.structure === change.structure && change.position! < start + inserted.length
+        && change.position! + (change.kind === "remove" ? charactersOf(change).length : 0) > start;
 }
 
 function shift(passage: Passage, change: StoredChange): void {
