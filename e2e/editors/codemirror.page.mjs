@@ -3,7 +3,7 @@ import { cursorCharLeft, cursorCharRight, cursorLineEnd, defaultKeymap, deleteCh
 import { Compartment, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { canRedo, canUndo, collaboration, redo, setInitialContent, undo } from "thalweg/codemirror";
-import { connect, countWrites, countWritesWithoutRepairs, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countWrites, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 
 /* With CodeMirror's own history, as in its basic setup. */
 async function edit(options, extensions = [], doc = undefined) {
@@ -19,6 +19,18 @@ async function edit(options, extensions = [], doc = undefined) {
 const shown = (view) => view.state.doc.toString();
 
 const examples = {
+    async "many changes that arrive at once are shown in batches"(group, kind) {
+        const [text] = group.texts;
+        setInitialContent(text, "one two");
+        let [updates, changes] = [0, 0];
+        const view = await edit({ text }, EditorView.updateListener.of(({ docChanged }) => (updates += Number(docChanged))), "one two");
+        view.dispatch({ selection: { anchor: 5 } });
+        text.collaborative().on("changed", () => void (++changes === 60 && view.dispatch({ changes: { from: view.state.doc.length, insert: "!" } })));
+        await receiveTyping(group, "two", 160);
+        same([shown(view), view.state.selection.main.head], [`one ${"x".repeat(160)}two${kind === "local" ? "" : "!"}`, 165]);
+        same(updates, kind === "local" ? 1 : 53);
+        same(plain(text), shown(view));
+    },
     async "opening replaces the editor's document and writes nothing"({ texts: [text] }) {
         text.collaborative().apply([{ insert: "one\r\ntwo\r" }]);
         const writes = countWrites(text);

@@ -64,6 +64,18 @@ export function insertBefore(text, word, insert) {
     text.collaborative().apply([{ retain: plain(text).indexOf(word) }, { insert }]);
 }
 
+/** Lets the second replica type some letters x before a word, and the first one receive them all in one call. */
+export async function receiveTyping({ texts, settle }, word, count) {
+    await settle();
+    const release = texts[0].collaborative().holdRemote();
+    for (let i = 0; i < count; i++) {
+        insertBefore(texts[1], word, "x");
+        await new Promise((resolve) => setTimeout(resolve));
+    }
+    await settle();
+    release();
+}
+
 /** Returns a function that returns how many changes this replica has made since. */
 export function countWrites(text, isIgnored = () => false) {
     let writes = 0;

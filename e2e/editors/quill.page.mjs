@@ -9,7 +9,7 @@ import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/quill";
 import { baseOf } from "thalweg/suggestions";
 import * as tiptap from "thalweg/tiptap";
-import { connect, countWritesWithoutRepairs, insertBefore, plain, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 import * as released from "./target/a47e5cbc/quill/index.js";
 import * as released58de32c2 from "./target/58de32c2-editors/quill.js";
 import releasedText from "../released/data/a47e5cbc/editors/quill.json" with { type: "json" };
@@ -75,6 +75,19 @@ async function editSuggestions(text, bind) {
 }
 
 const examples = {
+    async "many changes that arrive at once are shown in batches"(group, kind) {
+        const [text] = group.texts;
+        setInitialContent(text, [{ insert: "one two\n" }]);
+        let [updates, changes] = [0, 0];
+        const quill = edit({ text });
+        quill.setSelection(5, 0);
+        quill.on("text-change", () => updates++);
+        text.collaborative().on("changed", () => void (++changes === 60 && quill.insertText(quill.getLength() - 1, "!")));
+        await receiveTyping(group, "two", 160);
+        same([quill.getText(), quill.getSelection().index], [`one ${"x".repeat(160)}two${kind === "local" ? "" : "!"}\n`, 165]);
+        same(updates, kind === "local" ? 1 : 53);
+        same(plain(text), M + quill.getText());
+    },
     async "suggestions are kept and reported"({ texts }) {
         same(await editSuggestions(texts[0], collaboration), [["suggestions"], `\n${M}1${M}st2ale\n`, "stale"]);
     },

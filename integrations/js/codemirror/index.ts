@@ -1,8 +1,8 @@
 /** Connects CodeMirror 6 to a `SharedString` or a local-first text. Positions in the editor are those of the text. */
 
 import {
-    Annotation, EditorSelection, EditorState, Facet, Prec, StateEffect, StateField, Text as Lines, Transaction,
-    type ChangeSet, type ChangeSpec, type Extension, type Range, type TransactionSpec,
+    Annotation, ChangeSet, EditorSelection, EditorState, Facet, Prec, StateEffect, StateField, Text as Lines, Transaction,
+    type ChangeSpec, type Extension, type Range, type TransactionSpec,
 } from "@codemirror/state";
 import {
     Decoration, EditorView, ViewPlugin, WidgetType, keymap, type DecorationSet, type PluginValue, type ViewUpdate,
@@ -118,7 +118,7 @@ function withLineFeeds(input: string): string {
     return input.replace(/\r\n?/g, "\n");
 }
 
-function changesOf(edits: readonly Edit[], state: EditorState): ChangeSet {
+function changesOf(edits: readonly Edit[], length: number): ChangeSet {
     const changes: ChangeSpec[] = [];
     let from = 0;
     for (const edit of edits) {
@@ -131,7 +131,7 @@ function changesOf(edits: readonly Edit[], state: EditorState): ChangeSet {
             from += edit.retain;
         }
     }
-    return state.changes(changes);
+    return ChangeSet.of(changes, length);
 }
 
 class Caret extends WidgetType {
@@ -163,7 +163,7 @@ class Connection implements PluginValue {
             dom: view.contentDOM,
             followsDrags: true,
             policy,
-            changed: (edits) => this.#changed(edits),
+            changed: (...changes) => this.#changed(changes),
             selection: () => (this.#outdated ? undefined : view.state.selection.main),
             draftRange: () => {
                 const { from, to } = view.state.doc.lineAt(view.state.selection.main.head);
@@ -193,12 +193,21 @@ class Connection implements PluginValue {
         this.view.dispatch({ ...spec, annotations, filter: false });
     }
 
-    #changed(edits: readonly Edit[]): void {
+    #changed([first = [], ...others]: readonly (readonly Edit[])[]): void {
         if (this.#outdated) {
             return;
         }
         try {
-            this.#show({ changes: changesOf(edits, this.view.state) });
+            const { doc, selection: before } = this.view.state;
+            let changes = changesOf(first, doc.length);
+            let selection = before.map(changes);
+            for (const edits of others) {
+                const next = changesOf(edits, changes.newLength);
+                changes = changes.compose(next);
+                selection = selection.map(next);
+            }
+            // A deletion and an insertion are composed to a replacement, which can leave the new text selected.
+            this.#show(selection.eq(before.map(changes)) ? { changes } : { changes, selection });
         } catch {
             // The program has edited the text during an update of the editor.
             this.#reload();

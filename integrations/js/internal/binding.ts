@@ -17,6 +17,10 @@ const UNDO_PAUSE_MILLIS = 500;
 const MAX_HOLD_MILLIS = 5000;
 /** Editors read the composed text from the page shortly after the event. */
 export const COMPOSITION_END_MILLIS = 50;
+/* So many remote changes that arrive at once are shown one by one. Further ones are shown in batches. */
+const MAX_UNBATCHED = 50;
+/* Some plugins of ProseMirror need quadratic time in the steps of a transaction. */
+const MAX_BATCH = 100;
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
@@ -57,8 +61,8 @@ export interface BoundEditor {
     readonly policy?: Policy | undefined;
     /** Whether a drop within the editor moves the text as others have changed it during the drag. Otherwise it is cancelled then. */
     readonly followsDrags?: boolean;
-    /** Shows a change that did not come from {@link Binding.apply}: that of another user, of the program, or of undo. */
-    changed(edits: readonly Edit[]): void;
+    /** Shows in one update consecutive changes that did not come from {@link Binding.apply}: those of other users, the program, or undo. */
+    changed(...changes: (readonly Edit[])[]): void;
     /** Is called first for every change of the text, also for the editor's own. */
     follow?(edits: readonly Edit[]): void;
     selection(): TextSelection | undefined;
@@ -123,8 +127,12 @@ export class Binding {
     #lastEdit = 0;
     /* The changes of the running undo or redo. */
     #undone: (readonly Edit[])[] | undefined;
-    /* The changes that the text has and the editor lacks, because they would end a composition. */
+    /* The changes that the text has and the editor lacks, because they would end a composition or are part of a batch. */
     #delayed: (readonly Edit[])[] = [];
+    /* Whether they are a batch. */
+    #batching = false;
+    /* The number of remote changes since microtasks last ran. */
+    #arrived = 0;
     /* Whether they include struck text, which stays before what the user types at its place. */
     #striking = false;
     /* Whether they wait for the end of a command. */
@@ -166,7 +174,8 @@ export class Binding {
                 this.#history?.follow(edits);
             }
             if (origin !== this && origin !== this.#unrecorded) {
-                this.#changed(this.#checked(edits));
+                // Only a shared string has a key. A local-first text needs no batches, because a merge is one change.
+                this.#changed(this.#checked(edits), !local && key !== "" && this.#countArrival() > MAX_UNBATCHED);
             }
             if (local && origin !== undefined) {
                 this.#caret?.confirmed(edits);
@@ -226,10 +235,33 @@ export class Binding {
         return edits;
     }
 
-    #changed(edits: readonly Edit[]): void {
+    #countArrival(): number {
+        if (this.#arrived === 0) {
+            queueMicrotask(() => {
+                this.#arrived = 0;
+                this.showBatch();
+            });
+        }
+        return ++this.#arrived;
+    }
+
+    /** Shows the remote changes that wait only for further ones. The editor then has the present text. */
+    showBatch(): void {
+        const batch = this.#batching ? this.#delayed.splice(0) : [];
+        this.#batching = false;
+        if (batch.length > 0) {
+            this.editor.changed(...batch);
+        }
+    }
+
+    #changed(edits: readonly Edit[], mayWait: boolean): void {
+        this.#batching ||= mayWait && !this.#composing && !this.delaying;
         const draft = this.#hasDraft() ? this.editor.draftRange?.() : undefined;
-        if (this.#delayed.length > 0 || draft && touches(edits, ...draft)) {
+        if (this.#batching || this.delaying || draft && touches(edits, ...draft)) {
             this.#delayed.push(edits);
+            if (!mayWait || this.#delayed.length >= MAX_BATCH) {
+                this.showBatch();
+            }
         } else {
             this.editor.changed(edits);
         }
@@ -241,6 +273,7 @@ export class Binding {
     }
 
     #showDelayed(): void {
+        this.#batching = false;
         for (let edits = this.#delayed.shift(); edits; edits = this.#delayed.shift()) {
             this.editor.changed(edits);
         }
@@ -314,6 +347,7 @@ export class Binding {
 
     /* Lets a user go on typing after a lock, unless they are elsewhere by then. */
     #followRights(): void {
+        this.showBatch();
         const { editor, readOnly } = this;
         const element = editor.focus && editor.dom as HTMLElement;
         const resumes = this.#interrupted && !readOnly;

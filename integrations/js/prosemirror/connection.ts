@@ -56,7 +56,7 @@ export class Connection {
             dom: view.dom,
             followsDrags: true,
             policy: suggester ? undefined : policy,
-            changed: (edits) => this.#receive(edits),
+            changed: (...changes) => this.#receive(changes),
             follow: (edits) => this.#cells.follow(edits),
             selection: () => {
                 const { anchor, head } = view.state.selection;
@@ -109,6 +109,8 @@ export class Connection {
 
     /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
     revert(again: boolean): boolean {
+        // Otherwise the changes of others would count as a part of the step.
+        this.binding.showBatch();
         return this.#cells.revert(again);
     }
 
@@ -217,17 +219,27 @@ export class Connection {
         return tr;
     }
 
-    #receive(edits: readonly Edit[]): void {
+    #receive(changes: readonly (readonly Edit[])[]): void {
         const { mirror } = this;
-        this.#cells.receive(edits);
         if (!this.attached || !this.#isCurrent()) {
-            mirror.receive(edits, new Transform(mirror.doc));
+            for (const edits of changes) {
+                this.#cells.receive(edits);
+                mirror.receive(edits, new Transform(mirror.doc));
+            }
             if (this.attached) {
                 this.#dispatch(this.#catchUp());
             }
             return;
         }
-        const { tr, selection } = this.view.state;
+        const { tr } = this.view.state;
+        changes.forEach((edits) => this.#addChange(tr, edits));
+        this.#dispatch(tr);
+    }
+
+    #addChange(tr: Transaction, edits: readonly Edit[]): void {
+        const { mirror } = this;
+        const { selection, doc: before, steps: { length: firstStep } } = tr;
+        this.#cells.receive(edits);
         // Steps do not tell where the text of a changed block has gone, but the edits do.
         const { anchor, head } = selection;
         const isStored = (position: number) => {
@@ -240,14 +252,14 @@ export class Connection {
         mirror.receive(edits, tr);
         if (ends) {
             const [newAnchor, newHead] = [mirror.toEditor(ends[0]!), mirror.toEditor(ends[1]!)];
-            if (newAnchor !== tr.mapping.map(anchor) || newHead !== tr.mapping.map(head)) {
+            const mapping = tr.mapping.slice(firstStep);
+            if (newAnchor !== mapping.map(anchor) || newHead !== mapping.map(head)) {
                 tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
             }
-        } else if (selection instanceof AllSelection && Selection.atStart(tr.before).empty && Selection.atStart(tr.before).eq(Selection.atEnd(tr.before))) {
+        } else if (selection instanceof AllSelection && Selection.atStart(before).empty && Selection.atStart(before).eq(Selection.atEnd(before))) {
             // It has looked like a caret, and the next key would replace what has arrived.
             tr.setSelection(Selection.atStart(tr.doc));
         }
-        this.#dispatch(tr);
     }
 
     #select(offset: number): void {

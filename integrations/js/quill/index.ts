@@ -92,8 +92,8 @@ class Connection implements Collaboration {
         this.#binding = new Binding(options, {
             dom: quill.root,
             policy: this.#registry.policy,
-            changed: (edits) => {
-                this.#missing = this.#missing.compose(new this.#Delta([...edits]));
+            changed: (...changes) => {
+                this.#missing = changes.reduce((missing, edits) => missing.compose(new this.#Delta([...edits])), this.#missing);
                 this.#catchUp();
             },
             selection: () => this.#selection(),
@@ -210,7 +210,7 @@ class Connection implements Collaboration {
         } catch (error) {
             // The editor must not go on showing what the text has refused.
             this.#missing = new this.#Delta();
-            view.load(this.#binding.text.contents());
+            view.load(this.#binding.load());
             section = { head: 0, tail: 0 };
             throw error;
         } finally {

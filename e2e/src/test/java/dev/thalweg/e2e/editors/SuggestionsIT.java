@@ -60,7 +60,7 @@ class SuggestionsIT {
     @ParameterizedTest
     @ValueSource(strings = {
         "suggestions", "suggestions-editing", "suggestions-review", "suggestions-random", "review-random",
-        "suggestions-keys", "extensions", "undone-cells"
+        "suggestions-keys", "extensions", "undone-cells", "catching-up"
     })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
