@@ -29,7 +29,7 @@ export function BoardPage({ user, info, cardId, refresh }: PageProps) {
     useEffect(() => setOpenCard(cardId ?? ""), [cardId, setOpenCard]);
     if (closed) return <main className="narrow"><thalweg-status container={doc} /> <a href="#/">Back to your boards</a></main>;
     return <>
-        <Header {...{ doc, info, readOnly }} />
+        <Header {...{ doc, info }} />
         <DragDropContext onDragEnd={(drop) => readOnly || move(board, drop)}>
             <Droppable droppableId="board" type="column" direction="horizontal">{(list) =>
                 <main className="board" ref={list.innerRef} {...list.droppableProps}>
@@ -61,7 +61,7 @@ function move(board: Board, { type, draggableId, destination }: DropResult) {
     target.moveToIndex(Math.min(gap, target.length), from, source);
 }
 
-function Header({ doc, info, readOnly }: { doc: BoardDocument; info: BoardInfo; readOnly: boolean }) {
+function Header({ doc, info }: { doc: BoardDocument; info: BoardInfo }) {
     const [canUndo, canRedo] = useValue(doc, () => [doc.canUndo && !doc.readOnly, doc.canRedo && !doc.readOnly]);
     const [dialog, setDialog] = useState<"history" | "share">();
     useEffect(() => {

@@ -5,7 +5,7 @@ import { descriptionOf, type BoardDocument } from "./document";
 import { Dialog } from "./parts";
 import { configurations, schema } from "./schema";
 
-/** The element describes all other changes itself. */
+/** Describes the changes of limits, and leaves all others to the element. */
 const describe = ({ part }: StoredChange) => (part === "limits" ? "changed a limit" : undefined);
 
 export function HistoryDialog({ doc, onClose }: { doc: BoardDocument; onClose: () => void }) {
