@@ -62,6 +62,11 @@ class ElementExamplesIT {
             assertThat(page.locator("summary")).hasText("+2");
             page.getByText("Remove a guest").click();
             assertThat(page.locator("summary")).hasText("+1");
+
+            browser.expect("40[45].* at .*/api/demo/token");
+            page.navigate(address + "?element=history");
+            assertThat(page.locator("thalweg-history")).containsText("First draft");
+            assertThat(page.getByText("Without the Java service")).isVisible();
         }
     }
 
