@@ -8,7 +8,8 @@ import dev.thalweg.storage.SummaryNode;
 
 /** Opens the documents of one client, and lets another client create new ones. Each works on its own thread. */
 record CopyingService(ServiceFactory source, JvmPlatform sourceThread, ServiceFactory target, JvmPlatform targetThread)
-        implements ServiceFactory {
+        implements
+            ServiceFactory {
     @Override
     public DocumentService open(String documentId) {
         return source.open(documentId);

@@ -128,7 +128,8 @@ final class MigrationRun {
                     : cause.toString());
             LOG.log(result.isDone() ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
                     "The migration " + migration.name() + " failed for the document " + entry.id()
-                            + (settings.addedTenant() ? " of the tenant " + settings.tenantId() : ""), cause);
+                            + (settings.addedTenant() ? " of the tenant " + settings.tenantId() : ""),
+                    cause);
         } finally {
             visited.increment();
             left.countDown();

@@ -18,7 +18,8 @@ class ProjectionFailuresTest {
     private final ProjectionFailures failures = new ProjectionFailures("search",
             () -> TimeUnit.MILLISECONDS.toNanos(millis.get()),
             (message, failure) -> (failure == null ? summaries : traces).add(message));
-    private final List<Entry> entries = IntStream.range(0, 300).mapToObj(i -> new Entry(DocumentId.own("plan-" + i), 1, 0, 0))
+    private final List<Entry> entries = IntStream.range(0, 300)
+            .mapToObj(i -> new Entry(DocumentId.own("plan-" + i), 1, 0, 0))
             .toList();
 
     /** Polls four times a second while all calls fail, and returns their number. */

@@ -115,7 +115,8 @@ class DemoTabsIT {
                     .hasText(new String[] {"B", "<b>How far?</b>"});
         }
         threadsOf(a).reply(0, "Two metres\n");
-        assertThat(threadsOf(b).threads().first().locator(NAMES_AND_BODIES)).containsText(new String[] {"A", "Two metres"});
+        assertThat(threadsOf(b).threads().first().locator(NAMES_AND_BODIES))
+                .containsText(new String[] {"A", "Two metres"});
         threadsOf(a).button("Resolve").first().click();
         assertThat(b.locator(".thalweg-comment")).hasText("at six");
 

@@ -27,7 +27,8 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
     /** Runs it in Chromium. The bundle of the framework must have been built. */
     static void runInChromium(OrderForms test, String framework) throws IOException {
         try (OrderPage site = new OrderPage("scenario")) {
-            Page page = test.browser.visit(site.address(test, OrderPage.WRITER) + "&framework=" + framework + "#/elements",
+            Page page = test.browser.visit(
+                    site.address(test, OrderPage.WRITER) + "&framework=" + framework + "#/elements",
                     new Browser.NewContextOptions().setViewportSize(320, 640));
             new ElementsScenario(expression -> (String) page.evaluate(expression), page.keyboard()::press).run();
         }
@@ -55,7 +56,8 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
         shows(".thalweg-state", "Not saved yet");
         check();
         keys("Enter", "Enter");
-        yields("bob.comments.threads().map(({ quote, comments }) => quote + comments[0].mentions[0].name)", "may" + BOB);
+        yields("bob.comments.threads().map(({ quote, comments }) => quote + comments[0].mentions[0].name)",
+                "may" + BOB);
 
         activate("Reply");
         type("or ");
@@ -107,7 +109,8 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
     }
 
     private void check() {
-        assertThat(execute("""
+        assertThat(
+                execute("""
                 const { violations } = await window.axe.run(document, { resultTypes: ['violations'], preload: false,
                     runOnly: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa'] });
                 const page = document.documentElement.getBoundingClientRect();
@@ -152,7 +155,8 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
     }
 
     private void shows(String selector, String text) {
-        eventually(() -> assertThat(execute("return document.querySelector('" + selector + "')?.textContent ?? window.errors"))
+        eventually(() -> assertThat(
+                execute("return document.querySelector('" + selector + "')?.textContent ?? window.errors"))
                 .as(selector).contains(text));
     }
 
@@ -161,10 +165,12 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
     }
 
     private static void eventually(Runnable assertion) {
-        await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(assertion::run);
+        await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollDelay(Duration.ZERO)
+                .untilAsserted(assertion::run);
     }
 
     private String execute(String statements) {
-        return evaluate.apply("(async () => { const { ada, bob, errors } = window; " + statements + "\n})().then(String)");
+        return evaluate
+                .apply("(async () => { const { ada, bob, errors } = window; " + statements + "\n})().then(String)");
     }
 }

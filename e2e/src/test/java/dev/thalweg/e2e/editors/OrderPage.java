@@ -21,10 +21,12 @@ final class OrderPage implements AutoCloseable {
         EditorPages.serve(name).close();
         Path root = OrderForms.project.resolve("..");
         path = "editors/target/" + name + ".html";
-        Files.writeString(root.resolve(path), Files.readString(root.resolve("editors/order.html")).replace("PAGE", name));
+        Files.writeString(root.resolve(path),
+                Files.readString(root.resolve("editors/order.html")).replace("PAGE", name));
         String service = OrderForms.service.address().toString();
-        server = StaticServer.of(root, Map.of("Content-Security-Policy", "default-src 'self'; img-src data:; connect-src "
-                + service + " " + service.replace("http", "ws") + "; require-trusted-types-for 'script'"));
+        server = StaticServer.of(root,
+                Map.of("Content-Security-Policy", "default-src 'self'; img-src data:; connect-src "
+                        + service + " " + service.replace("http", "ws") + "; require-trusted-types-for 'script'"));
     }
 
     /** Returns the address at which Ada opens the order of a test. */

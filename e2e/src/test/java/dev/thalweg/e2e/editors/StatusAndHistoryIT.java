@@ -65,7 +65,8 @@ class StatusAndHistoryIT extends OrderForms {
     }
 
     private Object returnedWork() {
-        return page.evaluate("new Promise((resolve) => ada.container.watchReturnedWork((all) => resolve(all.length))())");
+        return page
+                .evaluate("new Promise((resolve) => ada.container.watchReturnedWork((all) => resolve(all.length))())");
     }
 
     @Test
@@ -146,7 +147,8 @@ class StatusAndHistoryIT extends OrderForms {
         type(control(page, "count"), "77");
         asBob("bob.order.lines.removeAt(0)");
         run("ada.container.connect()");
-        assertThat(notice).containsText(new String[] {"Another user deleted what you were editing.bow saw", "Quantity77"});
+        assertThat(notice)
+                .containsText(new String[] {"Another user deleted what you were editing.bow saw", "Quantity77"});
         assertThat(page.locator(".thalweg-returned")).hasCount(0);
         run("$('thalweg-status').remove()");
         assertThat(page.locator(".thalweg-returned")).containsText("77");

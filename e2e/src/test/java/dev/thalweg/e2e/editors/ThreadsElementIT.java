@@ -73,7 +73,8 @@ class ThreadsElementIT {
 
     @BeforeEach
     void visit() {
-        page = browser.visit(pages.address("/threads.html"), new Browser.NewContextOptions().setViewportSize(1000, 800));
+        page = browser.visit(pages.address("/threads.html"),
+                new Browser.NewContextOptions().setViewportSize(1000, 800));
         assertThat(page.locator("thalweg-threads")).hasText("Loading…");
         open(id, Scopes.ALL);
     }
@@ -87,7 +88,8 @@ class ThreadsElementIT {
         Axe.findsNothingSerious(page, "the picker");
         press("ArrowDown", "Enter");
         // The range is held, whatever is typed and selected meanwhile.
-        page.evaluate("() => { for (let i = 0; i < 300; i++) bob.text.insertText(1, 'x '); editor.commands.selectAll(); }");
+        page.evaluate(
+                "() => { for (let i = 0; i < 300; i++) bob.text.insertText(1, 'x '); editor.commands.selectAll(); }");
         page.waitForFunction("me.rangeOf('30 days').from > 600");
         await("highlighted()", "30 days");
         page.keyboard().type("see https://example.com/a.\n");
@@ -168,7 +170,8 @@ class ThreadsElementIT {
         input().pressSequentially("Vague\n");
         await("stored()", "30 days: Long; Title(/title): Vague");
 
-        page.evaluate("() => { messages['de-CH'] = { reply: 'Antwort' }; threads.lang = 'de_CH'; threads.moderator = false; }");
+        page.evaluate(
+                "() => { messages['de-CH'] = { reply: 'Antwort' }; threads.lang = 'de_CH'; threads.moderator = false; }");
         assertThat(cards().nth(1).locator("button")).hasText(new String[] {"Antwort", "Erledigen"});
     }
 
@@ -317,7 +320,8 @@ class ThreadsElementIT {
         page.keyboard().type("@cy");
         assertThat(page.getByRole(AriaRole.OPTION)).containsText("<i>Cy</i>");
         press("Enter");
-        page.waitForFunction("editor.$node('mention')?.attributes.id === 'cy' && editor.$node('mention').attributes.key");
+        page.waitForFunction(
+                "editor.$node('mention')?.attributes.id === 'cy' && editor.$node('mention').attributes.key");
 
         // The answer to an earlier query comes last.
         page.evaluate("""
@@ -372,7 +376,8 @@ class ThreadsElementIT {
 
     private void open(String document, List<String> scopes) {
         page.evaluate("options => start(options)", Map.of("url", service.address(), "id", document,
-                "token", token(document, "ada", "Ada", scopes), "tokenOfBob", token(document, "bob", "Bob", Scopes.ALL)));
+                "token", token(document, "ada", "Ada", scopes), "tokenOfBob",
+                token(document, "bob", "Bob", Scopes.ALL)));
     }
 
     private static String token(String document, String user, String name, List<String> scopes) {

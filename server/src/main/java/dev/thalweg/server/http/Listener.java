@@ -103,7 +103,8 @@ public final class Listener {
         this.sync = settings.localFirst().apply(sync);
         this.clock = clock;
         ResourceLimits limits = settings.limits();
-        Budgets budgets = new Budgets(limits, committer.usage().limits().withSettings(limits), options.tenants().several());
+        Budgets budgets = new Budgets(limits, committer.usage().limits().withSettings(limits),
+                options.tenants().several());
         TokenCheck tokens = new TokenCheck(options.tenants(), clock, settings.monitor()::refused);
         socketContext = new SocketContext(options.limits(), budgets, tokens, documents,
                 stored.storage(), threads, clock, fatal, new AtomicInteger(),

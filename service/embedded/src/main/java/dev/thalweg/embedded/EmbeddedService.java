@@ -350,15 +350,20 @@ public final class EmbeddedService implements AutoCloseable {
         final List<CallObserver> callObservers = new ArrayList<>();
         Function<ServerSettings, ServerSettings> changes = Function.identity();
         private @Nullable Data data;
-        @Nullable ClusterAddress cluster;
+        @Nullable
+        ClusterAddress cluster;
         ClusterTimes clusterTimes = new ClusterTimes(null, null);
         private boolean postgres;
         private @Nullable String tenant;
         String key = "";
-        @Nullable String previousKey;
-        @Nullable String tenantBackend;
-        @Nullable Duration retention;
-        @Nullable Duration collectAfter;
+        @Nullable
+        String previousKey;
+        @Nullable
+        String tenantBackend;
+        @Nullable
+        Duration retention;
+        @Nullable
+        Duration collectAfter;
         BucketSettings bucket = BucketSettings.NONE;
         Duration listenerTime = Duration.ofSeconds(10);
         Duration closeTime = Duration.ofSeconds(30);

@@ -33,7 +33,8 @@ final class ServiceStart {
             throws ServerException {
         ClusterAddress cluster = builder.cluster;
         Libraries.requireVersions(ServiceStart.class.getClassLoader());
-        List<String> keys = builder.previousKey == null ? List.of(builder.key) : List.of(builder.key, builder.previousKey);
+        List<String> keys = builder.previousKey == null ? List.of(builder.key)
+                : List.of(builder.key, builder.previousKey);
         String backend = builder.tenantBackend;
         TenantRegistry registry = new TenantRegistry(tenant, keys);
         Tenants signers = backend == null ? Tenants.withKeys(Map.of(tenant, keys))

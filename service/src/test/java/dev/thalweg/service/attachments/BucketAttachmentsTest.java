@@ -64,7 +64,8 @@ class BucketAttachmentsTest {
         Duration second = Duration.ofSeconds(1);
         try (BucketService app = new BucketService(TestDatabase.create(),
                 builder -> builder.attachments(bucket, second).collectAfter(second).retention(second)
-                        .settings(settings -> settings.withLimits(settings.limits().with(Limit.SUMMARY_IDLE_TIME, 100))))) {
+                        .settings(settings -> settings
+                                .withLimits(settings.limits().with(Limit.SUMMARY_IDLE_TIME, 100))))) {
             bucket.at("open", MemoryBucket.DOWN);
             try (SharedDocument<SharedMap> report = app.open("report", 1, 2)) {
                 report.edit(map -> map.delete("photo1"));

@@ -131,7 +131,8 @@ class BucketOutageTest {
         }
         MemoryBucket wrong = new MemoryBucket();
         for (boolean set : List.of(true, false)) {
-            try (BucketService app = new BucketService(database, builder -> set ? builder.attachments(wrong) : builder)) {
+            try (BucketService app = new BucketService(database,
+                    builder -> set ? builder.attachments(wrong) : builder)) {
                 type(app.open("report"));
                 assertThat(join(app.request(http, "report", FIRST, null)).statusCode()).isEqualTo(503);
                 assertThat(app.service.warnings()).singleElement().asString()

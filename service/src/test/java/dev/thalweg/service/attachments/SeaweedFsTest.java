@@ -62,7 +62,8 @@ class SeaweedFsTest {
         s3.store("app/staging").put("a", photo(2));
         s3.store("apple").put("a", photo(2));
         try (S3Client own = s3.clientOfApplication()) {
-            for (AttachmentStore store : List.of(s3.store("app"), new S3AttachmentStore(own, SeaweedFs.BUCKET, "app/"))) {
+            for (AttachmentStore store : List.of(s3.store("app"),
+                    new S3AttachmentStore(own, SeaweedFs.BUCKET, "app/"))) {
                 store.put("a", photo(1));
                 assertThat(store.copy("a", "b")).isTrue();
                 assertThat(store.copy("missing", "c")).isFalse();

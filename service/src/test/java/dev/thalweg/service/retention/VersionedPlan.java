@@ -60,7 +60,8 @@ final class VersionedPlan implements AutoCloseable {
         return switch (place) {
             case null -> builder.inMemory();
             case Place.Folder(var folder) -> builder.folder(folder);
-            case Place.Database(var database, var bucket) -> builder.postgres(database.url(), database.user(), database.password());
+            case Place.Database(var database, var bucket) ->
+                    builder.postgres(database.url(), database.user(), database.password());
         };
     }
 

@@ -115,7 +115,8 @@ class DocumentTokensTest {
         }
         JsonObject claim = JsonObject.builder().put("id", "17").put("name", "Ada").build();
 
-        assertThat(TestApplication.claims(tokens(new Describing(claim)).issue(user("ada"), null, "plan")).object("user"))
+        assertThat(
+                TestApplication.claims(tokens(new Describing(claim)).issue(user("ada"), null, "plan")).object("user"))
                 .isEqualTo(claim);
         assertThatIllegalStateException()
                 .isThrownBy(() -> tokens(new Describing(JsonObject.EMPTY)).issue(user("ada"), null, "plan"))
@@ -124,8 +125,10 @@ class DocumentTokensTest {
 
     @Test
     void aTokenExpiresWithTheBearerTokenForWhichItWasIssued() throws Exception {
-        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(1090), null, "plan")).number("exp")).isEqualTo(1090);
-        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(9000), null, "plan")).number("exp")).isEqualTo(1600);
+        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(1090), null, "plan")).number("exp"))
+                .isEqualTo(1090);
+        assertThat(TestApplication.claims(tokens(EVERYONE).issue(bearer(9000), null, "plan")).number("exp"))
+                .isEqualTo(1600);
         assertThat(refusal(EVERYONE, bearer(1000), "plan").code()).isEqualTo(401);
     }
 
@@ -143,7 +146,8 @@ class DocumentTokensTest {
     }
 
     private Failure refusal(DocumentAuthorizer authorizer, Authentication user, String documentId) {
-        return catchThrowableOfType(DocumentTokens.Refusal.class, () -> tokens(authorizer).issue(user, null, documentId))
+        return catchThrowableOfType(DocumentTokens.Refusal.class,
+                () -> tokens(authorizer).issue(user, null, documentId))
                 .failure();
     }
 

@@ -226,7 +226,8 @@ class DocumentedRulesTest {
         service.rule(Objects.requireNonNull(rule));
         service.client("bob").open("team", TEAM, team -> team.tree().initialize(new Board(
                 List.of(new Column(null, "Doing", List.of(team.card())),
-                        new Column(null, "Done", List.of(team.card())))))).join();
+                        new Column(null, "Done", List.of(team.card()))))))
+                .join();
     }
 
     private static void approve(Request request) {

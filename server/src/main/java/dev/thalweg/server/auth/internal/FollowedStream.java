@@ -144,7 +144,8 @@ public final class FollowedStream implements AutoCloseable {
             journal.<StreamExtent>ask((open, outcome) -> open.truncate(name, end, outcome));
             // A journal in a folder keeps truncated records in its file until a stream is deleted.
             String scratch = name + "-compaction";
-            journal.<StreamExtent>ask((open, outcome) -> open.append(scratch, Journal.ANY, List.of(new byte[1]), outcome));
+            journal.<StreamExtent>ask(
+                    (open, outcome) -> open.append(scratch, Journal.ANY, List.of(new byte[1]), outcome));
             journal.<StreamExtent>ask((open, outcome) -> open.delete(scratch, outcome));
             return;
         }

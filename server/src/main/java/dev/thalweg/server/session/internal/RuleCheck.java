@@ -81,10 +81,11 @@ public final class RuleCheck implements BatchCheck {
         if (!creating.tryAcquire()) {
             return defer(document, "More than " + MAX_CREATING + " new documents are being checked");
         }
-        FutureTask<@Nullable String> task = new FutureTask<>(() -> rules.of(document.tenantId(), document.documentId()).checkNew(
-                Replicas.TYPES,
-                new Replica.Source(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
-                author));
+        FutureTask<@Nullable String> task = new FutureTask<>(
+                () -> rules.of(document.tenantId(), document.documentId()).checkNew(
+                        Replicas.TYPES,
+                        new Replica.Source(document.documentId(), summary, replicas.maxBytes(), new HashMap<>()),
+                        author));
         replicas.threads().execute(() -> {
             try {
                 task.run();

@@ -132,7 +132,8 @@ public abstract class SqlFeeds implements Feeds {
             return found.get(0);
         }
         long key = list(connection, row -> row.getLong(1),
-                "INSERT INTO feed (tenant, name, consumer) VALUES ('', ?, ?) RETURNING key", name, poll.tenant()).get(0);
+                "INSERT INTO feed (tenant, name, consumer) VALUES ('', ?, ?) RETURNING key", name, poll.tenant())
+                .get(0);
         update(connection, "INSERT INTO feed_entry (feed, id, mark, since) SELECT ?, tenant || '/' || id, 1, 0"
                 + " FROM document WHERE tenant <> ? AND tenant NOT LIKE '%/%'" + awaitingDeletions(), key,
                 poll.tenant());

@@ -20,7 +20,8 @@ import java.util.List;
  * average size, and would scan all objects of an old one for each batch.
  */
 record PostgresBatches(PostgresReaders readers, PostgresAttachments attachments, DocumentKey document)
-        implements ObjectBatches.Queries {
+        implements
+            ObjectBatches.Queries {
     private static final int MAX_BYTES = 4 * 1024 * 1024;
     private static final String OWNER = "owner AS (SELECT key FROM document WHERE tenant = ? AND id = ?)";
     private static final String WANTED = " FROM unnest(?::text[]) WITH ORDINALITY AS wanted (id, place) LEFT JOIN "

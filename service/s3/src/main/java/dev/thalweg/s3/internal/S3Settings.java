@@ -17,7 +17,8 @@ import software.amazon.awssdk.services.s3.S3ClientBuilder;
 public record S3Settings(String endpoint, String region, String accessKey, String secretKey) {
     /** @throws IllegalArgumentException if a value is invalid */
     public S3Settings {
-        if (!endpoint.isEmpty() && !endpoint.matches("https?://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./-]*)?")) {
+        if (!endpoint.isEmpty()
+                && !endpoint.matches("https?://([a-zA-Z0-9.-]+|\\[[0-9a-fA-F:]+])(:\\d{1,5})?(/[\\w./-]*)?")) {
             throw new IllegalArgumentException("the endpoint must be a URL such as https://s3.example.org, was '"
                     + endpoint.replaceFirst("[^/]*:[^/].*@", "…@") + "'");
         }

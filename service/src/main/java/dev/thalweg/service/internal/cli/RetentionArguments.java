@@ -48,7 +48,8 @@ final class RetentionArguments {
         if (deletionDelay != null && deletionDelay.endsWith("M")) {
             throw new IllegalArgumentException("--s3-deletion-delay has no unit for months; use days, such as 90d");
         }
-        return Objects.requireNonNullElse(parse("--s3-deletion-delay", deletionDelay, ""), BucketSettings.DEFAULT_DELAY);
+        return Objects.requireNonNullElse(parse("--s3-deletion-delay", deletionDelay, ""),
+                BucketSettings.DEFAULT_DELAY);
     }
 
     private static @Nullable Duration parse(String option, @Nullable String value, String off) {

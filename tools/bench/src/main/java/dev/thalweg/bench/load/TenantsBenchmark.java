@@ -107,7 +107,8 @@ public final class TenantsBenchmark implements Callable<Integer> {
         Thread.sleep(SETTLING);
         statistics.execute("SELECT pg_stat_statements_reset()");
         Thread.sleep(Duration.ofSeconds(IDLE_SECONDS));
-        try (ResultSet row = statistics.executeQuery("SELECT sum(calls), sum(total_exec_time) FROM pg_stat_statements")) {
+        try (ResultSet row = statistics
+                .executeQuery("SELECT sum(calls), sum(total_exec_time) FROM pg_stat_statements")) {
             row.next();
             return String.format(Locale.ROOT, "| %,d | %d | %.0f | %.1f | %.0f |%n", tenants,
                     ManagementFactory.getThreadMXBean().getThreadCount(), row.getDouble(1) / IDLE_SECONDS,
