@@ -8,6 +8,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs {@link ElementsScenario}. {@link FormsIT} runs it in Vue and Angular, whose projects it builds. */
+@Tag("interop")
 class ElementsIT extends OrderForms {
     @Test
     void workInPlainHtml() throws IOException {

@@ -17,9 +17,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The elements {@code thalweg-status}, {@code thalweg-people} and {@code thalweg-history}. */
+@Tag("interop")
 class StatusAndHistoryIT extends OrderForms {
     private static final String STORE = "&store=ada";
     private static OrderPage site;
