@@ -82,6 +82,6 @@ class LocalModuleIT {
         JsonObject description = JsonCasts.object(
                 JsonValue.parse(Files.readString(MODULE.resolveSibling("package.json"))), "package.json");
         assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js",
-                "./peers/index.js", "./testing/index.js");
+                "./elements/index.js", "./elements/elements.css", "./peers/index.js", "./testing/index.js");
     }
 }
