@@ -203,9 +203,9 @@ public final class Tenant {
     }
 
     /**
-     * Disconnects its users, closes its clients, and deletes it permanently with all its documents. Projections are told
-     * of each one. Returns when that is done, which takes at least a second. If the call fails or the process ends after
-     * the deletion has begun, the service completes it in the background. Further calls wait for that.
+     * Disconnects its users, closes its clients, and deletes it permanently with all its documents. Projections are
+     * notified of each one. Returns when that is done, which takes at least a second. If the call fails or the process
+     * ends after the deletion has begun, the service completes it in the background. Further calls wait for that.
      *
      * @throws IllegalStateException for the tenant of the builder, which always exists
      */

@@ -50,7 +50,7 @@ final class TenantFeeds implements AllTenants {
 
     /**
      * Removes the feeds of a tenant whose documents have been deleted, when the running projections have seen that. One
-     * that fails must not prevent the deletion, so the wait is limited. Such a projection is told later.
+     * that fails must not prevent the deletion, so the wait is limited. Such a projection is notified later.
      */
     void remove(String tenant) throws StoreException, InterruptedException {
         long end = System.nanoTime() + DELETION_WAIT.toNanos();
