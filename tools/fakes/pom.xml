@@ -11,7 +11,7 @@
 
   <artifactId>thalweg-fakes</artifactId>
   <name>Thalweg: fakes</name>
-  <description>Test doubles that the tests of all modules share.</description>
+  <description>Test doubles and helpers that the tests of all modules share.</description>
 
   <properties>
     <maven.deploy.skip>true</maven.deploy.skip>
@@ -26,6 +26,12 @@
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- For the exception that skips a test. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
       <scope>provided</scope>
     </dependency>
   </dependencies>

@@ -2,6 +2,7 @@ package dev.thalweg.service;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;

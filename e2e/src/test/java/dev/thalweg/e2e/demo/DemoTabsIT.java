@@ -153,7 +153,6 @@ class DemoTabsIT {
 
     @Test
     void aReviewInLibreOfficeMergesWithWhatWasTypedMeanwhile(@TempDir Path folder) throws Exception {
-        assumeTrue(LibreOffice.isInstalled(), "needs libreoffice-writer and python3-uno");
         use(browser.visit(browser.server().address("/?latency=0&tab=document"),
                 new NewContextOptions().setViewportSize(1280, 900)));
         threadsOf(a).suggestions().waitFor();

@@ -2,6 +2,7 @@ package dev.thalweg.e2e.demo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.fakes.InstalledProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,13 +65,8 @@ final class LibreOffice implements AutoCloseable {
     /** @param edits statements in Python, which can use {@code document}, {@code find} and {@code comment} */
     LibreOffice(Path file, String name, String edits) throws IOException {
         log = file.resolveSibling("libreoffice.log");
-        process = new ProcessBuilder("/usr/bin/python3", "-c", SCRIPT, file.toString(), name, edits)
-                .redirectErrorStream(true).redirectOutput(log.toFile()).start();
-    }
-
-    static boolean isInstalled() {
-        return Files.exists(Path.of("/usr/bin/lowriter"))
-                && Files.exists(Path.of("/usr/lib/python3/dist-packages/uno.py"));
+        process = new ProcessBuilder(InstalledProgram.pythonForLibreOffice(), "-c", SCRIPT, file.toString(), name,
+                edits).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
     void awaitSaved() throws InterruptedException, IOException {

@@ -3,6 +3,7 @@ package dev.thalweg.e2e.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.e2e.support.DocumentedProgram;
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.File;
 import java.io.IOException;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -59,9 +59,7 @@ class KotlinIT {
 
     @Test
     void dataClassesAreTreeAndValueTypes() throws IOException {
-        Path compiler = Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(each -> Path.of(each, "kotlinc"))
-                .filter(Files::isExecutable).findFirst()
-                .orElseGet(() -> Assumptions.abort("this test needs kotlinc 2 or newer on the PATH"));
+        Path compiler = Path.of(InstalledProgram.findOptional("kotlinc"));
         DocumentedProgram guide = DocumentedProgram.in("kotlin").getFirst();
         Files.writeString(folder.resolve("Guide.kt"), guide.text());
         Files.writeString(folder.resolve("Details.kt"), DETAILS);

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
@@ -18,7 +18,6 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
-import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -34,7 +33,6 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
@@ -44,7 +42,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -131,7 +128,7 @@ class SpringInstancesIT {
 
     @Test
     void clientsContinueWhenEitherInstanceFails(@TempDir Path folder) throws Exception {
-        String nginx = nginx();
+        String nginx = InstalledProgram.find("nginx");
         postgres = closing(EmbeddedPostgres.builder().setPort(ChildProcess.freePort()).setPGStartupWait(LIMIT).start());
         // The service has a table of this name, too.
         query("CREATE SCHEMA app; CREATE TABLE app.document (id text PRIMARY KEY, items text)");
@@ -273,13 +270,6 @@ class SpringInstancesIT {
             ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
             return rows != null && rows.next() ? rows.getString(1) : "";
         }
-    }
-
-    private static String nginx() {
-        Optional<Path> found = Stream.of((System.getenv("PATH") + File.pathSeparator + "/usr/sbin")
-                .split(File.pathSeparator)).map(each -> Path.of(each, "nginx")).filter(Files::isExecutable).findFirst();
-        assumeTrue(found.isPresent() || System.getenv("REQUIRE_PROGRAMS") != null, "nginx is not installed");
-        return found.orElseThrow().toString();
     }
 
     /* Starts nginx with the configuration of the manual, and returns its port. */

@@ -1,20 +1,17 @@
 package dev.thalweg.e2e.support;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
-import java.io.File;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -37,10 +34,8 @@ public final class WebDriver implements AutoCloseable {
 
     /** Starts {@code geckodriver} or {@code WebKitWebDriver}, or skips the test if that is not installed. */
     public static WebDriver start(String program) throws Exception {
-        for (String needed : List.of("xvfb-run", program)) {
-            assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                    .anyMatch(folder -> Files.isExecutable(Path.of(folder, needed))), needed + " is not installed");
-        }
+        InstalledProgram.findOptional("xvfb-run");
+        InstalledProgram.findOptional(program);
         int port = ChildProcess.freePort();
         return new WebDriver(ProcessCommand.of("xvfb-run", "-a", program, "--port=" + port).start(), port);
     }

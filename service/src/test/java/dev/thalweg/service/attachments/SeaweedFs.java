@@ -1,14 +1,13 @@
 package dev.thalweg.service.attachments;
 
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.s3.S3AttachmentStore;
 import dev.thalweg.s3.internal.S3Settings;
 import dev.thalweg.server.storage.AttachmentStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -17,7 +16,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
 import software.amazon.awssdk.regions.Region;
@@ -34,8 +32,7 @@ final class SeaweedFs implements AutoCloseable {
     private final String endpoint;
 
     SeaweedFs(Path folder) throws IOException {
-        assumeTrue(Stream.of(System.getenv("PATH").split(File.pathSeparator))
-                .anyMatch(each -> Files.isExecutable(Path.of(each, "weed"))), "weed of SeaweedFS is not installed");
+        InstalledProgram.findOptional("weed");
         System.setProperty("aws.disableEc2Metadata", "true");
         Path keys = Files.writeString(folder.resolve("keys.json"), """
                 {"identities": [{"name": "test", "credentials": [{"accessKey": "test", "secretKey": "%s"}],

@@ -5,7 +5,7 @@ import static dev.thalweg.service.postgres.TestDatabase.query;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.service.InstalledProgram;
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.net.URI;

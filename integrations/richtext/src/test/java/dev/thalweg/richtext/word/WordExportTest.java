@@ -4,9 +4,9 @@ import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.run;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.thalweg.dds.Handle;
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
@@ -95,7 +95,7 @@ class WordExportTest extends WordFixture {
     @Test
     @Tag("interop")
     void pandocReadsTheSameWords(@TempDir Path folder) throws IOException {
-        assumeTrue(Files.exists(Path.of("/usr/bin/pandoc")), "needs pandoc");
+        InstalledProgram.find("pandoc");
         write(BEFORE);
         suggest(AFTER);
         Path file = Files.write(folder.resolve("lease.docx"), export());

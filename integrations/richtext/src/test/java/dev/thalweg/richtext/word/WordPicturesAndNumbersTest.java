@@ -3,8 +3,8 @@ package dev.thalweg.richtext.word;
 import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.tracked;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
 import java.awt.image.BufferedImage;
@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import javax.imageio.ImageIO;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -176,8 +177,9 @@ class WordPicturesAndNumbersTest extends WordFixture {
     }
 
     @Test
+    @Tag("interop")
     void aFileThatLibreOfficeHasOnlySavedReportsNothing(@TempDir Path folder) throws Exception {
-        assumeTrue(Files.exists(Path.of("/usr/bin/lowriter")), "needs libreoffice-writer");
+        InstalledProgram.find("lowriter");
         String html = """
                 <p>Roof</p><img src="%1$s" alt="photo"><img src="%2$s" alt="upright">
                 <p>See <img src="%3$s" alt=" two\n lines " title="Plan" width="77"> <img src="%4$s" alt="gif">
