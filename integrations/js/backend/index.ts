@@ -1,5 +1,6 @@
 // Connects pages to the routes of their backend, such as those of the Spring Boot starter.
 
+import { setMultiTenant } from "../internal/hooks.js";
 import type { TokenProvider } from "../thalweg.js";
 
 export interface BackendRequestOptions {
@@ -87,8 +88,7 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
         if (!known) throw new BackendError(`${error.message}; to start offline, pass the option tenant`, error.status, true);
         service = known;
     }
-    // For forms/kept.ts.
-    if (service.multiTenant) Reflect.set(globalThis, Symbol.for("thalweg.multiTenant"), true);
+    if (service.multiTenant) setMultiTenant();
     return { url: new URL(service.url, url).href, tenant: service.tenant, tokenProvider: backendTokens(base, options) };
 }
 

@@ -1,6 +1,7 @@
 // Threads of comments on a SharedString, or on fields and rows. The editors and React have subpaths of their own, because they are optional.
 
 import { randomId } from "../internal/hash.js";
+import { hideFromEditors } from "../internal/hooks.js";
 import { keepRaw } from "../internal/proxies.js";
 import type { SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
@@ -102,8 +103,8 @@ function open(options: CommentsOptions): Anchors | Targets {
     }
     const { store, texts } = documents.get(map) ?? { store: new Store(map), texts: new Map<string, Anchors | Targets>() };
     const anchors = texts.get(text?.handle.url ?? TARGETS) ?? (text ? new Anchors(container, part, store, text) : new Targets(container, part, store));
-    // Others have been notified of a comment, so the keys of an editor must not take it back. Only maps with undoAll have this method.
-    (Reflect.get(map, Symbol.for("thalweg.hideFromEditors")) as (() => void) | undefined)?.();
+    // Others have been notified of a comment, so the keys of an editor must not take it back.
+    hideFromEditors(map);
     documents.set(map, { store, texts: texts.set(anchors.url, anchors) });
     return anchors;
 }

@@ -1,11 +1,10 @@
 // The nodes of a tree that have identifiers.
 
+import { isTreeNode, placeOf, type Placed } from "../internal/hooks.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { SharedTree, TreeNode } from "../thalweg-tree.js";
 import { invalid } from "./shared.js";
-
-const PLACE = Symbol.for("thalweg.place");
 
 interface Schema {
     readonly kind: string;
@@ -14,18 +13,17 @@ interface Schema {
     readonly info?: Record<string, { readonly kind?: string; readonly key?: string } | undefined>;
 }
 
-export interface Node {
-    [PLACE](): { readonly parent?: Node; readonly key?: string | number; readonly tree?: string };
+export interface Node extends Placed<Node> {
     [field: string]: unknown;
 }
 
-export const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && PLACE in value;
+export const isNode = (value: unknown): value is Node => isTreeNode(value);
 /** Returns the id of the tree of a node, unless that is new. */
-export const treeOf = (node: Node): string | undefined => node[PLACE]().tree;
+export const treeOf = (node: Node): string | undefined => placeOf(node).tree;
 
 /* A field can have the name "constructor". */
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
-const topOf = (node: Node): Node => (node[PLACE]().parent ? topOf(node[PLACE]().parent!) : node);
+const topOf = (node: Node): Node => (placeOf(node).parent ? topOf(placeOf(node).parent!) : node);
 
 function storedKey(node: Node, name: string): string {
     const { kind, info } = schemaOf(node);
@@ -74,7 +72,7 @@ export class Rows {
         const places = [];
         for (let at = owner; ;) {
             const [id] = this.#identifiers(at);
-            const { parent, key } = at[PLACE]();
+            const { parent, key } = placeOf(at);
             const root = this.#root;
             if (id !== undefined || !parent && isNode(root) && schemaOf(root).identifier === schemaOf(at).identifier) {
                 places.push({ node: id ?? "", field: keys.join(".") });

@@ -1,14 +1,10 @@
 // Keeps values that are not in the document on the device, so that they outlast their page.
 
 import { randomId } from "../internal/hash.js";
+import { isMultiTenant, storagePrefixOf, tenantOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
 import type { Container } from "../thalweg.js";
 
-/* A container with a store has the beginning of its keys in the local storage under this name. */
-const PREFIX = Symbol.for("thalweg.typed");
-const TENANT = Symbol.for("thalweg.tenant");
-/* `backendOptions` sets this global if the user can switch between tenants. */
-const MULTI_TENANT = Symbol.for("thalweg.multiTenant");
 /* The reason with which `clearStore` closes containers. */
 const CLEARED = "the store was cleared";
 /* A page that has just ended may still have its lock. */
@@ -41,7 +37,7 @@ function parse(record: string | null): Kept[] {
 
 const tabPrefix = (...names: unknown[]) => `thalweg/typed/${JSON.stringify(names)}/`;
 
-export const hasStore = (container: Container): boolean => typeof Reflect.get(container, PREFIX) === "string";
+export const hasStore = (container: Container): boolean => storagePrefixOf(container) !== undefined;
 
 /** The record of one container. Without a store, it lasts as long as the tab, and belongs to the user and the tenant of the token. */
 export class KeptValues {
@@ -74,15 +70,14 @@ export class KeptValues {
         const differ = (read: (each: KeptValues) => unknown) => new Set([read(this), read(other)].filter(Boolean)).size > 1;
         const isUnknown = !hasStore(this.container) && this.#user() === undefined && other.#user() !== undefined;
         return isUnknown || differ((each) => each.#user())
-            || [PREFIX, TENANT].some((name) => differ(({ container }) => Reflect.get(container, name)));
+            || [storagePrefixOf, tenantOf].some((read) => differ(({ container }) => read(container)));
     }
 
     #use<T>(action: (storage: Storage, prefix: string) => T): T | undefined {
         const { container } = this;
         const stored = hasStore(container);
         const user = this.#user();
-        this.#prefix ??= stored ? Reflect.get(container, PREFIX) as string
-            : user && tabPrefix(user, container.id, Reflect.get(container, TENANT));
+        this.#prefix ??= stored ? storagePrefixOf(container) : user && tabPrefix(user, container.id, tenantOf(container));
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
             return storage && this.#prefix ? action(storage, this.#prefix) : undefined;
@@ -136,7 +131,7 @@ export class KeptValues {
         return this.#use((storage, prefix) => {
             // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
             const earlier = tabPrefix(this.#user(), this.container.id);
-            const isOther = (key: string) => key.startsWith(earlier) && !(MULTI_TENANT in globalThis)
+            const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant()
                 || key.startsWith(prefix) && key !== prefix + this.#id;
             for (const key of Object.keys(storage).filter(isOther)) {
                 const take = () => {

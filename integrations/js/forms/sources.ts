@@ -1,5 +1,6 @@
 // Finds the value for the name of a control, in a tree or a map.
 
+import { isTreeNode, placeOf, setCreates, type Placed } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
@@ -8,8 +9,6 @@ import type { SharedString } from "../thalweg-string.js";
 import { watchKey } from "./keys.js";
 import type { Format, FormOptions, FormValue } from "./options.js";
 
-const PLACE = Symbol.for("thalweg.place");
-const CREATES = Symbol.for("thalweg.creates");
 const LEAF = "com.fluidframework.leaf.";
 
 interface Schema {
@@ -21,10 +20,7 @@ interface Schema {
     readonly formats?: Record<string, Format>;
 }
 
-interface Node {
-    [PLACE](): { readonly parent?: Node; readonly key?: string | number; readonly tree?: string };
-    /** Sets whether the content of the next new node goes to the one that another user has created concurrently. */
-    [CREATES](next?: true): void;
+interface Node extends Placed<Node> {
     [field: string]: unknown;
 }
 
@@ -81,7 +77,7 @@ export interface Source {
 /** Below a missing object whose type is unknown. */
 const UNREACHABLE: Slot = { fixed: true, get: () => undefined, set() {} };
 
-export const isNode = (value: unknown): value is Node => typeof value === "object" && value !== null && PLACE in value;
+export const isNode = (value: unknown): value is Node => isTreeNode(value);
 /* A field can have the name "constructor". */
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
 const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) => (members && Object.hasOwn(members, name) ? members[name] : undefined);
@@ -136,11 +132,11 @@ function addElements(node: unknown, content: unknown): void {
 
 /** Sets a missing object or array. If another user does so concurrently, it gets the fields and the elements of both. */
 function create(node: Node, key: string, content: unknown): void {
-    node[CREATES](true);
+    setCreates(node, true);
     try {
         node[key] = withoutElements(content);
     } finally {
-        node[CREATES]();
+        setCreates(node);
     }
     addElements(node[key], content);
 }
@@ -234,7 +230,7 @@ export function identifierOf(node: Node): string | undefined {
 }
 
 function pathOf(node: Node, stable: boolean): string[] {
-    const { parent, key } = node[PLACE]();
+    const { parent, key } = placeOf(node);
     if (!parent) {
         return [];
     }
@@ -243,7 +239,7 @@ function pathOf(node: Node, stable: boolean): string[] {
 }
 
 function topOf(node: Node): Node {
-    const { parent } = node[PLACE]();
+    const { parent } = placeOf(node);
     return parent ? topOf(parent) : node;
 }
 
@@ -259,7 +255,7 @@ export function valueSource(value: FormValue, formats: FormOptions["formats"]): 
             ...common,
             fingerprint: () => (pathOf(given, true).some((key) => /^\d+$/.test(key)) ? Object.values(given).filter((each) => !isNode(each)) : undefined),
             removed: () => topOf(given) !== root,
-            structure: given[PLACE]().tree ?? "",
+            structure: placeOf(given).tree ?? "",
             slot: (name) => nodeSlot(given, name, member(formats, name)),
             path: (stable) => pathOf(given, stable),
             watch: (name, listener) => watchField(given, name, listener),

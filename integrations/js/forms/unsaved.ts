@@ -1,14 +1,12 @@
 // Looks after the values that a user has entered and that the document lacks, also when the page is hidden or ends.
 
+import { markEdited } from "../internal/hooks.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container } from "../thalweg.js";
 import type { Field, Interrupted } from "./field.js";
 import { hasStore, KeptValues, type Kept } from "./kept.js";
 import { UNFINISHED } from "./problems.js";
-
-/* The function by which a draft keeps the store of its client from being cleared. */
-const EDITED = Symbol.for("thalweg.stores");
 
 export const isDraft = (container: Container): boolean => "merge" in container;
 
@@ -167,7 +165,7 @@ export class Unsaved {
     #publish(): void {
         const unsaved = this.#typed.size + this.#waiting.size > 0 || [...interrupted.values()].some(({ owner }) => owner === this);
         if (unsaved && isDraft(this.container)) {
-            (Reflect.get(this.container, EDITED) as (() => void) | undefined)?.();
+            markEdited(this.container);
         }
         typedValuesOf(this.container).set(unsaved, this.#list);
     }

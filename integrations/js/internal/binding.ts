@@ -9,6 +9,7 @@ import { guardDrop } from "./drops.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
 import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
+import { textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } from "./suggested.js";
 
@@ -533,7 +534,7 @@ export function initializeText(text: { collaborative(): CollaborativeText }, con
     if (target.readOnly || target.length > 0 || contents.length === 0) {
         return false;
     }
-    const Replica = Reflect.get(text, Symbol.for("thalweg.class")) as typeof TextDocument | undefined;
+    const Replica = textClassOf(text);
     if (!Replica) {
         // No undo manager records this origin, not even one of the whole document.
         target.apply(contents, { origin: {} });

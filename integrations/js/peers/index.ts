@@ -1,5 +1,6 @@
 // Local-first documents that browsers synchronize with each other over WebRTC. The service only introduces them.
 
+import { setTextClass } from "../internal/hooks.js";
 import { DocumentFunctions, Peers, TextDocument } from "../local-peers.js";
 import type * as local from "../thalweg-local.js";
 import { dataChannels } from "./webrtc.js";
@@ -9,9 +10,9 @@ export {
     TextDocument, TextUndo,
 } from "../local-peers.js";
 
+setTextClass(TextDocument);
 // This program has its own class of texts; JsDocumentFunctions.java explains why these are not among its methods.
 Object.assign(TextDocument.prototype, {
-    [Symbol.for("thalweg.class")]: TextDocument,
     insert(this: TextDocument, position: number, text: string) {
         return DocumentFunctions.textInsert(this, position, text);
     },

@@ -1,6 +1,8 @@
 // Recognizes refusals for a tenant's quota. The nacks of Fluid's protocol have no code for them, so the service keeps these
 // words in its messages: see docs/quotas.md.
 
+import { discardUploads, uploadRefusalsOf } from "../internal/hooks.js";
+
 /** The quota `tenant-bytes` or `tenant-documents`, or a limit of sockets. */
 export type QuotaName = "storage" | "documents" | "connections";
 
@@ -13,10 +15,6 @@ export interface FullQuota {
     readonly discardUploads?: () => void;
 }
 
-/* Under this name, a container has a function that returns why an upload waits in the store, and why the last one failed. */
-const UPLOAD_REFUSALS = Symbol.for("thalweg.uploadRefusals");
-const DISCARD_UPLOADS = Symbol.for("thalweg.discardUploads");
-
 /** Discards the waiting uploads of a document, which has no event for that. */
 class WaitingUploads {
     readonly #listeners = new Set<() => void>();
@@ -24,7 +22,7 @@ class WaitingUploads {
     constructor(private readonly document: object) {}
 
     readonly discard = (): void => {
-        (Reflect.get(this.document, DISCARD_UPLOADS) as () => void)();
+        discardUploads(this.document);
         this.#listeners.forEach((listener) => listener());
     };
 
@@ -54,7 +52,7 @@ export function fullQuota(error: unknown): QuotaName | undefined {
 
 /** @param reasons why the edits or the connection of the document wait */
 export function fullQuotaOf(document: object, ...reasons: (string | undefined)[]): FullQuota | undefined {
-    const [stored, failed] = (Reflect.get(document, UPLOAD_REFUSALS) as (() => string[]) | undefined)?.() ?? [];
+    const [stored, failed] = uploadRefusalsOf(document);
     const awaited = [...reasons, stored].map((reason) => quotaIn(reason)).find(Boolean);
     const quota = awaited ?? quotaIn(failed);
     return quota && { quota, waiting: awaited !== undefined, ...quotaIn(stored) && { discardUploads: waitingUploadsOf(document).discard } };

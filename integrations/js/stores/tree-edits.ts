@@ -1,6 +1,7 @@
 // Finds the nodes that operations of a tree have written. The positions in an operation are those of the moment when it was made,
 // so a node counts only if it also has the written content.
 
+import { isTreeNode } from "../internal/hooks.js";
 import type { SharedTree, TreeNode } from "../thalweg-tree.js";
 
 /* Fluid's encoding of changes, as far as it is read here. */
@@ -64,10 +65,9 @@ interface Place {
     readonly owner: TreeNode | undefined;
 }
 
-const PLACE = Symbol.for("thalweg.place");
 const LEAF = "com.fluidframework.leaf.";
 
-export const isNode = (value: unknown): value is TreeNode => typeof value === "object" && value !== null && PLACE in value;
+export const isNode = (value: unknown): value is TreeNode => isTreeNode(value);
 /* A field can have the name "constructor". */
 const schemaOf = (node: TreeNode) => (Object.getPrototypeOf(node) as { constructor: { kind: string; identifier: string } }).constructor;
 

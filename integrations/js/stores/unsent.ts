@@ -1,5 +1,6 @@
 // Lists and sends the work in a store of a browser. docs/specifications/storage.md has the names that are read here.
 
+import { storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, ThalwegClient } from "../thalweg.js";
 
@@ -20,8 +21,6 @@ export interface UnsentOptions {
     /** By default, the store of the client. */
     readonly store?: string | undefined;
 }
-
-type Internals = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>];
 
 const PATIENCE_MILLIS = 30_000;
 const CONCURRENT_DOCUMENTS = 4;
@@ -59,14 +58,14 @@ class UnsentWork {
     readonly #client: ThalwegClient;
     readonly #options: ClientOptions & { readonly store: string };
     readonly #tenant: string;
-    readonly #listStreams: Internals[2];
+    readonly #listStreams: ClientStores[2];
 
     constructor(client: ThalwegClient, given: string | undefined) {
-        const internals = Reflect.get(client, Symbol.for("thalweg.stores")) as (() => Internals) | undefined;
-        if (!internals || typeof indexedDB === "undefined") {
+        const stores = storesOf(client);
+        if (!stores || typeof indexedDB === "undefined") {
             throw new TypeError("only the stores of browsers can be listed, with a client of a service");
         }
-        const [options, tenant, listStreams] = internals();
+        const [options, tenant, listStreams] = stores;
         const store = given ?? options.store;
         if (typeof store !== "string") {
             throw new TypeError(`store must be a string unless the client has one, was ${String(store)}`);

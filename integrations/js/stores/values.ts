@@ -1,3 +1,4 @@
+import { nodeEventsOf } from "../internal/hooks.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
 import { all, storeOf, type Store, type Unsubscribe } from "./store.js";
 
@@ -8,11 +9,8 @@ interface Emits {
 /** A tree node, a data structure, a typed view, a document, a local-first text, or another object of Thalweg with events. */
 export type ValueSource = TreeNode | Emits | { readonly structure: Emits } | { collaborative(): Emits };
 
-const NODE_EVENTS = Symbol.for("thalweg.on");
-
 /** The members by which the kinds of sources are recognized. */
 interface Members {
-    [NODE_EVENTS]?(event: string, listener: () => void): Unsubscribe;
     on?(event: string, listener: () => void): Unsubscribe;
     onReadOnlyChanged?(listener: () => void): Unsubscribe;
     collaborative?(): Members;
@@ -23,8 +21,9 @@ interface Members {
 export function watch(source: ValueSource, listener: () => void, nodeEvent = "treeChanged"): Unsubscribe {
     const members = source as Members | undefined;
     // Nodes come first, because their fields can have any name.
-    if (members?.[NODE_EVENTS]) {
-        return members[NODE_EVENTS](nodeEvent, listener);
+    const onNode = nodeEventsOf(members);
+    if (onNode) {
+        return onNode(nodeEvent, listener);
     }
     const emitter = members?.on ? members : members?.structure ?? members?.collaborative?.();
     if (!emitter?.on) {

@@ -1,5 +1,6 @@
 // Helpers for the tests of applications. No other module of the package exports them.
 
+import { setInMemoryService } from "../internal/hooks.js";
 import { Testing } from "../local.js";
 import { startService } from "../memory.js";
 import type { SigningKey } from "../thalweg-local.js";
@@ -7,7 +8,7 @@ import type { SigningKey } from "../thalweg-local.js";
 declare const process: { readonly env: { readonly NODE_ENV?: string } } | undefined;
 
 // ThalwegClient.inMemory() otherwise loads the service from a file, which bundlers leave out.
-Object.assign(globalThis, { [Symbol.for("thalweg.inMemory")]: { startService } });
+setInMemoryService({ startService });
 
 /**
  * Returns a key for signed documents that depends only on a name, and uses FNV-1a instead of SHA-256 and Ed25519.

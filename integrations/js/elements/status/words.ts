@@ -1,5 +1,6 @@
 // Finds what a user has entered in edits that the document lacks.
 
+import { placeOf } from "../../internal/hooks.js";
 import { affectedBy } from "../../stores/returned.js";
 import type { Container, UnsentEdit } from "../../thalweg.js";
 import { bodyOf, isHandle, isResolution, memberOf, titleOf } from "../values.js";
@@ -18,7 +19,7 @@ export interface Words {
 const found = new WeakMap<Work, readonly Words[]>();
 
 /* The root of a tree is no row whose title would tell where the work was. */
-const isInside = (node: object) => memberOf((Reflect.get(node, Symbol.for("thalweg.place")) as () => unknown).call(node), "parent") !== undefined;
+const isInside = (node: object) => placeOf(node).parent !== undefined;
 const valueOf = ({ operation }: UnsentEdit) => memberOf(memberOf(operation, "value"), "value");
 
 /* The content of a new string is in no operation. */

@@ -2,6 +2,7 @@
 
 import type { Comments, Target, TextRange, ThreadTarget } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
+import { tenantOf } from "../../internal/hooks.js";
 import type { Container } from "../../thalweg.js";
 import { shortened } from "./wording.js";
 
@@ -24,7 +25,7 @@ export const containerOf = (comments: Comments): Container => internalsOf.get(co
 export function identityOf(comments: Comments): string {
     const { anchors, user } = internalsOf.get(comments)!;
     const container = containerOf(comments);
-    return JSON.stringify([Reflect.get(container, Symbol.for("thalweg.tenant")), container.id, user()?.id, anchors.part, anchors.url]);
+    return JSON.stringify([tenantOf(container), container.id, user()?.id, anchors.part, anchors.url]);
 }
 
 /** Holds the words of a range through later edits. Returns undefined if it has none. */

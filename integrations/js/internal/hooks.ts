@@ -1,0 +1,79 @@
+// The members by which the programs of this package and its subpaths communicate. They are not API, but a page can combine
+// files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
+
+import type { TextDocument } from "../thalweg-local.js";
+import type { ClientOptions } from "../thalweg.js";
+
+const PLACE = Symbol.for("thalweg.place");
+
+/* Returns a member of an object. A function is bound to the object. */
+function hookOf<T>(owner: object | undefined, key: string): T | undefined {
+    const member = (owner as Record<symbol, unknown> | undefined)?.[Symbol.for(key)];
+    return (typeof member === "function" ? member.bind(owner) : member) as T | undefined;
+}
+
+// Nodes of trees: TreeClasses.
+
+/** Where a node is. */
+export interface Place<Node> {
+    readonly parent?: Node;
+    readonly key?: string | number;
+    /** The id of its tree, unless the node is new. */
+    readonly tree?: string;
+}
+
+export interface Placed<Node> {
+    [PLACE](): Place<Node>;
+}
+
+export const isTreeNode = (value: unknown): boolean => typeof value === "object" && value !== null && PLACE in value;
+
+export const placeOf = <Node extends object>(node: Node): Place<Node> => (node as Placed<Node>)[PLACE]();
+
+/** Returns the function that adds a listener to a node, or undefined for another object. */
+export const nodeEventsOf = (source: object | undefined) => hookOf<(event: string, listener: () => void) => () => void>(source, "thalweg.on");
+
+/** Sets whether the content of the next new node below this one goes to the node that another user has created concurrently. */
+export const setCreates = (node: object, next?: true): void => hookOf<(next?: true) => void>(node, "thalweg.creates")!(next);
+
+// Containers and clients: JsStore.
+
+export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
+
+/** Returns the beginning of a container's keys in the local storage, or undefined if it has no store. */
+export const storagePrefixOf = (container: object) => hookOf<string>(container, "thalweg.typed");
+
+/** Returns why an upload waits in the store, and why the last one has failed. */
+export const uploadRefusalsOf = (document: object): readonly [stored?: string, failed?: string] =>
+    hookOf<() => [string, string]>(document, "thalweg.uploadRefusals")?.() ?? [];
+
+export const discardUploads = (container: object): void => hookOf<() => void>(container, "thalweg.discardUploads")!();
+
+export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>];
+
+/** Returns what lists the stores of a client, or undefined if it has no service. */
+export const storesOf = (client: object) => hookOf<() => ClientStores>(client, "thalweg.stores")?.();
+
+// Drafts and maps: JsDraft and JsMap.
+
+/** Keeps the store of a draft's client from being cleared. On a client, this key has the meaning of {@link storesOf}. */
+export const markEdited = (draft: object): void => hookOf<() => void>(draft, "thalweg.stores")?.();
+
+/** Keeps the undo keys of editors from taking back the edits of a map. It has an effect only with `undoAll`. */
+export const hideFromEditors = (map: object): void => hookOf<() => void>(map, "thalweg.hideFromEditors")?.();
+
+// Local-first texts. Each program has its own class of them, and thalweg-local.js sets this member, too.
+
+export const textClassOf = (text: object) => Reflect.get(text, Symbol.for("thalweg.class")) as typeof TextDocument | undefined;
+
+export const setTextClass = (type: { readonly prototype: object }): void => void Reflect.set(type.prototype, Symbol.for("thalweg.class"), type);
+
+// The page.
+
+/** Whether the user of this page can switch between tenants. */
+export const isMultiTenant = (): boolean => Symbol.for("thalweg.multiTenant") in globalThis;
+
+export const setMultiTenant = (): void => void Reflect.set(globalThis, Symbol.for("thalweg.multiTenant"), true);
+
+/** Gives `ThalwegClient.inMemory()` its service: JsInMemory. */
+export const setInMemoryService = (module: { readonly startService: unknown }): void => void Reflect.set(globalThis, Symbol.for("thalweg.inMemory"), module);
