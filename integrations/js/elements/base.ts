@@ -51,6 +51,9 @@ export abstract class BaseElement extends Parent {
     /** Starts listening. It is called in the page only, and again after a property has got another object. */
     protected abstract subscribe(): Unsubscribe | undefined;
 
+    /** Changes the state before each rendering, which then only reads it. */
+    protected prepare?(): void;
+
     /** Brings the children up to date. */
     protected abstract render(): void;
 
@@ -76,6 +79,7 @@ export abstract class BaseElement extends Parent {
                         this.#stale = false;
                         this.#timer = setInterval(() => refreshTimes(this, this.language), REFRESH_MILLIS);
                     }
+                    this.prepare?.();
                     this.render();
                 }
             });

@@ -98,6 +98,12 @@ export class StatusElement extends BaseElement implements StatusProperties {
         return all(this.#container && problemsOf(this.#container).subscribe(this.update), this.#store?.subscribe(this.update), () => this.#notices.hide());
     }
 
+    protected override prepare(): void {
+        if (this.#container && this.#store) {
+            problemsOf(this.#container).update(this.#store.get());
+        }
+    }
+
     protected render(): void {
         const { texts } = this;
         const container = this.#container;

@@ -95,10 +95,33 @@ class Problems {
         );
     }
 
+    /** Records the rejections that have arrived, and deletes the returned work that is obsolete. Call it before `notices`. */
+    update({ full, readOnly, dirty, connectionState }: Status): void {
+        const { container } = this;
+        const displays = displaysOf(container);
+        this.#uploadDismissed &&= full !== undefined;
+        this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
+        // A draft is read-only while it is being merged.
+        this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
+            ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
+        for (const rejected of this.#arrived.splice(0).filter(({ edits }) => !edits.some((edit) => displays.shown(edit)))) {
+            if (reasonKeyOf(rejected)) {
+                console.warn(`Thalweg: ${rejected.reason}`);
+            }
+            this.#rejected.add(rejected.reason);
+        }
+        for (const work of this.#work) {
+            const { marks, rest } = this.#split(work);
+            if (rest.edits.length === 0 && marks.every((mark) => mark?.settled?.())) {
+                // The user has corrected or discarded it in its control. It would otherwise return after each reload.
+                work.dismiss();
+            }
+        }
+    }
+
+    /** Returns the notices without changing anything. */
     notices(status: Status, texts: Messages, describe: StatusProperties["describe"]): (Notice | false)[] {
         const { returnedValues = [], replaced, full } = status;
-        this.#uploadDismissed &&= full !== undefined;
-        this.#suspended &&= status.connectionState === "disconnected" || status.connectionState === "connecting";
         const explain = (problem: Problem) => {
             const reason = plainReason(problem, texts);
             return describe?.({ ...problem, reason }) ?? reason;
@@ -131,19 +154,17 @@ class Problems {
         ];
     }
 
-    #waiting({ deferred, full, readOnly, dirty, locked, connectionState }: Status, texts: Messages): Notice | false {
+    #waiting({ deferred, full, locked }: Status, texts: Messages): Notice | false {
         const { container } = this;
-        // A draft is read-only while it is being merged.
-        if (readOnly && dirty && connectionState !== "closed" && !("merge" in container)) {
+        if (this.#blocked) {
             return {
                 key: "blocked",
                 title: texts.noticeWaiting,
                 text: `${locked ? texts.reasonLocked : texts.reasonForbidden} ${texts.noticeBlocked}`,
-                words: wordsOf([this.#blocked ??= { document: container, edits: container.unsentEdits }]),
+                words: wordsOf([this.#blocked]),
                 discard: locked || hasStore(container) ? () => container.discardPending() : undefined,
             };
         }
-        this.#blocked = undefined;
         return deferred !== undefined && !full?.waiting && deferred.attempts >= REPORTED_ATTEMPTS && {
             key: "deferred",
             title: texts.noticeWaiting,
@@ -155,13 +176,6 @@ class Problems {
 
     /* Returns one notice for each reason, however many rejections and pieces of work have it. */
     #returned(texts: Messages, explain: (problem: Problem) => string): Notice[] {
-        const displays = displaysOf(this.container);
-        for (const rejected of this.#arrived.splice(0).filter(({ edits }) => !edits.some((edit) => displays.shown(edit)))) {
-            if (reasonKeyOf(rejected)) {
-                console.warn(`Thalweg: ${rejected.reason}`);
-            }
-            this.#rejected.add(rejected.reason);
-        }
         const textOf = (reason: string) => explain({ reason, code: this.#codes.get(reason) });
         const groups = new Map<string, { reasons: Set<string>; work: ReturnedWork[] }>();
         const add = (reasons: readonly string[], ...work: ReturnedWork[]) => {
@@ -171,12 +185,9 @@ class Problems {
             group.work.push(...work);
         };
         for (const work of this.#work) {
-            const { marks, rest } = this.#split(work);
+            const { marks, rest } = inControls.get(work)!;
             if (rest.edits.length > 0) {
                 add([...new Set(work.edits.filter((_, i) => !marks[i]).map(({ reason }) => reason))], work);
-            } else if (marks.every((mark) => mark?.settled?.())) {
-                // The user has corrected or discarded it in its control. It would otherwise return after each reload.
-                work.dismiss();
             }
         }
         this.#rejected.forEach((reason) => [...groups.values()].some(({ reasons }) => reasons.has(reason)) || add([reason]));
@@ -187,7 +198,7 @@ class Problems {
                 key: `returned ${text}`,
                 title: doubtful ? texts.noticeCheck : texts.noticeNotSaved,
                 text,
-                words: wordsOf(work.map((each) => this.#split(each).rest).filter(({ edits }) => !doubtful || edits.some(({ operation }) => operation))),
+                words: wordsOf(work.map((each) => inControls.get(each)!.rest).filter(({ edits }) => !doubtful || edits.some(({ operation }) => operation))),
                 dismiss: () => {
                     reasons.forEach((reason) => this.#rejected.delete(reason));
                     work.forEach((each) => each.dismiss());
