@@ -31,7 +31,7 @@ class DeclarationsTest {
     /** It has TypeScript, and the packages of the editors and of React. */
     private static final String PROJECT = "integrations/js";
     private static final Pattern ENTRY_POINT = Pattern
-            .compile("[^/]+/(thalweg(-local|-full|-app)?|schema|fluid-tokens|.+/index"
+            .compile("[^/]+/(thalweg(-local|-full|-app)?|schema|fluid-tokens|[^/]+/index"
                     + "|angular/forms|(comments|suggestions|images)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
     private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
     private static final String SCHEMA = "schema.d.ts";

@@ -1,0 +1,17 @@
+import type { Problem } from "../../forms/options.js";
+import type { LocalFirst } from "../../stores/status.js";
+import type { Container } from "../../thalweg.js";
+import type { CommonProperties } from "../types.js";
+/** The properties of `thalweg-status`. */
+export interface StatusProperties {
+    /** A service document, or the result of `openText`, `openTables` or `openList`. */
+    container?: Container | LocalFirst | undefined;
+    /** Returns the text for the reason of a rejection, for example a translation. Forms have the same option. */
+    describe?: ((problem: Problem) => string | undefined) | undefined;
+}
+/** The properties of `thalweg-people`. */
+export interface PeopleProperties extends CommonProperties {
+    container?: Container | undefined;
+    /** How many avatars are shown before the number of the other users, by default 5. It is also an attribute. */
+    max?: number | string | undefined;
+}
