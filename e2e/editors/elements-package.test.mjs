@@ -1,12 +1,14 @@
 // What importing thalweg/elements loads and does.
 import assert from "node:assert/strict";
-import { readdirSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { gzipSync } from "node:zlib";
 import { buildSync } from "esbuild";
 import { JSDOM } from "jsdom";
-import { en as formTexts } from "./node_modules/thalweg/elements/messages/forms.js";
-import { reasonKeyOf, SENTENCES } from "./node_modules/thalweg/elements/reasons.js";
+import { fullQuota } from "thalweg/stores";
+import { formText } from "./node_modules/thalweg/elements/forms.js";
+import { bareReason, isAboutComments, reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
+import { formProblem, problemOf } from "./node_modules/thalweg/forms/problems.js";
 
 const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
@@ -40,25 +42,36 @@ test("an element adopts earlier properties, and a second copy of the module does
     assert.deepEqual([element.selected, Object.hasOwn(element, "selected"), element.textContent], ["first", false, "Wird geladen …"]);
 });
 
-const javaIn = (folder) => readdirSync(folder, { withFileTypes: true }).flatMap((entry) => (entry.isDirectory()
-    ? /^(target|test|node_modules)$/.test(entry.name) ? [] : javaIn(`${folder}/${entry.name}`)
-    : entry.name.endsWith(".java") ? [readFileSync(`${folder}/${entry.name}`, "utf8")] : []));
+// ReasonsTest compares these with what the service and the client write.
+const reasons = JSON.parse(readFileSync("../../core/protocol/src/test/resources/reasons.json", "utf8"));
+const german = new JSDOM('<html lang="de">').window.document.documentElement;
 
-test("the service and the client still write the sentences that the elements replace", () => {
-    const files = ["core", "integrations/spring", "jvm", "server", "service"].flatMap((name) => javaIn(`../../${name}`));
-    assert.deepEqual([...Object.values(SENTENCES).flat(), '" must have a value"*" cannot be "']
-        .filter((sentence) => !files.some((file) => sentence.split("*").every((part) => file.includes(part)))), []);
+test("each reason of the service and the client has a translation", async () => {
+    const { messages } = await import("thalweg/elements");
+    const isKnown = ({ method, reason, code }) =>
+        (method === "commentsNotRestored" ? isAboutComments(reason) : messages.de[reasonKeyOf({ reason: bareReason(reason), code })]);
+    assert.deepEqual(reasons.filter((each) => !isKnown(each)), []);
+    assert.deepEqual(reasons.filter((each) => each.code && problemOf(each).reason === each.reason), [], "forms replace those with a code");
+    assert.deepEqual(reasons.flatMap(({ reason }) => fullQuota({ status: 429, message: reason }) ?? []), ["storage", "storage", "documents", "connections"]);
 });
 
 test("the reasons of an application's rules are not replaced", () => {
     assert.deepEqual(["the part is out of stock", "amount cannot be 0", "header.amount cannot be 0", "title must have a value",
         "the service is not offered in May", "The batch has more than 20 items", "The document is locked until Monday",
         "You may not edit the document after its approval", "the title has 90 characters, the limit is 80",
+        "The scope of an approved order is fixed", "You may not quote the comments of others", "Scans cannot be read here",
     ].filter((reason) => reasonKeyOf({ reason })), []);
 });
 
-test("forms still have the texts that the elements translate", () => {
-    const source = ["problems", "values"].map((name) => readFileSync(`node_modules/thalweg/forms/${name}.js`, "utf8")).join();
-    const parts = Object.values(formTexts).flatMap((text) => (typeof text === "string" ? text : text("*", "*", "*").split("*")));
-    assert.deepEqual(parts.filter((part) => !source.includes(part)), []);
+test("a rule's text is shown as written, whatever its code", () => {
+    const texts = ["The amount cannot be negative", "Amount cannot be 0", "Title must have a value", "Enter a value."];
+    for (const code of ["invalid-value", "unreadable-value", "batch-too-large", "suggestion-required", "suggestion-decided", "discarded"]) {
+        assert.deepEqual(texts.map((reason) => formText({ reason, code }, german)), texts);
+        assert.deepEqual(texts.map((reason) => formText(problemOf({ reason, code }), german)), texts);
+    }
+});
+
+test("the errors of forms are translated with their values", () => {
+    assert.equal(formText(formProblem("number", "formNumber", "12,5"), german), "Geben Sie eine Zahl wie 12,5 ein.");
+    assert.equal(formText(problemOf(reasons.find(({ method }) => method === "missingValue")), german), "Geben Sie einen gültigen Wert ein.");
 });

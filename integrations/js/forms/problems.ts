@@ -1,26 +1,71 @@
-// The texts of forms that do not depend on a value. The option `describe` translates them by their codes.
+// The texts of forms. The option `describe` translates them by their codes, and `thalweg/elements` by their keys.
 
 import type { Problem } from "./options.js";
 
-export const BLOCKED: Problem = { code: "not-saved", reason: "This cannot be edited at present." };
-export const FAILED: Problem = { code: "not-saved", reason: "This could not be saved." };
-export const UNFINISHED: Problem = { code: "unfinished", reason: "This value is not saved yet. Please check it." };
-export const INCOMPLETE: Problem = { code: "incomplete", reason: "Fill in the related fields to save this value." };
-export const INVALID: Problem = { code: "invalid", reason: "Enter a valid value." };
-export const RETURNED: Problem = { code: "returned", reason: "This was not saved:" };
-export const DISMISS: Problem = { code: "dismiss", reason: "Dismiss" };
+export const TEXTS = {
+    formRequired: "Enter a value.",
+    formInvalid: "Enter a valid value.",
+    formInteger: "Enter a whole number.",
+    formUngrouped: (example: string) => `Enter a whole number without a separator, such as ${example}.`,
+    formNumber: (example: string) => `Enter a number such as ${example}.`,
+    formAmbiguous: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter one of these.`,
+    formDate: (example: string) => `Enter a value such as ${example}.`,
+    formBlocked: "This cannot be edited at present.",
+    formFailed: "This could not be saved.",
+    formUnfinished: "This value is not saved yet. Please check it.",
+    formIncomplete: "Fill in the related fields to save this value.",
+    formReturned: "This was not saved:",
+    formDismiss: "Dismiss",
+};
+
+/** Identifies a text in every language. */
+export interface Message {
+    readonly key: keyof typeof TEXTS;
+    readonly values: readonly string[];
+}
+
+const messages = new WeakMap<Problem, Message>();
+
+/** Returns the message of a problem, or undefined if a rule or the browser has written it. */
+export const messageOf = (problem: Problem): Message | undefined => messages.get(problem);
+
+export function textOf({ key, values }: Message, texts: typeof TEXTS): string {
+    const text: string | ((...values: string[]) => string) = texts[key];
+    return typeof text === "string" ? text : text(...values);
+}
+
+export function formProblem(code: Problem["code"], key: Message["key"], ...values: string[]): Problem {
+    const problem = { code, reason: textOf({ key, values }, TEXTS) };
+    messages.set(problem, { key, values });
+    return problem;
+}
+
+export const BLOCKED = formProblem("not-saved", "formBlocked");
+export const FAILED = formProblem("not-saved", "formFailed");
+export const UNFINISHED = formProblem("unfinished", "formUnfinished");
+export const INCOMPLETE = formProblem("incomplete", "formIncomplete");
+export const INVALID = formProblem("invalid", "formInvalid");
+export const RETURNED = formProblem("returned", "formReturned");
+export const DISMISS = formProblem("dismiss", "formDismiss");
 
 /** Importing `thalweg/elements` sets `translate`, so that forms use its messages. */
 export const wording: { translate?: (problem: Problem, element: Element | undefined) => string } = {};
 
-/* The service writes the reasons of these rejections for developers. */
-const TECHNICAL = new Map<unknown, Problem>([["invalid-value", INVALID], ["unreadable-value", FAILED], ["batch-too-large", FAILED]]);
+/* The service writes these reasons for developers: see Reasons.java. A rule can use the same codes for its own texts. */
+const TECHNICAL = new Map<unknown, RegExp>([
+    ["invalid-value", /^(the part .+ must be of type .+|[^\s.]+(\..+ (must have a value|cannot be (".*|-?\d\S*|true|false|null)( \(.+)?)|(\..+)? cannot be [[{].+))$/s],
+    ["unreadable-value", /^.+ is .+, which the type cannot read: /s],
+    ["batch-too-large", /^The batch has more than \d+ characters, the limit is \d+$/],
+]);
+
+/** Returns whether the service has rejected a value for its type or its size. */
+export const isTechnical = ({ reason, code }: Problem): boolean => TECHNICAL.get(code)?.test(reason) ?? false;
 
 /** Returns the problem that a user sees for a rejection. */
 export function problemOf({ reason, code }: Problem): Problem {
-    const plain = TECHNICAL.get(code);
-    if (plain) {
-        console.warn(`Thalweg: ${reason}`);
+    if (!isTechnical({ reason, code })) {
+        return { reason, code };
     }
-    return { reason: plain?.reason ?? reason, code };
+    console.warn(`Thalweg: ${reason}`);
+    return formProblem(code, code === "invalid-value" ? "formInvalid" : "formFailed");
 }

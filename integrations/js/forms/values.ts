@@ -1,7 +1,7 @@
 // Converts between what controls show and what is stored.
 
 import type { Format, Problem } from "./options.js";
-import { INVALID } from "./problems.js";
+import { formProblem, INVALID } from "./problems.js";
 import type { Entered, Slot } from "./sources.js";
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLOutputElement;
@@ -20,7 +20,7 @@ const DATES = new Map<unknown, readonly [string, string]>([
 const DATE_CONTROLS = new Map<string, Format>([["date", "date"], ["month", "month"], ["time", "time"], ["datetime-local", "datetime"]]);
 
 const errors = new WeakMap<Control, string>();
-const problem = (code: string, reason: string) => ({ problem: { code, reason } });
+const problem = (...message: Parameters<typeof formProblem>) => ({ problem: formProblem(...message) });
 export const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
 const isNumeric = (control: Control | undefined) => control?.type === "number" || control?.type === "range";
 
@@ -87,17 +87,17 @@ function parseNumber(text: string, control: Control | undefined, type: string, f
     // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
     const [, whole, mark, digits] = /^([+-]?0*[1-9]\d*)([.,])(\d{3})$/.exec(typed) ?? [];
     if (mark && mark !== separator) {
-        return format === "integer" ? problem("integer", `Enter a whole number without a separator, such as ${whole}${digits}.`)
-            : problem("number", `${typed} can mean ${whole}${digits} or ${whole}${separator}${digits}. Enter one of these.`);
+        return format === "integer" ? problem("integer", "formUngrouped", `${whole}${digits}`)
+            : problem("number", "formAmbiguous", typed, `${whole}${digits}`, `${whole}${separator}${digits}`);
     }
     const exponent = isNumeric(control) ? "(e[+-]?[0-9]{1,3})?" : "";
     const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[.,][0-9]+)${exponent}$`, "i");
     const plain = typed.replace(",", ".").replace(/^\+/, "");
     if (!pattern.test(typed) || !Number.isFinite(Number(plain))) {
-        return format === "integer" ? problem("integer", "Enter a whole number.") : problem("number", `Enter a number such as 1234${separator}5.`);
+        return format === "integer" ? problem("integer", "formInteger") : problem("number", "formNumber", `1234${separator}5`);
     }
     if (format === "integer" && !(type === "number" ? Number.isSafeInteger(Number(plain)) : /^-?\d+$/.test(plain))) {
-        return problem("integer", "Enter a whole number.");
+        return problem("integer", "formInteger");
     }
     return { value: type === "number" ? Number(plain) : plain };
 }
@@ -106,7 +106,7 @@ function parseDate(text: string, format: Format, [pattern, example]: readonly [s
     const day = text.match(`^${DATE}`)?.[0];
     // Engines accept 30 February, and return a day of March.
     if (!new RegExp(`^${pattern}$`).test(text) || day && new Date(day).toJSON()?.slice(0, day.length) !== day) {
-        return problem("date", `Enter a value such as ${example}.`);
+        return problem("date", "formDate", example);
     }
     return { value: format === "instant" ? new Date(text).toJSON() : text };
 }
@@ -126,7 +126,8 @@ function violation(control: Control): Parsed | undefined {
     if (own) {
         control.setCustomValidity("");
     }
-    const found = control.validity.valid ? undefined : problem("invalid", control.validationMessage || INVALID.reason);
+    const reason = control.validationMessage;
+    const found = control.validity.valid ? undefined : { problem: reason ? { code: INVALID.code, reason } : INVALID };
     if (own) {
         control.setCustomValidity(own);
     }
@@ -194,7 +195,7 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
     const { type, format } = kindOf(control, slot);
     const free = type === "string" && format === undefined;
     if ((free ? text : text.trim()) === "") {
-        return slot.empty ?? (free ? { value: "" } : problem("required", "Enter a value."));
+        return slot.empty ?? (free ? { value: "" } : problem("required", "formRequired"));
     }
     if (type === "boolean") {
         return { value: text === "true" };

@@ -3,7 +3,7 @@ import type { Container, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
-import { reasonKeyOf } from "../reasons.js";
+import { bareReason, isAboutComments, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { Names } from "./names.js";
 import { RESTORE, Row, type Host } from "./row.js";
@@ -25,21 +25,22 @@ function dayOf(time: Date, language: string): string {
 /* Returns what a user reads about a failed request, and logs what a developer needs. */
 function failureOf(error: unknown, texts: Messages): string {
     console.warn("Thalweg:", error);
-    const { status = -1, message: reason = "" } = error as Partial<ThalwegError>;
+    const { status = -1, message = "" } = error as Partial<ThalwegError>;
+    const reason = bareReason(message);
     const key = reasonKeyOf({ reason });
-    // Unless it is about the token, such a refusal has the text of a rule.
-    if (!key && status === 403 && !/token|scope/i.test(reason)) {
+    // Such a refusal has the text of a rule.
+    if (!key && status === 403) {
         return reason;
     }
     return key ? texts[key] : {
-        0: texts.reasonOffline, 401: texts.reasonSignedOut, 403: texts.reasonForbidden, 410: texts.historyGone, 413: texts.reasonTooLarge,
+        0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
         503: texts.historyUncertain, 507: texts.reasonStorageFull,
     }[status] ?? texts.reasonFailed;
 }
 
 /* Each omission begins with the name of its part. The rest is for developers. */
 function resultOf(omitted: readonly string[], texts: Messages): string {
-    const others = omitted.filter((line) => !line.endsWith(": comments, which stay as they are"));
+    const others = omitted.filter((line) => !isAboutComments(line));
     others.forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
     const parts = new Set(others.map((line) => inWords(line.split(/: | at \//)[0]!)));
     return [texts.historyRestored, others.length < omitted.length && texts.historyCommentsStay, parts.size > 0 && texts.historyOmitted([...parts].join(", "))]

@@ -1,20 +1,8 @@
-// The errors of bound forms. The English ones must equal those in the folder forms, because they identify them.
+// The errors of bound forms. These have the English ones themselves, because they work without the elements.
 
-export const en = {
-    formRequired: "Enter a value.",
-    formInvalid: "Enter a valid value.",
-    formInteger: "Enter a whole number.",
-    formUngrouped: (example: string) => `Enter a whole number without a separator, such as ${example}.`,
-    formNumber: (example: string) => `Enter a number such as ${example}.`,
-    formAmbiguous: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter one of these.`,
-    formDate: (example: string) => `Enter a value such as ${example}.`,
-    formBlocked: "This cannot be edited at present.",
-    formFailed: "This could not be saved.",
-    formUnfinished: "This value is not saved yet. Please check it.",
-    formIncomplete: "Fill in the related fields to save this value.",
-    formReturned: "This was not saved:",
-    formDismiss: "Dismiss",
-};
+import { TEXTS } from "../../forms/problems.js";
+
+export const en = TEXTS;
 
 export const de: typeof en = {
     formRequired: "Geben Sie einen Wert ein.",

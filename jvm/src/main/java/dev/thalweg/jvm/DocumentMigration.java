@@ -11,6 +11,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.internal.MigrationClients;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.schema.DocumentType;
 import java.util.ArrayList;
@@ -160,7 +161,7 @@ final class DocumentMigration<T> {
 
     private static @Nullable Failure obstacle(Container container) {
         if (container.locked()) {
-            return Failure.permanent(FORBIDDEN, "The document is locked");
+            return Failure.permanent(FORBIDDEN, Reasons.documentLocked());
         }
         if (container.readOnly()) {
             return Failure.permanent(FORBIDDEN, "The client may not edit the document");

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ReplicaService.Writer;
 import dev.thalweg.server.auth.TestTokens;
 import java.util.List;
@@ -39,7 +40,7 @@ class RebaseScopeTest {
             ben.submit(removeAndUndo(id), edit(TEXT, INSERTION));
             JsonObject nack = ben.nack();
             assertThat(RawClient.number(nack, "code")).isEqualTo(429);
-            assertThat(nack.string("message")).isEqualTo(Rebasing.OUTDATED);
+            assertThat(nack.string("message")).isEqualTo(Reasons.outdated());
             assertThat(service.operations(id)).hasSize(3);
         }
     }

@@ -13,6 +13,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.internal.CompressedSummary;
 import java.util.ArrayDeque;
@@ -142,8 +143,8 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             }
             for (Channel channel : store.channels().values()) {
                 if (channel.object() == null || channel.quarantine() != null) {
-                    return channel.path() + " of type " + channel.attributes().type() + " cannot be read here"
-                            + (channel.quarantine() == null ? "" : ": " + channel.quarantine());
+                    return Reasons.unreadableStructure(channel.path(), channel.attributes().type(),
+                            channel.quarantine() == null ? null : String.valueOf(channel.quarantine()));
                 }
             }
         }

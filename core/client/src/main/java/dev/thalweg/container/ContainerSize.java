@@ -6,6 +6,7 @@ import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -84,13 +85,12 @@ final class ContainerSize implements ReplicaSize {
         }
         due = 0;
         return !grown ? Decision.ACCEPT
-                : live > limit ? tooLarge(live, "", limit)
-                        : tooLarge(total, " with recently deleted content", totalLimit);
+                : live > limit ? tooLarge(live, false, limit)
+                        : tooLarge(total, true, totalLimit);
     }
 
-    private static Decision tooLarge(long size, String including, long limit) {
-        return new Decision.Reject("The document would be too large: it would need about " + size + " bytes of memory"
-                + including + ", the limit is " + limit);
+    private static Decision tooLarge(long size, boolean withDeleted, long limit) {
+        return new Decision.Reject(Reasons.documentTooLarge(size, withDeleted, limit));
     }
 
     private void postpone() {

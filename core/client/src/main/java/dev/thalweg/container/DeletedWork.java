@@ -8,6 +8,7 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -192,7 +193,7 @@ final class DeletedWork {
 
     private void found(Channel channel, ChannelOperation operation, BooleanSupplier missing,
             Map<Channel, EarlierView> before) {
-        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Returns.DELETED), missing, before);
+        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Reasons.placeDeleted()), missing, before);
     }
 
     private List<ChannelOperation> pending(Channel channel) {

@@ -9,6 +9,7 @@ import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.sequence.internal.Survivors;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -98,7 +99,8 @@ final class IncomingRestores {
     void report(Channel channel, SharedObject<?, ?> object) {
         Restores.Notice notice = ChannelDriver.restores(object).takeNotice();
         if (notice != null) {
-            String reason = notice == Restores.Notice.DOUBLED ? Returns.DOUBLED : Returns.REPLACED;
+            String reason = notice == Restores.Notice.DOUBLED ? Reasons.broughtBackTwice()
+                    : Reasons.replacedByRestore();
             container.inbound.afterMessage(() -> container.submissions.returns.warn(channel, reason));
         }
     }

@@ -1,11 +1,11 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -71,10 +71,10 @@ final class Nacks {
             return;
         }
         connection.refreshToken |= worst.code() == 403;
-        if (worst.message().equals(Rebasing.MISSING_BYTES)) {
+        if (worst.message().equals(Reasons.missingBytes())) {
             container.parts.blobs.missingAt = container.services.timers().now();
         }
-        if (worst.message().equals(Rebasing.OUTDATED)) {
+        if (worst.message().equals(Reasons.outdated())) {
             connection.reconnect(failure(worst, wait), 0);
         } else if (worst.type() == Nack.Type.THROTTLING) {
             connection.reconnect(failure(worst, wait));

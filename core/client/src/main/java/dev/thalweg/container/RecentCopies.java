@@ -1,6 +1,5 @@
 package dev.thalweg.container;
 
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica.Operation;
 import dev.thalweg.container.internal.Replica.Problem;
 import dev.thalweg.container.internal.RestoreClient;
@@ -14,6 +13,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * miss a copy. The author can tell when it has caught up.
  */
 final class RecentCopies {
-    private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Rebasing.OUTDATED);
+    private static final Problem OUTDATED = new Problem(Problem.Kind.OUTDATED, Reasons.outdated());
 
     /**
      * @param removal the latest removal that it names, or 0

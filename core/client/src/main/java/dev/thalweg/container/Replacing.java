@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -206,8 +207,8 @@ final class Replacing {
         container.submissions.returns.keeper = null;
         // Neither container has received a message about such a deletion.
         for (PendingOp.Edit edit : previous.submissions.returns.deletions.missingIn(container, transfer.repeated)) {
-            if (!returned.contains(UnsentEdit.of(edit, Returns.DELETED))) {
-                transfer.refuse(edit, Returns.DELETED);
+            if (!returned.contains(UnsentEdit.of(edit, Reasons.placeDeleted()))) {
+                transfer.refuse(edit, Reasons.placeDeleted());
             }
         }
         transfer.unsent.addAll(container.submissions.refused);

@@ -10,6 +10,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -119,8 +120,9 @@ final class ReplicaChecks {
         }
         SharedObject<?, ?> object = channel.object();
         if (object == null || channel.quarantine() != null) {
-            return new Problem(Kind.UNKNOWN, path + " of type " + channel.attributes().type() + " cannot be read here"
-                    + (channel.quarantine() == null ? "" : ": " + channel.quarantine()));
+            return new Problem(Kind.UNKNOWN, Reasons.unreadableStructure(String.valueOf(path),
+                    channel.attributes().type(),
+                    channel.quarantine() == null ? null : String.valueOf(channel.quarantine())));
         }
         JsonObject edit = operation.edit();
         return edit != null && object.type() instanceof TreeChannelType

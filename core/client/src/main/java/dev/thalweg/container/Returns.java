@@ -2,6 +2,7 @@ package dev.thalweg.container;
 
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,10 +26,6 @@ import org.jspecify.annotations.Nullable;
  * run in endIfDecided while such a batch is pending.
  */
 final class Returns {
-    static final String DELETED = "Another user has deleted the place of this edit";
-    static final String DOUBLED = "Another user may have brought back the same content as this undo";
-    static final String REPLACED = "A restore has replaced the text around this edit";
-
     /** Copies states and takes care of them. A container has one if it has a store or a listener. */
     interface Keeper {
         /** Returns whether the edits that the current message makes ineffective are to be returned. */
@@ -256,7 +253,7 @@ final class Returns {
     void returnUnplaced(List<PendingOp> edits, StoredCopy state) {
         Keeper keeping = keeper;
         state.unsent = new ArrayList<>();
-        deletions.select(edits, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, DELETED)));
+        deletions.select(edits, false).forEach(edit -> state.unsent.add(UnsentEdit.of(edit, Reasons.placeDeleted())));
         if (keeping != null && !state.unsent.isEmpty()) {
             keeping.began(state);
             keeping.ended(state);

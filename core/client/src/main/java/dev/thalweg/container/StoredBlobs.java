@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.storage.Blobs;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -216,7 +217,7 @@ final class StoredBlobs {
     /** Keeps a blob that the service has refused among the unsent edits, and reports the failure. */
     void refused(UnsentEdit blob, Failure failure) {
         UnsentEdit edit = unsent(blob, failure.code(), !isFinal(failure),
-                "the service refused it: " + failure.message());
+                Reasons.uploadRefused(failure.message()));
         batches.copy.addUnsent(List.of(edit));
         if (batches.owner != null) {
             batches.owner.failed(failure(edit));
@@ -247,7 +248,7 @@ final class StoredBlobs {
 
     /* Later edits must not wait for such a blob. The status alone can also mean too many requests. */
     static boolean exceedsQuota(Failure failure) {
-        return failure.code() == 429 && failure.message().contains(" bytes; its quota is ");
+        return failure.code() == 429 && Reasons.isStorageFull(failure.message());
     }
 
     /** Returns the content of an unsent blob in Base64, or null if the edit is no stored blob. */

@@ -12,6 +12,7 @@ import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.rules.internal.LastPlaces;
 import dev.thalweg.rules.internal.PartLimits;
@@ -128,7 +129,7 @@ final class LoopbackAdmission implements LoopbackChecks.Batches {
             decision = rules != null ? unreadable : PartLimits.check(client, messages, null, unreadable);
         } catch (RuntimeException | Error e) {
             failures.accept(document.documentId, e);
-            decision = Decision.failed(batch, "The edit could not be checked");
+            decision = Decision.failed(batch, Reasons.checkFailed());
         }
         if (!(decision instanceof Decision.Accept) && (batch == null || batch.applied())) {
             replicas.remove(document.documentId);

@@ -9,6 +9,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.schema.internal.TypeCheck;
@@ -62,7 +63,7 @@ final class PartTypes<T> implements TypeCheck<T> {
         Declarations.Part declared = parts.get(part);
         ChannelType<?> type = declared == null ? null : declared.type();
         return type == null || url(type).equals(url(object.type())) ? null
-                : new Rejection("the part " + part + " must be of type " + url(type) + ", was " + url(object.type()),
+                : new Rejection(Reasons.otherPartType(part, url(type), url(object.type())),
                         part, Rejection.INVALID_VALUE);
     }
 
@@ -106,7 +107,8 @@ final class PartTypes<T> implements TypeCheck<T> {
             return null;
         }
         if (node == null && required) {
-            return invalid(part, path, " must have a value");
+            String field = UnreadableValue.field(part, path);
+            return new Rejection(Reasons.missingValue(field), field, Rejection.INVALID_VALUE);
         }
         Unreadable found = node == null || !whole ? null : unreadable(type, node, path);
         int outer = above.size();
@@ -163,13 +165,9 @@ final class PartTypes<T> implements TypeCheck<T> {
 
     private static Rejection invalid(String part, List<String> path, JsonValue value, Exception cause) {
         String detail = cause instanceof UnreadableValue unreadable ? unreadable.detail() : cause.getMessage();
-        return invalid(part, path, " cannot be " + UnreadableValue.quote(value)
-                + (detail == null ? "" : " (" + detail + ")"));
-    }
-
-    private static Rejection invalid(String part, List<String> path, String problem) {
         String field = UnreadableValue.field(part, path);
-        return new Rejection(field + problem, field, Rejection.INVALID_VALUE);
+        return new Rejection(Reasons.invalidValue(field, UnreadableValue.quote(value), detail), field,
+                Rejection.INVALID_VALUE);
     }
 
     private static String url(ChannelType<?> type) {

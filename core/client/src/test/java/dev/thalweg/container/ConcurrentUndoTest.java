@@ -4,7 +4,6 @@ import static dev.thalweg.container.MarkedEdit.get;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Device.Program;
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -12,6 +11,7 @@ import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
@@ -482,7 +482,7 @@ class ConcurrentUndoTest {
         rig.service.advance(20_000);
         assertThat(events).anyMatch(
                 event -> event instanceof ContainerEvent.Nacked nacked
-                        && nacked.nack().message().equals(Rebasing.OUTDATED));
+                        && nacked.nack().message().equals(Reasons.outdated()));
         assertThat(second.dirty()).isFalse();
     }
 

@@ -19,6 +19,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
@@ -71,7 +72,7 @@ class DeletedHandleTest {
         assertThat(returned).singleElement().satisfies(work -> {
             assertThat(text(work.document()).getText()).isEqualTo("Ask the roofer");
             assertThat(work.edits()).hasSize(2).allMatch(edit -> edit.path().equals(handle.path()));
-            assertThat(work.reason()).isEqualTo(Returns.DELETED);
+            assertThat(work.reason()).isEqualTo(Reasons.placeDeleted());
             assertThat(snapshots(work.document())).isEqualTo(shown);
         });
         assertThat(description.getText()).isEqualTo("Ask the roofer");

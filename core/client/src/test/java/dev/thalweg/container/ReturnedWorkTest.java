@@ -23,6 +23,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackBackup;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.undo.UndoRedoStackManager;
@@ -306,7 +307,7 @@ class ReturnedWorkTest {
         assertThat(returned).singleElement().satisfies(work -> {
             assertThat(tree(work.document())).contains("gutter", "tiles");
             assertThat(text(work.document())).isEqualTo("memo");
-            assertThat(work.edits()).extracting(UnsentEdit::reason).containsExactly(Returns.DELETED);
+            assertThat(work.edits()).extracting(UnsentEdit::reason).containsExactly(Reasons.placeDeleted());
         });
     }
 

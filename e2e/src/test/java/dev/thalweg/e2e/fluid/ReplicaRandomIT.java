@@ -9,7 +9,6 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.counter.SharedCounter;
@@ -31,6 +30,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ServerOptions;
@@ -316,7 +316,7 @@ class ReplicaRandomIT {
         @Override
         public void deferred(DocumentKey document, String reason) {
             // A replica that was loaded again asks clients to rebase what is concurrent to its summary.
-            if (!reason.equals(Rebasing.OUTDATED)) {
+            if (!reason.equals(Reasons.outdated())) {
                 refusals.add(reason);
             }
         }

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
 import java.util.HashSet;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Decides about one edit for {@link Comments#rule}. It reads the document only for a new comment or a lone anchor. */
 final class AuthorCheck {
-    private static final String MALFORMED = "The comments can only have comments and resolutions";
+    private static final String MALFORMED = Reasons.malformedComments();
 
     private final Edit<Comments> edit;
     private final String part;
@@ -97,7 +98,7 @@ final class AuthorCheck {
         StoredComment before = StoredComment.read(key, change.before());
         StoredComment after = StoredComment.read(key, change.after());
         if (before != null && !isOwn(before.comment().author())) {
-            return "You may not edit or delete the comments of others";
+            return Reasons.commentOfOthers();
         }
         if (after == null) {
             return change.after() == null ? null : MALFORMED;
@@ -114,7 +115,7 @@ final class AuthorCheck {
         // Readers take the quotation from the first comment, which this one can become.
         Quotation others = quotationOfOthers(after.thread());
         return others == null || isSame(others, after.quotation()) ? null
-                : "A reply must have the quotation of its thread";
+                : Reasons.otherQuotation();
     }
 
     /* The surroundings can differ: pages of an earlier release do not copy them, and an erasure deletes them. */
@@ -133,14 +134,14 @@ final class AuthorCheck {
             return null;
         }
         if (change.after() == null) {
-            return "You may not delete a thread that has comments of others";
+            return Reasons.threadOfOthers();
         }
         Range before = words(quotation, text, change.before());
         Range after = words(quotation, text, change.after());
         // Every page restores the anchors of an editor that does not, and some of the words may have remained.
         boolean restores = before == null || after != null
                 && (after.from() <= before.from() && after.to() >= before.to() || quotation.isAt(text, after));
-        return restores ? null : "You may not move the comments of others to other words";
+        return restores ? null : Reasons.anchorOfOthers();
     }
 
     private static @Nullable Range words(Quotation quotation, SharedString text, @Nullable JsonValue anchor) {
@@ -154,8 +155,8 @@ final class AuthorCheck {
         if (isOwn(author) && (author.name().equals(name) || author.name().equals(author.id()))) {
             return null;
         }
-        return (edit.creates() ? "A new document can only have comments with" : "You may only comment with")
-                + " the id '" + edit.userId() + "' and the name '" + name + "' of your token";
+        return edit.creates() ? Reasons.otherAuthorInNewDocument(edit.userId(), name)
+                : Reasons.otherAuthor(edit.userId(), name);
     }
 
     private boolean isOwn(Author author) {

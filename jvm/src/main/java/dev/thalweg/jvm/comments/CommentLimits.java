@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -66,7 +67,7 @@ final class CommentLimits {
             return null;
         }
         if (after instanceof JsonArray array && array.size() > Mentions.MAX) {
-            return "a comment mentions " + array.size() + " users, the limit is " + Mentions.MAX;
+            return Reasons.tooManyMentions(array.size(), Mentions.MAX);
         }
         List<Author> added = Mentions.read(after);
         if (!(after instanceof JsonArray array) || array.size() != added.size()) {

@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -70,8 +71,7 @@ final class Mentions {
     static @Nullable JsonValue toJson(String body, List<Author> users) {
         List<Author> mentioned = in(body, users);
         if (mentioned.size() > MAX) {
-            throw new IllegalArgumentException(
-                    "a comment mentions " + mentioned.size() + " users, the limit is " + MAX);
+            throw new IllegalArgumentException(Reasons.tooManyMentions(mentioned.size(), MAX));
         }
         return mentioned.isEmpty() ? null : new JsonArray(mentioned.stream().<JsonValue>map(
                 user -> JsonObject.of("id", JsonValue.of(user.id()), "name", JsonValue.of(user.name()))).toList());

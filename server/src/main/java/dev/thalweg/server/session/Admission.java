@@ -1,7 +1,6 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.container.internal.Decision;
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaSize;
 import dev.thalweg.json.JsonString;
@@ -11,6 +10,7 @@ import dev.thalweg.protocol.Nack;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.internal.SuggestionDecisions;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
@@ -112,8 +112,8 @@ final class Admission {
             if (edit != null && member.rebases() && edit.missesCopy()) {
                 decision = Decision.outdated();
             } else if (edit != null && lacksBytes(edit)) {
-                decision = member.rebases() ? new Decision.Defer(Rebasing.MISSING_BYTES, RETRY_SECONDS)
-                        : new Decision.Reject(Rebasing.MISSING_BYTES);
+                decision = member.rebases() ? new Decision.Defer(Reasons.missingBytes(), RETRY_SECONDS)
+                        : new Decision.Reject(Reasons.missingBytes());
             } else {
                 Submission submission = new Submission(key, member.clientId(), member.client(), claims, messages, edit,
                         unreadable);
@@ -123,12 +123,12 @@ final class Admission {
             throw e;
         } catch (StoreException e) {
             context.monitor().failed(key, "cannot load the replica of " + key, e);
-            return new Decision.Defer("The document cannot be read at the moment", RETRY_SECONDS);
+            return new Decision.Defer(Reasons.documentUnavailable(), RETRY_SECONDS);
         } catch (Throwable e) {
             if (e instanceof VirtualMachineError fatal && !(e instanceof StackOverflowError)) {
                 throw fatal;
             }
-            decision = Decision.failed(edit, "The edit could not be checked");
+            decision = Decision.failed(edit, Reasons.checkFailed());
             if (edit == null || Decision.of(edit.problem()) instanceof Decision.Accept) {
                 context.monitor().failed(key, "cannot check an edit of " + key + "; its author will try again", e);
             }
@@ -183,7 +183,7 @@ final class Admission {
                 given.where());
         replica.discard();
         budget.charge(given.call().user(), replica.loadNanos(), given.call().allowedNanos());
-        return new Decision.Defer("The edit could not be checked within " + checkMillis + " ms", RETRY_SECONDS);
+        return new Decision.Defer(Reasons.checkTimedOut(checkMillis), RETRY_SECONDS);
     }
 
     private Decision judge(Submission submission, String user) throws Exception {
@@ -267,13 +267,12 @@ final class Admission {
     private @Nullable Decision blocked(String user) {
         synchronized (this) {
             if (!late.isEmpty() && late.getOrDefault(user, 0) >= MAX_LATE) {
-                return new Decision.Defer("Earlier edits of this user are still being checked", RETRY_SECONDS);
+                return new Decision.Defer(Reasons.earlierEditsUnchecked(), RETRY_SECONDS);
             }
         }
         long wait = budget.waitNanos(user);
         return wait <= 0 ? null
-                : new Decision.Defer("Refused edits of this document have taken more than the limit of "
-                        + context.replicas().limits().get(Limit.REFUSAL_TIME) + " ms per minute",
+                : new Decision.Defer(Reasons.tooManyRefusals(context.replicas().limits().get(Limit.REFUSAL_TIME)),
                         Math.ceil(wait / 1e9));
     }
 

@@ -7,6 +7,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.DraftClients;
 import dev.thalweg.protocol.internal.MigrationClients;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.server.session.internal.LockRequest;
@@ -61,14 +62,14 @@ final class DocumentLock {
     Decision obstacle(Member author, int referenceSequenceNumber) {
         Client client = author.client();
         if (lock.locked() && !MigrationClients.ignoresLocks(client, client.scopes()) && exceedsLock(client.scopes())) {
-            return new Decision.Defer("The document is locked", 1);
+            return new Decision.Defer(Reasons.documentLocked(), 1);
         }
         if ((author.clientId().equals(lastEditor) ? lastOtherEdit : lastEdit) <= referenceSequenceNumber) {
             return null;
         }
         // A migration overwrites values that it has read.
         if (MigrationClients.isMigration(client)) {
-            return new Decision.Defer("The document was edited during its migration", 1);
+            return new Decision.Defer(Reasons.editedDuringMigration(), 1);
         }
         return DraftClients.isConditional(client) ? new Decision.Reject(DraftClients.CHANGED) : null;
     }

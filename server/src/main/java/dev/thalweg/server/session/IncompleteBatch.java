@@ -3,6 +3,7 @@ package dev.thalweg.server.session;
 import dev.thalweg.container.internal.BatchAssembler;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.protocol.DocumentMessage;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.session.internal.Replicas;
@@ -57,8 +58,7 @@ final class IncompleteBatch {
         long size = before + BatchAssembler.characters(message);
         heardNanos = receivedNanos;
         if (size > limit) {
-            return new Result.Refused(new Decision.Reject(new Rejection(
-                    "The batch has more than " + size + " characters, the limit is " + limit, null,
+            return new Result.Refused(new Decision.Reject(new Rejection(Reasons.batchTooLarge(size, limit), null,
                     Rejection.TOO_LARGE)));
         }
         if (complete != null) {
@@ -66,7 +66,7 @@ final class IncompleteBatch {
         }
         // One batch alone may exceed this limit. Otherwise it could never be accepted.
         return others > 0 && own + others > replicas.limits().get(Limit.BATCH_MEMORY)
-                ? new Result.Refused(new Decision.Defer("Too many large edits are being received", RETRY_SECONDS))
+                ? new Result.Refused(new Decision.Defer(Reasons.tooManyLargeEdits(), RETRY_SECONDS))
                 : new Result.Held();
     }
 
@@ -80,7 +80,7 @@ final class IncompleteBatch {
     Decision overdue() {
         long limit = replicas.limits().getInt(Limit.BATCH_IDLE_TIME);
         return isEmpty() || System.nanoTime() - heardNanos < TimeUnit.MILLISECONDS.toNanos(limit) ? null
-                : new Decision.Defer("The rest of a batch did not arrive within " + limit + " ms", 1);
+                : new Decision.Defer(Reasons.batchOverdue(limit), 1);
     }
 
     /** Forgets the held messages. */

@@ -1,6 +1,7 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.Rejections;
 import org.jspecify.annotations.Nullable;
@@ -58,7 +59,7 @@ public sealed interface Decision {
 
     /** Returns the decision for a batch that {@linkplain Replica.Batch#missesCopy misses a copy}. */
     static Decision outdated() {
-        return new Defer(Rebasing.OUTDATED, 0);
+        return new Defer(Reasons.outdated(), 0);
     }
 
     /** Returns the decision for a batch that must be checked, but needs too much memory for that. */

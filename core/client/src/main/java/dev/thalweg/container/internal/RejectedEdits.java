@@ -6,6 +6,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class RejectedEdits {
 
     /** Returns the failure for callers that wait for an edit which was rejected for a reason. */
     public static Failure failure(String reason) {
-        return Failure.permanent(403, "the edit was rejected: " + reason);
+        return Failure.permanent(403, Reasons.editRejected(reason));
     }
 
     /** Notes that a waiting caller receives a failure, which may be that of the rejection that is told next. */

@@ -17,6 +17,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -238,7 +239,7 @@ public final class Restorer {
     }
 
     private Failure refusal() {
-        return Failure.permanent(403, container.locked() ? "The document is locked" : "You may not edit the document");
+        return Failure.permanent(403, container.locked() ? Reasons.documentLocked() : Reasons.documentForbidden());
     }
 
     private void fail(Failure failure) {

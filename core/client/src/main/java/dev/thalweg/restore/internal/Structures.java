@@ -26,6 +26,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -154,7 +155,7 @@ final class Structures {
             if (labels.contains(ANCHORS + name) && !(part instanceof SharedString) || hasComments(part)) {
                 restored.remove(name);
                 if (!part.snapshot().equals(then.getOrDefault(name, empty(part)).snapshot())) {
-                    omitted.add(name + ": comments, which stay as they are");
+                    omitted.add(Reasons.commentsNotRestored(name));
                 }
             }
         });

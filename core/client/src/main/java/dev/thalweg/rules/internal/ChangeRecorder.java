@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.HandleIndex.Location;
 import dev.thalweg.rules.internal.HandleIndex.Target;
@@ -85,7 +86,7 @@ public final class ChangeRecorder implements Replica.Observer {
         recorder.inBatch = true;
         try {
             if (replica.apply(message) != null) {
-                recorder.refuse("a part of the message cannot be read here");
+                recorder.refuse(Reasons.unreadableMessage());
             }
         } finally {
             recorder.inBatch = false;
@@ -153,7 +154,7 @@ public final class ChangeRecorder implements Replica.Observer {
             inBatch = false;
         }
         if (problem != null) {
-            refuse("the edit cannot be checked: " + problem.reason());
+            refuse(Reasons.uncheckable(problem.reason()));
         }
         // After such a problem the structures can be in any state, and the replica is discarded.
         last = problem != null && problem.refuses() ? current : take();
@@ -194,7 +195,7 @@ public final class ChangeRecorder implements Replica.Observer {
         // Handles find a data store by its aliases first, so any other alias could redirect them.
         if (alias != null && (!alias.startsWith(PART_ALIAS) || !parts.contains(alias.substring(PART_ALIAS.length()))
                 && container.resolve(new Handle("/" + alias)) instanceof Resolved.Store)) {
-            refuse("the alias " + alias + " does not add a part");
+            refuse(Reasons.invalidAlias(String.valueOf(alias)));
         }
     }
 
@@ -204,7 +205,7 @@ public final class ChangeRecorder implements Replica.Observer {
         if (alias != null && alias.startsWith(PART_ALIAS)) {
             findParts();
             if (!parts.contains(alias.substring(PART_ALIAS.length()))) {
-                refuse("the alias " + alias + " does not add a part");
+                refuse(Reasons.invalidAlias(String.valueOf(alias)));
             }
         }
         grown |= alias != null;
@@ -223,7 +224,7 @@ public final class ChangeRecorder implements Replica.Observer {
             grown = true;
             String path = "/" + channel.dataStoreId() + "/" + channel.channelId();
             if (!(container.resolve(new Handle(path)) instanceof Resolved.Structure)) {
-                refuse(path + " of type " + channel.type() + " cannot be read here");
+                refuse(Reasons.unreadableStructure(path, channel.type(), null));
             }
         }
     }
@@ -282,15 +283,15 @@ public final class ChangeRecorder implements Replica.Observer {
         edited.forEach(structure -> found.put(structure, structure.finish()));
         List<Target> stored = new ArrayList<>(newParts);
         index.resolve(this::target, grown,
-                handle -> refuse("the handle " + handle.path() + " refers to nothing that can be read here"),
+                handle -> refuse(Reasons.unresolvedHandle(handle.path())),
                 (holder, target) -> {
                     stored.add(target);
                     if (indexed && holder == root) {
-                        refuse("the edit changes the list of the document's parts");
+                        refuse(Reasons.changesParts());
                     }
                 });
         if (root != null && found.containsKey(root) || grown && target(ROOT_DIRECTORY) != root) {
-            refuse("the edit changes the list of the document's parts");
+            refuse(Reasons.changesParts());
             root = target(ROOT_DIRECTORY);
         }
         Set<Target> exposed = stored.isEmpty() ? Set.of() : HandleIndex.reachable(stored);
@@ -390,8 +391,7 @@ public final class ChangeRecorder implements Replica.Observer {
     private List<Location> locations(Structure structure, boolean withErased) {
         List<Location> found = HandleIndex.locations(structure, withErased);
         if (found == null) {
-            refuse("the handles that lead to " + structure.object.id() + " form paths of more than "
-                    + HandleIndex.MAX_STEPS + " steps");
+            refuse(Reasons.pathTooLong(structure.object.id(), HandleIndex.MAX_STEPS));
             return List.of();
         }
         return found;

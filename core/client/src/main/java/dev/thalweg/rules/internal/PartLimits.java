@@ -8,6 +8,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.HashMap;
@@ -55,7 +56,7 @@ public final class PartLimits {
             boolean creates = operation.type().equals("attach")
                     || operation.type().equals("component") && operation.path() == null;
             if (creates && !hasScope(scopes, WriteScopes.PART)) {
-                return needsSuggestion("A token that may only suggest cannot create data structures");
+                return needsSuggestion(Reasons.suggesterCannotCreate());
             }
         }
         Map<Sequence, SuggestedEdits> suggested = new HashMap<>(2);
@@ -73,7 +74,7 @@ public final class PartLimits {
             String reason = edits == null ? "this edit changes something other than a text"
                     : edits.refusal(ChangeRecorder.of(edit.replica()).suggestions);
             if (reason != null) {
-                return needsSuggestion("You may only suggest changes to the part '" + part + "': " + reason);
+                return needsSuggestion(Reasons.suggestionRequired(part, reason));
             }
         }
         return Decision.ACCEPT;
@@ -120,8 +121,8 @@ public final class PartLimits {
 
     private static Decision forbidden(String part, List<String> scopes) {
         return part.isEmpty() ? needsAll("edit a data structure that belongs to no known part")
-                : new Decision.Reject(Scopes.contain(scopes, WriteScopes.LOCKED) ? "The part '" + part + "' is locked"
-                        : "You may not edit the part '" + part + "'");
+                : new Decision.Reject(Scopes.contain(scopes, WriteScopes.LOCKED) ? Reasons.partLocked(part)
+                        : Reasons.partForbidden(part));
     }
 
     private static boolean addsPermittedPart(Replica.Operation operation, List<String> scopes) {
@@ -131,6 +132,6 @@ public final class PartLimits {
     }
 
     private static Decision needsAll(String action) {
-        return new Decision.Reject("A token that is limited to parts cannot " + action);
+        return new Decision.Reject(Reasons.limitedToken(action));
     }
 }

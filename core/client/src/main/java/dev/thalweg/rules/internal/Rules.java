@@ -6,6 +6,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
@@ -137,9 +138,7 @@ public final class Rules {
         Replica.Batch batch = subject.batch();
         int own = release(rules);
         if (batch != null && batch.release() > own && release(objecting) >= 0) {
-            return new Decision.Defer("The edit was made with release " + batch.release()
-                    + " of the application, and waits until the server, which has release " + own + ", is updated",
-                    UPDATE_RETRY_SECONDS);
+            return new Decision.Defer(Reasons.laterRelease(batch.release(), own), UPDATE_RETRY_SECONDS);
         }
         String field = rejection.field();
         String code = rejection.code();

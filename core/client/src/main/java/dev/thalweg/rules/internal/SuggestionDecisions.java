@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.text.internal.DecisionChecksum;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -136,7 +137,7 @@ public final class SuggestionDecisions {
         named.forEach((decided, characters) -> outdated |= hasChanged(decided, characters));
         // This reason also explains why another check has rejected the batch.
         return outdated && (others instanceof Decision.Accept || others instanceof Decision.Reject)
-                ? new Decision.Reject(new Rejection("The suggestion was decided or changed in the meantime", null,
+                ? new Decision.Reject(new Rejection(Reasons.suggestionDecided(), null,
                         Rejection.SUGGESTION_DECIDED))
                 : others;
     }

@@ -4,6 +4,7 @@ import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.ChannelHost;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,8 +21,7 @@ public final class UnreadableValue extends IllegalStateException {
     private final String detail;
 
     private UnreadableValue(@Nullable String documentId, String part, List<String> path, String value, String detail) {
-        super(field(part, path) + (documentId == null ? "" : " of the document " + documentId) + " is " + value
-                + ", which the type cannot read: " + detail);
+        super(Reasons.unreadableValue(field(part, path), documentId, value, detail));
         this.documentId = documentId;
         this.part = part;
         this.path = path;

@@ -7,6 +7,7 @@ import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Authorities;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
@@ -113,7 +114,7 @@ public final class DocumentTokens {
         // After 403, a device gives up its unsent edits. It must keep them until the user or the tenant is back.
         Tenant tenant = tenants == null ? null : tenants.select(user, tenantId, 401);
         if (tenant != null && tenant.isSuspended()) {
-            throw new Refusal(503, "Your organization is suspended");
+            throw new Refusal(503, Reasons.suspended());
         }
         TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
         DocumentAuthorizer authorizer = tenant == null ? authorizers : authorizers.forTenant(tenant.id());

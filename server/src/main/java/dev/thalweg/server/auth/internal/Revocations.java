@@ -1,6 +1,7 @@
 package dev.thalweg.server.auth.internal;
 
 import dev.thalweg.platform.Subscription;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.Revocation.Target;
 import java.util.List;
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** All revocations in memory, so that a token is checked without a query. Thread-safe. */
 public final class Revocations {
     /** The response to a revoked token. */
-    public static final Access.Denied REVOKED = new Access.Denied(403, "Access was revoked");
+    public static final Access.Denied REVOKED = new Access.Denied(403, Reasons.accessRevoked());
     /** The response to a token whose user has another role by now. */
     public static final Access.Denied CHANGED = new Access.Denied(401, "Permissions have changed");
 

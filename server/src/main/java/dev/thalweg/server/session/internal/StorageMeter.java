@@ -1,10 +1,10 @@
 package dev.thalweg.server.session.internal;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
-import java.util.Locale;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -240,19 +240,12 @@ public final class StorageMeter {
 
     private synchronized @Nullable String refusal(long size, int newDocuments) {
         if (newDocuments > 0 && documents.used() + newDocuments > limits.get(Limit.TENANT_DOCUMENTS, tenantId)) {
-            return reason(documents, "documents", Limit.TENANT_DOCUMENTS);
+            return Reasons.documentsFull(tenantId, documents.used(), limits.get(Limit.TENANT_DOCUMENTS, tenantId));
         }
         return bytes.used() + size <= maxBytes(0) ? null : noSpaceFor(size);
     }
 
     private String noSpaceFor(long size) {
-        return reason(bytes, "bytes", Limit.TENANT_BYTES)
-                + (size > 1 ? String.format(Locale.ROOT, ", so %,d more do not fit", size) : "");
-    }
-
-    /* Clients recognize these words: see docs/quotas.md. */
-    private String reason(Amount amount, String unit, Limit quota) {
-        return String.format(Locale.ROOT, "The tenant '%s' has stored %,d %s; its quota is %,d", tenantId,
-                amount.used(), unit, limits.get(quota, tenantId));
+        return Reasons.storageFull(tenantId, bytes.used(), limits.get(Limit.TENANT_BYTES, tenantId), size);
     }
 }

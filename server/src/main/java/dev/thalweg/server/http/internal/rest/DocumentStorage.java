@@ -5,6 +5,7 @@ import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
@@ -307,7 +308,7 @@ public final class DocumentStorage {
         try {
             StoredLock lock = StoredLock.of(header);
             if (lock.locked() && (!attachment || lock.except().isEmpty())) {
-                throw new Refusal(403, "The document is locked");
+                throw new Refusal(403, Reasons.documentLocked());
             }
         } catch (ProtocolException e) {
             throw new StoreException("the checkpoint of " + key + " is damaged", e);

@@ -1,6 +1,7 @@
 package dev.thalweg.server.http.internal.socket;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.FatalErrors;
 import dev.thalweg.server.ServerLimits;
 import dev.thalweg.server.auth.TokenCheck;
@@ -55,6 +56,6 @@ public record SocketContext(ServerLimits limits, Budgets budgets, TokenCheck tok
 
     /** Returns the reason for rejecting a WebSocket above the limit. */
     public String full(String tenant) {
-        return "Too many connections: the limit is " + budgets.sockets().of(tenant);
+        return Reasons.tooManyConnections(budgets.sockets().of(tenant));
     }
 }
