@@ -2,7 +2,7 @@
 // files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
 
 import type { TextDocument } from "../thalweg-local.js";
-import type { ClientOptions } from "../thalweg.js";
+import type { ClientOptions, ReturnedWork } from "../thalweg.js";
 
 const PLACE = Symbol.for("thalweg.place");
 
@@ -48,6 +48,16 @@ export const uploadRefusalsOf = (document: object): readonly [stored?: string, f
     hookOf<() => [string, string]>(document, "thalweg.uploadRefusals")?.() ?? [];
 
 export const discardUploads = (container: object): void => hookOf<() => void>(container, "thalweg.discardUploads")!();
+
+export interface WorkHooks {
+    readonly client: object;
+    /** Sets whether the page has work for the document beside its edits. The client then keeps its user. */
+    setUnsaved(unsaved: boolean): void;
+    /** Sets the listener for the edits in the store that cannot be sent, while the application has no listener for them. */
+    watchUnsendable(listener: (work: ReturnedWork | undefined) => void): void;
+}
+
+export const workHooksOf = (container: object) => hookOf<WorkHooks>(container, "thalweg.work");
 
 export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>];
 

@@ -1,0 +1,49 @@
+// Decides whose work a page may show. A page can outlive the login of its user.
+
+import type { Unsubscribe } from "./store.js";
+
+/** What is known of the user of a document. */
+export interface Author {
+    readonly userId?: unknown;
+    /** The client of a service document. */
+    readonly client?: object | undefined;
+    readonly tokenProvider?: object | undefined;
+    readonly closed?: boolean;
+}
+
+/* The authors of the documents that are shown, and else the last one. */
+const viewers = new Set<{ readonly author: Author }>();
+let last: Author | undefined;
+
+function isSame(work: Author, viewer: Author): boolean {
+    const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
+    // While a document has unsent work, its client changes the user only with `continueAs`.
+    if (one !== undefined && one === other && !work.closed) {
+        return true;
+    }
+    return work.userId !== undefined && viewer.userId !== undefined ? work.userId === viewer.userId : !one || !other || one === other;
+}
+
+/** Returns whether some work belongs to the user of a document, by default of any that the page shows or has shown last. */
+export function belongsTo(work: Author, viewer?: Author): boolean {
+    const present = viewer ? [viewer] : viewers.size > 0 ? Array.from(viewers, ({ author }) => author) : [last ?? work];
+    return present.some((each) => each === work || isSame(work, each));
+}
+
+/** Counts an author as the user of the page until the returned function is called. */
+export function addViewer(author: Author): Unsubscribe {
+    const viewer = { author };
+    viewers.add(viewer);
+    return () => {
+        if (viewers.delete(viewer)) {
+            last = { userId: author.userId, client: author.client, tokenProvider: author.tokenProvider };
+        }
+    };
+}
+
+/** Notes that the page has begun to use a client, whose user may be another one. */
+export function expectViewer(author: Author): void {
+    if (author.client !== last?.client) {
+        last = author;
+    }
+}

@@ -1,0 +1,320 @@
+// Knows all unsaved work of a page, in the documents that it shows and in those that it has left. The hooks, the status and the
+// question before leaving all ask here.
+
+import { storagePrefixOf, storesOf, workHooksOf } from "../internal/hooks.js";
+import type { Session } from "../thalweg-local.js";
+import type { Container, ReturnedWork } from "../thalweg.js";
+import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
+import type { LocalFirst, Status } from "./status.js";
+import { all, type Unsubscribe } from "./store.js";
+
+export type Link = Container | Session<unknown>;
+
+/** Work that the user has done for a document, and that is not among its edits. */
+export type Item =
+    /** A comment that is not sent. It is `stored` if it would survive a reload. */
+    | { readonly kind: "comment"; readonly text: string; readonly stored: boolean; readonly discard: () => void }
+    /** Images on their way into a text. */
+    | { readonly kind: "images" }
+    /** An image that could not be added. */
+    | { readonly kind: "file"; readonly file: Blob }
+    /** The values in the document's forms, which tell themselves whether there are any, and whether they would end with the page. */
+    | { readonly kind: "values"; readonly exist: () => boolean; readonly atRisk: () => boolean }
+    /** Edits that only the container has that this one has replaced. */
+    | { readonly kind: "replaced" };
+
+/** The reason with which `clearStore` closes containers. */
+export const CLEARED = "the store was cleared";
+const GONE = 410;
+
+const works = new WeakMap<Link, DocumentWork>();
+// Documents report this only as an event, which may come before a component asks.
+const closings = new WeakMap<Link, NonNullable<Status["closed"]>>();
+const tracked = new Set<DocumentWork>();
+const listeners = new Set<() => void>();
+let scheduled = false;
+let endWarning: Unsubscribe | undefined;
+
+/** What the parts of this package know about the page. */
+export const page = {
+    /** Whether it has had a `thalweg-status`. Without one, nobody could dismiss some kinds of work. */
+    hasStatus: false,
+    /** Whether it has provided a client to the hooks. */
+    hasHooks: false,
+};
+
+export const closingOf = (link: Link): Status["closed"] => (link.connectionState === "closed" ? closings.get(link) : undefined);
+
+export function recordClosing(link: Link): Unsubscribe {
+    return "state" in link
+        ? link.on("failed", ({ status, message, retryable }) => retryable || closings.set(link, { status, reason: message }))
+        : link.on("closed", ({ status, reason }) => closings.set(link, { status, reason }));
+}
+
+/** The unsaved work of one container or session. */
+export class DocumentWork implements Author {
+    readonly link: Link;
+    /** Undefined for a local-first document. */
+    readonly container: Container | undefined;
+    id: string | undefined;
+    client: object | undefined;
+    /** Whether a store keeps its edits. A session does not tell. */
+    hasStore: boolean;
+    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
+    unsendable: ReturnedWork | undefined;
+    readonly #items = new Map<object, Item>();
+    #tokenProvider: object | undefined;
+    #returned: readonly ReturnedWork[] | undefined;
+    #views = 0;
+    /* Whether the edits that it had when it was closed need no more attention. */
+    #settled = false;
+    #cleared = false;
+    #untrack: Unsubscribe | undefined;
+    #clearings: BroadcastChannel | undefined;
+
+    constructor(readonly document: Container | LocalFirst) {
+        this.container = "session" in document ? undefined : document;
+        this.link = "session" in document ? document.session : document;
+        this.id = this.container?.id;
+        this.client = workHooksOf(this.link)?.client;
+        this.hasStore = !this.container || storagePrefixOf(this.container) !== undefined;
+    }
+
+    get userId(): unknown {
+        return this.container?.user?.["id"];
+    }
+
+    get tokenProvider(): object | undefined {
+        return this.#tokenProvider ?? storesOf(this.client ?? {})?.[0].tokenProvider;
+    }
+
+    set tokenProvider(provider: object | undefined) {
+        this.#tokenProvider = provider;
+    }
+
+    get closed(): boolean {
+        return this.link.connectionState === "closed";
+    }
+
+    get shown(): boolean {
+        return this.#views > 0;
+    }
+
+    get isDraft(): boolean {
+        return "merge" in this.link;
+    }
+
+    /** Whether an attachment or an image is on its way. */
+    get uploading(): boolean {
+        return this.container?.uploading === true || this.items("images").length > 0;
+    }
+
+    /** Whether the document must stay open for work that can still be saved. */
+    get sending(): boolean {
+        return !this.closed && (this.link.dirty || this.uploading);
+    }
+
+    /** Whether an error has closed it with edits. A container that closes with 410 has passed them on to its replacement. */
+    get stranded(): boolean {
+        const status = closingOf(this.link)?.status ?? 0;
+        return status >= 400 && (status !== GONE || !this.container) && this.link.dirty && !this.#settled;
+    }
+
+    /** Whether it has work that will not be saved, and that the user has yet to dismiss. */
+    get returned(): boolean {
+        return this.#hasReturnedEdits || page.hasStatus && this.items("file").length > 0;
+    }
+
+    /* A closed container cannot delete anything from its store, which returns the work to the next one. */
+    get #hasReturnedEdits(): boolean {
+        const listed = (this.#returned?.length ?? 0) > 0 || this.unsendable !== undefined;
+        return listed && !(this.closed && this.hasStore) || page.hasStatus && this.items("replaced").length > 0;
+    }
+
+    /** Whether it has any work that the service lacks. */
+    get unsaved(): boolean {
+        return !this.#cleared && (this.sending || this.stranded || this.returned || this.items("comment").length > 0
+            || this.items("values").some(({ exist }) => exist()));
+    }
+
+    /**
+     * Returns whether some of the work would end with the page.
+     *
+     * @param submitted whether a form is being submitted. It has only just made its last edit, which will arrive
+     */
+    atRisk(submitted = false): boolean {
+        const arrives = submitted && !this.isDraft && this.link.connectionState === "connected";
+        return !this.#cleared && (!this.closed && this.uploading || page.hasStatus && this.items("file").length > 0
+            || !this.hasStore && (this.sending && !arrives || this.stranded || this.#hasReturnedEdits)
+            || this.items("comment").some(({ stored }) => !stored) || this.items("values").some(({ atRisk }) => atRisk()));
+    }
+
+    items<Kind extends Item["kind"]>(kind: Kind): Extract<Item, { kind: Kind }>[] {
+        return [...this.#items.values()].filter((item): item is Extract<Item, { kind: Kind }> => item.kind === kind);
+    }
+
+    /** Adds or replaces an item, or removes it. It stays when its view ends, and when the document closes. */
+    set(key: object, item: Item | undefined): void {
+        if (item ? this.#items.set(key, item) : this.#items.delete(key)) {
+            this.changed();
+        }
+    }
+
+    /** Removes the items of a kind, because the user has dismissed them. */
+    dismiss(kind: "file" | "replaced"): void {
+        this.#items.forEach((item, key) => item.kind === kind && this.set(key, undefined));
+    }
+
+    /** Stops counting the edits of the closed document, because the user has dismissed them or another container has them. */
+    settle(): void {
+        this.#settled = true;
+        this.changed();
+    }
+
+    /** Counts the document as shown, and its user as that of the page, until the returned function is called. */
+    show(): Unsubscribe {
+        const remove = addViewer(this);
+        let shown = true;
+        this.#views++;
+        this.changed();
+        return () => {
+            this.#views -= Number(shown);
+            shown = false;
+            remove();
+            this.changed();
+        };
+    }
+
+    /** Counts the returned work from now on. That is not done unasked, because a store keeps such work only if it has a listener. */
+    watchReturned(): void {
+        if (!this.#returned && this.container && !this.closed) {
+            this.#returned = [];
+            this.container.watchReturnedWork((all) => {
+                this.#returned = all;
+                this.changed();
+            });
+        }
+    }
+
+    /** Counts the edits that cannot be sent. Only `thalweg-status` shows them. */
+    watchUnsendable(): void {
+        workHooksOf(this.link)?.watchUnsendable((work) => {
+            this.unsendable = work;
+            this.changed();
+        });
+    }
+
+    /** Call it when the result of an item's function may have changed. */
+    readonly changed = (): void => {
+        this.id ??= this.container?.id;
+        this.#cleared ||= closingOf(this.link)?.reason === CLEARED;
+        const { unsaved, closed } = this;
+        workHooksOf(this.link)?.setUnsaved(unsaved);
+        // An edit can be rejected after its view has ended.
+        if (this.shown || unsaved || this.#untrack && !closed && !this.link.readOnly) {
+            this.#untrack ??= this.#track();
+            if (closed) {
+                this.#clearings ??= this.#watchClearing();
+            }
+        } else {
+            this.#untrack?.();
+            this.#clearings?.close();
+            this.#untrack = this.#clearings = undefined;
+        }
+        pageChanged();
+    };
+
+    #track(): Unsubscribe {
+        const { container, link, changed } = this;
+        takeOver(link);
+        tracked.add(this);
+        endWarning ??= warnBeforeLeaving();
+        return all(
+            recordClosing(link),
+            ...container ? (["dirty", "saved", "connected", "closed"] as const).map((event) => container.on(event, changed))
+                // The reason of its closing follows the change of its state.
+                : [(link as Session<unknown>).on("connectionStateChanged", () => queueMicrotask(changed))],
+            container?.onUploadingChanged(changed),
+            () => {
+                tracked.delete(this);
+                if (tracked.size === 0) {
+                    endWarning?.();
+                    endWarning = undefined;
+                }
+            },
+        );
+    }
+
+    /* `clearStore` announces itself with an empty message: DatabaseStore.java. Only open documents learn of it otherwise. */
+    #watchClearing(): BroadcastChannel | undefined {
+        const prefix = storagePrefixOf(this.link);
+        const channel = prefix === undefined ? undefined : new BroadcastChannel(prefix.slice(0, prefix.lastIndexOf("typed/doc/")));
+        channel?.addEventListener("message", ({ data }) => {
+            this.#cleared ||= !data;
+            this.changed();
+        });
+        return channel;
+    }
+}
+
+export function workOf(document: Container | LocalFirst): DocumentWork {
+    const link = "session" in document ? document.session : document;
+    return works.get(link) ?? works.set(link, new DocumentWork(document)).get(link)!;
+}
+
+/** Returns the documents that are shown, that have unsaved work, or whose edits can still be returned, of all users. */
+export const trackedWork = (): DocumentWork[] => [...tracked];
+
+/** Notes that an open container has the edits that closed ones have left in its store. */
+export function takeOver(link: Link): void {
+    const prefix = link.connectionState === "closed" ? undefined : storagePrefixOf(link);
+    for (const other of prefix === undefined ? [] : trackedWork()) {
+        if (other.stranded && storagePrefixOf(other.link) === prefix) {
+            other.settle();
+        }
+    }
+}
+
+/** Notes the client that a page provides to its hooks. A server has no page. */
+export function provideClient(client: object): void {
+    if (globalThis.document) {
+        page.hasHooks = true;
+        expectViewer({ client, tokenProvider: storesOf(client)?.[0].tokenProvider });
+        pageChanged();
+    }
+}
+
+/** Adds a listener for changes of any document's work. It is called in a microtask, because an editor may be in the middle of an update. */
+export function watchPage(listener: () => void): Unsubscribe {
+    const own = () => listener();
+    listeners.add(own);
+    return () => void listeners.delete(own);
+}
+
+export function pageChanged(): void {
+    if (!scheduled) {
+        scheduled = true;
+        queueMicrotask(() => {
+            scheduled = false;
+            [...listeners].forEach((listener) => listener());
+        });
+    }
+}
+
+function warnBeforeLeaving(): Unsubscribe {
+    const view = (globalThis.document as Document | undefined)?.defaultView;
+    let submit: Event | undefined;
+    const record = (event: Event) => (submit = event);
+    const warn = (event: Event) => {
+        if (trackedWork().some((work) => belongsTo(work) && work.atRisk(submit?.defaultPrevented === false))) {
+            event.preventDefault();
+        }
+        submit = undefined;
+    };
+    view?.addEventListener("submit", record);
+    view?.addEventListener("beforeunload", warn);
+    return () => {
+        view?.removeEventListener("submit", record);
+        view?.removeEventListener("beforeunload", warn);
+    };
+}
