@@ -100,10 +100,22 @@ public final class StoredAttachments {
      * Deletes the {@linkplain #unknownKeys unknown keys} permanently, and returns them. A later state of the database than
      * the restored one then lacks these attachments.
      *
-     * @throws StoreException also if another database has used the same bucket and prefix; nothing is deleted then
+     * @throws StoreException also if another database, or a copy or the original of this one, has used the same bucket and
+     *             prefix; nothing is deleted then
      */
     public List<String> deleteUnknownKeys() throws StoreException {
         return external.unknown(true);
+    }
+
+    /**
+     * Lets this installation delete from the bucket again, after it has found that a copy or the original of its database
+     * uses the same prefix. Call it when the copy has a prefix of its own, or when the other installation has been given up.
+     * It waits up to a minute for an objection. On an installation that may delete, it changes nothing.
+     *
+     * @throws StoreException if the other installation still runs with this prefix, or if the database or the bucket fails
+     */
+    public void claimPrefix() throws StoreException {
+        external.claimPrefix();
     }
 
     private Moved forAll(Move move) throws StoreException {

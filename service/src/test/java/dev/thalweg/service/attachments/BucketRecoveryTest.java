@@ -48,7 +48,8 @@ class BucketRecoveryTest {
             assertThat(bucket.attachments()).hasSize(4);
             bucket.objects.remove("database-1");
             assertThat(attachments.deleteUnknownKeys()).hasSize(3);
-            assertThat(bucket.objects).hasSize(3).containsKey("logo.png");
+            // Also the marker and the claim of the database.
+            assertThat(bucket.objects).hasSize(4).containsKey("logo.png");
             app.assertHas("report", 1);
         }
     }

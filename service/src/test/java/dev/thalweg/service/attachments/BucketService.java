@@ -35,7 +35,13 @@ import java.util.function.UnaryOperator;
 final class BucketService implements AutoCloseable {
     static final DocumentType<SharedMap> MAP = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
     static final int SIZE = 200_000;
+    static final String CLAIM_PERIOD = "thalweg.internal.claimPeriodMillis";
     private static final String KEY = "attachments-in-a-bucket-0123456789";
+
+    static {
+        // After a restore or a failover, deletions wait for three of these periods.
+        System.setProperty(CLAIM_PERIOD, "1000");
+    }
 
     final PostgresSettings database;
     final EmbeddedService service;

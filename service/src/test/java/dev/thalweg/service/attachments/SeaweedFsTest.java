@@ -145,16 +145,16 @@ class SeaweedFsTest {
             lock.setAutoCommit(false);
             statement.execute("LOCK TABLE thalweg.upload");
             CompletableFuture<Handle> upload = report.uploadBlob(photo(2));
-            // Two attachments, and the marker of the database.
-            await().atMost(Duration.ofMinutes(1)).until(() -> store.list("").size() == 3);
+            // Two attachments, and the marker and the claim of the database.
+            await().atMost(Duration.ofMinutes(1)).until(() -> store.list("").size() == 4);
             assertThat(upload).isNotDone();
             service.process().kill();
         }
         try (BucketService app = new BucketService(database, builder -> builder.attachments(store))) {
             app.open("report", 2);
-            assertThat(store.list("")).hasSize(4);
+            assertThat(store.list("")).hasSize(5);
             app.passDays(36);
-            assertThat(store.list("")).hasSize(3);
+            assertThat(store.list("")).hasSize(4);
             app.assertHas("report", 1, 2);
         }
     }

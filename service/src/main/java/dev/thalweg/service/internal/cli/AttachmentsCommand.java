@@ -13,9 +13,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code attachments}: moves attachments, and finds keys in the bucket that the database does not know. */
-@Command(name = "attachments", mixinStandardHelpOptions = true, sortOptions = false, description = "Moves attachments between a database and its bucket, or finds keys in the bucket that the database does not know. Services with this bucket can run meanwhile. After an interruption, run it again.")
+@Command(name = "attachments", mixinStandardHelpOptions = true, sortOptions = false, description = "Moves attachments between a database and its bucket, finds keys in the bucket that the database does not know, or claims the right to delete there. Services with this bucket can run meanwhile. After an interruption, run it again.")
 final class AttachmentsCommand extends AdminCommand {
-    private static final String ACTIONS = "to-bucket, to-database, list-unknown or delete-unknown";
+    private static final String ACTIONS = "to-bucket, to-database, list-unknown, delete-unknown or claim-prefix";
 
     @Parameters(index = "0", paramLabel = "ACTION", description = ACTIONS + ".")
     private String action = "";
@@ -36,6 +36,10 @@ final class AttachmentsCommand extends AdminCommand {
             case "to-database" -> attachments -> print(attachments.moveToDatabase(), "database", report);
             case "list-unknown" -> attachments -> print(attachments.unknownKeys(), "Found", report);
             case "delete-unknown" -> attachments -> print(attachments.deleteUnknownKeys(), "Deleted", report);
+            case "claim-prefix" -> attachments -> {
+                attachments.claimPrefix();
+                report.say("This database may delete below the prefix");
+            };
             default -> throw new IllegalArgumentException("The action must be " + ACTIONS);
         };
         if (!(place(database) instanceof Place.Database place) || place.bucket() == null) {

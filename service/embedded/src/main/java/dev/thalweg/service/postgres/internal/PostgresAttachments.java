@@ -20,6 +20,7 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +57,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         List<String> after(String key) throws StoreException;
     }
 
+    private final DataSource pool;
     private final AttachmentKeys keys;
     private final Gate gate;
     /* One at a time, and none after the end. */
@@ -62,11 +65,13 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
             Thread.ofPlatform().name("thalweg-attachment-moves").daemon().factory(),
             new ThreadPoolExecutor.DiscardPolicy());
     private volatile @Nullable Bucket bucket;
+    private volatile @Nullable PrefixOwner owner;
     private volatile @Nullable ScheduledExecutorService worker;
     private volatile boolean permitted;
     private volatile boolean lacksBucket;
 
     public PostgresAttachments(DataSource pool, Gate gate) {
+        this.pool = pool;
         keys = new AttachmentKeys(pool);
         this.gate = gate;
     }
@@ -77,7 +82,9 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     /** Sets the bucket, or none for null. That suffices for a command. */
     public void use(@Nullable AttachmentStore store) {
-        bucket = store == null ? null : new Bucket(store, keys);
+        Bucket created = store == null ? null : new Bucket(store, keys);
+        owner = created == null ? null : new PrefixOwner(pool, keys, created);
+        bucket = created;
     }
 
     /**
@@ -91,15 +98,15 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
             lacksBucket = keys.anyUsed();
         } else {
             var unused = permit();
-            watch(bucket(), delay);
+            watch(bucket(), owner(), delay);
         }
         if (lacksBucket || store != null && !permitted) {
             LOG.log(System.Logger.Level.WARNING, problem());
         }
     }
 
-    private void watch(Bucket watched, Duration delay) {
-        ScheduledExecutorService threads = Executors.newScheduledThreadPool(2,
+    private void watch(Bucket watched, PrefixOwner claim, Duration delay) {
+        ScheduledExecutorService threads = Executors.newScheduledThreadPool(3,
                 Thread.ofPlatform().name("thalweg-attachments").daemon().factory());
         worker = threads;
         var unusedProbes = threads.scheduleWithFixedDelay(() -> {
@@ -107,6 +114,8 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
                 var unused = watched.probe();
             }
         }, TICK_SECONDS, TICK_SECONDS, TimeUnit.SECONDS);
+        var unusedClaims = threads.scheduleWithFixedDelay(claim::check, 0, claim.period().toMillis(),
+                TimeUnit.MILLISECONDS);
         var unusedSweeps = threads.scheduleWithFixedDelay(() -> {
             try {
                 var unused = watched.probe();
@@ -137,6 +146,16 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         return known;
     }
 
+    private PrefixOwner owner() throws StoreException {
+        var unused = bucket();
+        return Objects.requireNonNull(owner);
+    }
+
+    /** Ends the block of a database whose claim to the prefix was refused, unless it is refused again. */
+    public void claimPrefix() throws StoreException {
+        owner().claimAgain();
+    }
+
     @Override
     public boolean hasBucket() {
         return bucket != null;
@@ -148,7 +167,11 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         if (known == null) {
             return lacksBucket ? NO_BUCKET : null;
         }
-        return permitted ? known.problem() : "New attachments stay in the database while an earlier release uses it";
+        if (!permitted) {
+            return "New attachments stay in the database while an earlier release uses it";
+        }
+        String failure = known.problem();
+        return failure != null ? failure : Objects.requireNonNull(owner).problem();
     }
 
     @Override
@@ -245,7 +268,10 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     private void abandon(Location location) throws StoreException {
         keys.abandon(location.key());
-        deleteRecorded(List.of(location.key()));
+        // The upload does not wait for the right to delete. A sweep finds the key later.
+        if (owner().isOwner()) {
+            deleteRecorded(List.of(location.key()));
+        }
     }
 
     /** Copies attachments to pending keys of another document, and returns these. Lost attachments are left out. */
@@ -294,17 +320,19 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     private void deleteRecorded(List<String> page) throws StoreException {
         Collection<String> deleted = new ConcurrentLinkedQueue<>();
         try {
-            bucket().forEach(page, key -> deleted.add(delete(key)));
+            delete(page, deleted::add);
         } finally {
             keys.deleted(deleted);
         }
     }
 
-    private String delete(String key) throws StoreException {
-        return bucket().call("delete", store -> {
+    /* Every deletion of attachments passes here, because a copy of the database must not delete those of its original. */
+    private void delete(List<String> doomed, Consumer<String> deleted) throws StoreException {
+        owner().require();
+        bucket().forEach(doomed, key -> deleted.accept(bucket().call("delete", store -> {
             store.delete(key);
             return key;
-        });
+        })));
     }
 
     /** Returns the keys of attachments that the bucket has and the database does not know, and optionally deletes them. */
@@ -323,7 +351,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
             unknown.addAll(keys.unknown(page.stream().filter(AttachmentKeys.KEY.asMatchPredicate()).toList()));
         }
         if (delete) {
-            bucket().forEach(unknown, this::delete);
+            delete(unknown, key -> {});
         }
         return unknown;
     }
