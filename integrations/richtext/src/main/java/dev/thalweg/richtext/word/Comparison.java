@@ -28,13 +28,13 @@ final class Comparison {
     /** The returned characters that are new tracked insertions. */
     final BitSet added = new BitSet();
     final Set<String> unmatchedColumns;
-    private final Set<String> exported;
+    private final Set<String> sentSignatures;
 
     Comparison(Snapshot snapshot, FlatText sent, FlatText returned) {
         this.snapshot = snapshot;
         this.sent = sent;
         this.returned = returned;
-        exported = signatures(sent);
+        sentSignatures = signatures(sent);
         findAddedCharacters();
         findAddedParagraphs();
         FlatText old = returned.filter(at -> !added.get(at));
@@ -61,13 +61,13 @@ final class Comparison {
     }
 
     /** Returns the position of a sent character in the stored text, or {@link FlatText#NONE}. */
-    int stored(int sentAt) {
+    int sentToStored(int sentAt) {
         return snapshot.shown.source(sent.source(sentAt));
     }
 
     /** Returns whether a tag of the returned file was not in the export. Programs renumber them, so ids do not tell. */
     boolean isNew(@Nullable JsonObject tag) {
-        return tag != null && !exported.contains(Tags.signature(tag));
+        return tag != null && !sentSignatures.contains(Tags.signature(tag));
     }
 
     private static Set<String> signatures(FlatText text) {
@@ -162,7 +162,7 @@ final class Comparison {
     /* Readers show empty cells and paragraphs that are not stored. Words in one need its start and end, too. */
     private void unmatchFilledParagraphs() {
         for (int at = 0; at + 1 < sent.length(); at = sent.lineEnd(at) + 1) {
-            if (sent.charAt(at + 1) == '\n' && stored(at) == FlatText.NONE && stored(at + 1) == FlatText.NONE
+            if (sent.charAt(at + 1) == '\n' && sentToStored(at) == FlatText.NONE && sentToStored(at + 1) == FlatText.NONE
                     && sentToReturned[at + 1] != sentToReturned[at] + 1) {
                 Arrays.fill(sentToReturned, at, at + 2, Diff.NONE);
             }

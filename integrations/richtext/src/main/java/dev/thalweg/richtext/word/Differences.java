@@ -49,7 +49,7 @@ final class Differences {
         paths = new StoredPaths(comparison);
         for (int at = 0; at < sent.length(); at++) {
             if (sent.attributes(at).get(ObjectReader.NAME) instanceof JsonString name) {
-                pictures.put(name.value(), stored.attributes(comparison.stored(at)));
+                pictures.put(name.value(), stored.attributes(comparison.sentToStored(at)));
             }
         }
     }
@@ -116,7 +116,7 @@ final class Differences {
 
     /* Moves the place of insertions behind a sent character, and returns its stored position. */
     private int pass(int sentAt) {
-        int source = comparison.stored(sentAt);
+        int source = comparison.sentToStored(sentAt);
         place = source == FlatText.NONE ? place : source + 1;
         return source;
     }
@@ -142,8 +142,8 @@ final class Differences {
     }
 
     /* A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
-    private static boolean isOwn(JsonObject deletion, @Nullable JsonObject exported) {
-        return exported == null || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(exported)));
+    private static boolean isOwn(JsonObject deletion, @Nullable JsonObject sentDeletion) {
+        return sentDeletion == null || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(sentDeletion)));
     }
 
     /* Returns the number of returned characters that it has used. */
@@ -217,8 +217,8 @@ final class Differences {
 
     private void format(Proposal.Format change, int sentAt, @Nullable JsonObject tag) {
         open.keySet().removeIf(author -> author.startsWith("+"));
-        JsonObject exported = comparison.snapshot.shown.attributes(sent.source(sentAt));
-        Predicate<String> free = key -> SuggestionKeys.pendingTag(exported, SuggestionKeys.FORMAT + key) == null;
+        JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
+        Predicate<String> free = key -> SuggestionKeys.pendingTag(shown, SuggestionKeys.FORMAT + key) == null;
         JsonObject before = Attributes.filter(change.before(), free);
         JsonObject after = Attributes.filter(change.after(), free);
         if (!Attributes.difference(before, after).equals(Attributes.difference(change.before(), change.after()))) {

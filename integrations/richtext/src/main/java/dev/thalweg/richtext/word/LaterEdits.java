@@ -24,8 +24,8 @@ final class LaterEdits {
 
     /** The ids of the stored comments and the parts of those of suggestions, also if they have been removed again. */
     final Set<String> ids = new HashSet<>();
-    /** For each exported character, its present position or {@link Diff#NONE}. */
-    final int[] positions;
+    /** For each stored character, its present position or {@link Diff#NONE}. */
+    final int[] storedToPresent;
     /* The pieces on both sides of the last edit, near which the next one usually is. */
     private final Deque<Piece> left = new ArrayDeque<>();
     private final Deque<Piece> right = new ArrayDeque<>();
@@ -47,12 +47,12 @@ final class LaterEdits {
                 }
             }
         }
-        positions = Diff.unmatched(length);
+        storedToPresent = Diff.unmatched(length);
         moveTo(Integer.MAX_VALUE);
         int position = 0;
         for (Piece piece : left) {
             for (int i = 0; piece.origin != Diff.NONE && i < piece.length; i++) {
-                positions[piece.origin + i] = position + i;
+                storedToPresent[piece.origin + i] = position + i;
             }
             position += piece.length;
         }

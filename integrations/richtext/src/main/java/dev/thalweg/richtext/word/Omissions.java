@@ -10,6 +10,12 @@ final class Omissions {
     private final Set<Omission> all = new LinkedHashSet<>();
     private long length;
 
+    Omissions() {}
+
+    Omissions(List<Omission> first) {
+        first.forEach(each -> add(each.kind(), each.content()));
+    }
+
     void add(String kind, String content) {
         length += kind.length() + content.length();
         Limit.OMISSIONS.check(length);

@@ -35,35 +35,35 @@ final class Rebase {
 
     final List<WordFiles.Conflict> conflicts = new ArrayList<>();
     /** The ids of the proposals that change something. */
-    final Set<String> stored = new HashSet<>();
+    final Set<String> suggested = new HashSet<>();
     /** The pending suggestions whose deletions a tracked change of the same author takes over. */
     final Set<String> superseded = new HashSet<>();
     final Repetitions repetitions;
     private final Comparison comparison;
-    private final FlatText exported;
+    private final FlatText stored;
     private final FlatText present;
-    private final int[] positions;
+    private final int[] storedToPresent;
     private final BitSet remaining = new BitSet();
     private final List<Insertion> insertions = new ArrayList<>();
     private final JsonObject[] annotations;
     /* After the edits: the position of each present and each inserted returned character. */
-    private final int[] shifted;
-    private final int[] inserted;
+    private final int[] presentToResult;
+    private final int[] returnedToResult;
     private final Map<String, Integer> starts = new HashMap<>();
     private final Map<String, Integer> ends = new HashMap<>();
     private final FlatText result = new FlatText();
 
-    Rebase(Comparison comparison, FlatText present, int[] positions) {
+    Rebase(Comparison comparison, FlatText present, int[] storedToPresent) {
         this.comparison = comparison;
         this.present = present;
-        this.positions = positions;
-        exported = comparison.snapshot.stored;
-        IntStream.range(0, positions.length).filter(at -> positions[at] != Diff.NONE).forEach(remaining::set);
-        repetitions = new Repetitions(comparison, present, positions, remaining);
+        this.storedToPresent = storedToPresent;
+        stored = comparison.snapshot.stored;
+        IntStream.range(0, storedToPresent.length).filter(at -> storedToPresent[at] != Diff.NONE).forEach(remaining::set);
+        repetitions = new Repetitions(comparison, present, storedToPresent, remaining);
         annotations = new JsonObject[present.length()];
         Arrays.fill(annotations, JsonObject.EMPTY);
-        shifted = new int[present.length()];
-        inserted = Diff.unmatched(comparison.returned.length());
+        presentToResult = new int[present.length()];
+        returnedToResult = Diff.unmatched(comparison.returned.length());
     }
 
     /** @param storable gives inserted characters their attachments and the tags of their deletions */
@@ -74,7 +74,7 @@ final class Rebase {
         StringBuilder before = new StringBuilder();
         StringBuilder after = new StringBuilder();
         for (Proposal.Step step : proposal.steps) {
-            String words = exported.words(step.from(), step.to());
+            String words = stored.words(step.from(), step.to());
             before.append(words);
             conflict |= switch (step) {
                 case Insert insert -> {
@@ -82,7 +82,7 @@ final class Rebase {
                     if (wouldEnterOtherCell(insert.from())) {
                         yield true;
                     }
-                    stored.add(id);
+                    suggested.add(id);
                     yield insert(insert, storable.apply(insert.attributes()).with(SuggestionKeys.INSERTION, tag));
                 }
                 case Delete delete -> {
@@ -98,30 +98,30 @@ final class Rebase {
             };
         }
         if (conflict) {
-            conflicts.add(new WordFiles.Conflict(stored.contains(id) ? id : null,
+            conflicts.add(new WordFiles.Conflict(suggested.contains(id) ? id : null,
                     new Author(SuggestionKeys.author(tag), Tags.name(tag)), before.toString(), after.toString()));
         }
     }
 
     /* Returns whether a character has been deleted since the export, or a user has suggested that. */
     private boolean isGone(int at) {
-        return at >= 0 && at < positions.length && Tags.deletion(exported.attributes(at)) == null
-                && (!remaining.get(at) || Tags.deletion(present.attributes(positions[at])) != null);
+        return at >= 0 && at < storedToPresent.length && Tags.deletion(stored.attributes(at)) == null
+                && (!remaining.get(at) || Tags.deletion(present.attributes(storedToPresent[at])) != null);
     }
 
     /* Words whose paragraph is gone join the containers of the previous one, and would read as the value of that cell. */
     private boolean wouldEnterOtherCell(int place) {
         int previous = remaining.previousSetBit(place - 1);
-        if (previous == place - 1 || remaining.get(place) || exported.charAt(place - 1) == '\n') {
+        if (previous == place - 1 || remaining.get(place) || stored.charAt(place - 1) == '\n') {
             return false;
         }
-        int start = exported.lineStart(place);
-        return previous < start && !remaining.get(exported.lineEnd(place))
-                && (isInCell(start) || (previous >= 0 && isInCell(exported.lineStart(previous))));
+        int start = stored.lineStart(place);
+        return previous < start && !remaining.get(stored.lineEnd(place))
+                && (isInCell(start) || (previous >= 0 && isInCell(stored.lineStart(previous))));
     }
 
     private boolean isInCell(int start) {
-        return Entries.cellDepth(Entries.of(exported.attributes(start))) > 0;
+        return Entries.cellDepth(Entries.of(stored.attributes(start))) > 0;
     }
 
     /* This method, delete and format return whether there is a conflict. */
@@ -133,8 +133,8 @@ final class Rebase {
         }
         int previous = remaining.previousSetBit(step.from() - 1);
         int next = remaining.nextSetBit(step.from());
-        int earliest = previous < 0 ? 0 : positions[previous] + 1;
-        int latest = next < 0 ? present.length() : positions[next];
+        int earliest = previous < 0 ? 0 : storedToPresent[previous] + 1;
+        int latest = next < 0 ? present.length() : storedToPresent[next];
         Insertion last = insertions.isEmpty() ? null : insertions.getLast();
         if (last != null && last.step.from() == step.from()) {
             insertions.add(new Insertion(last.position, step, attributes));
@@ -159,16 +159,16 @@ final class Rebase {
         int keptEnd = Diff.NONE;
         boolean conflict = isRestOfWordGone(step.from(), -1) || isRestOfWordGone(step.to() - 1, 1);
         for (int at = step.from(); at < step.to(); at++) {
-            conflict |= isGone(at) || (at > step.from() && positions[at] != positions[at - 1] + 1);
-            if (exported.startsBlock(at) && exported.lineEnd(at) < step.to() && hasNewWords(at)) {
-                keptEnd = exported.lineEnd(at);
+            conflict |= isGone(at) || (at > step.from() && storedToPresent[at] != storedToPresent[at - 1] + 1);
+            if (stored.startsBlock(at) && stored.lineEnd(at) < step.to() && hasNewWords(at)) {
+                keptEnd = stored.lineEnd(at);
             } else if (remaining.get(at) && at != keptEnd) {
-                JsonObject earlier = SuggestionKeys.tag(present.attributes(positions[at]), deletion.name(0));
+                JsonObject earlier = SuggestionKeys.tag(present.attributes(storedToPresent[at]), deletion.name(0));
                 if (earlier != null) {
                     superseded.add(SuggestionKeys.id(earlier));
                 }
-                annotations[positions[at]] = deletion;
-                stored.add(SuggestionKeys.id(tag));
+                annotations[storedToPresent[at]] = deletion;
+                suggested.add(SuggestionKeys.id(tag));
             }
         }
         return conflict;
@@ -179,7 +179,7 @@ final class Rebase {
     }
 
     private boolean isInWord(int at) {
-        char character = at >= 0 && at < exported.length() ? exported.charAt(at) : ' ';
+        char character = at >= 0 && at < stored.length() ? stored.charAt(at) : ' ';
         return Character.isLetterOrDigit(character) && !Character.isIdeographic(character);
     }
 
@@ -188,8 +188,8 @@ final class Rebase {
         if (step.from() == 0 || !remaining.get(step.from() - 1) || remaining.nextSetBit(step.from()) != step.to()) {
             return;
         }
-        int from = positions[step.from() - 1] + 1;
-        int to = positions[step.to()];
+        int from = storedToPresent[step.from() - 1] + 1;
+        int to = storedToPresent[step.to()];
         if (IntStream.range(from, to).noneMatch(present::isBoundary)) {
             JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
             IntStream.range(from, to).filter(at -> Tags.insertion(present.attributes(at)) == null
@@ -200,14 +200,14 @@ final class Rebase {
     boolean overlapsDeletionOf(Author author, Proposal proposal) {
         return proposal.steps.stream().filter(Delete.class::isInstance)
                 .flatMapToInt(step -> IntStream.range(step.from(), step.to()))
-                .anyMatch(at -> present.attributes(positions[at]).has(SuggestionKeys.DELETION + author.id()));
+                .anyMatch(at -> present.attributes(storedToPresent[at]).has(SuggestionKeys.DELETION + author.id()));
     }
 
     /* Such a block stays, so that these words do not move into the cell or the list before it. */
     private boolean hasNewWords(int start) {
-        int end = exported.lineEnd(start);
+        int end = stored.lineEnd(start);
         return remaining.get(start) && remaining.get(end)
-                && positions[end] - positions[start] > remaining.get(start, end).cardinality();
+                && storedToPresent[end] - storedToPresent[start] > remaining.get(start, end).cardinality();
     }
 
     private boolean format(Format step, JsonObject tag) {
@@ -219,13 +219,13 @@ final class Rebase {
                 conflict = true;
                 continue;
             }
-            JsonObject now = present.attributes(positions[at]);
+            JsonObject now = present.attributes(storedToPresent[at]);
             if (!now.equals(last)) {
                 last = now;
                 JsonObject values = Tags.without(now);
                 JsonObject changes = Parts.changes(values,
                         Attributes.merge(step.before(), step.after(), Parts.combine(values)));
-                JsonObject then = exported.attributes(at);
+                JsonObject then = stored.attributes(at);
                 boolean pending = Attributes.names(changes).stream()
                         .anyMatch(key -> SuggestionKeys.pendingTag(now, SuggestionKeys.FORMAT + key) != null);
                 conflict |= pending
@@ -234,8 +234,8 @@ final class Rebase {
                 annotation = pending ? JsonObject.EMPTY : Tags.formats(now, changes, tag);
             }
             if (annotation.size() > 0) {
-                annotations[positions[at]] = annotation;
-                stored.add(SuggestionKeys.id(tag));
+                annotations[storedToPresent[at]] = annotation;
+                suggested.add(SuggestionKeys.id(tag));
             }
         }
         return conflict;
@@ -252,7 +252,7 @@ final class Rebase {
             from = insertion.position;
             Insert step = insertion.step;
             for (int at = step.returnedFrom(); at < step.returnedTo(); at++) {
-                inserted[at] = result.length() + at - step.returnedFrom();
+                returnedToResult[at] = result.length() + at - step.returnedFrom();
             }
             String text = comparison.returned.substring(step.returnedFrom(), step.returnedTo());
             noteRange(insertion.attributes, text.length());
@@ -265,7 +265,7 @@ final class Rebase {
 
     private void retain(int start, int end, Delta delta) {
         for (int from = start, to = start + 1; to <= end; to++) {
-            shifted[to - 1] = result.length() + to - 1 - from;
+            presentToResult[to - 1] = result.length() + to - 1 - from;
             if (to == end || !annotations[to].equals(annotations[from])
                     || !present.attributes(to).equals(present.attributes(from))) {
                 noteRange(annotations[from], to - from);
@@ -299,8 +299,8 @@ final class Rebase {
 
     /** Returns the position of a returned character after the edits, or {@link Diff#NONE}. */
     int positionOf(int returnedAt) {
-        int source = comparison.stored(comparison.returnedToSent[returnedAt]);
-        int position = source == FlatText.NONE ? repetitions.positionOf(returnedAt) : positions[source];
-        return position == Diff.NONE ? inserted[returnedAt] : shifted[position];
+        int source = comparison.sentToStored(comparison.returnedToSent[returnedAt]);
+        int position = source == FlatText.NONE ? repetitions.positionOf(returnedAt) : storedToPresent[source];
+        return position == Diff.NONE ? returnedToResult[returnedAt] : presentToResult[position];
     }
 }

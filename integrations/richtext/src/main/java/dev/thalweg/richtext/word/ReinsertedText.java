@@ -13,15 +13,15 @@ final class ReinsertedText {
 
     private ReinsertedText() {}
 
-    /** Returns the present position of each exported character, given those of the characters that were never removed. */
-    static int[] find(FlatText exported, FlatText present, int[] remaining) {
+    /** Returns the present position of each stored character, given those of the characters that were never removed. */
+    static int[] find(FlatText stored, FlatText present, int[] remaining) {
         int[] origins = Diff.invert(remaining, present.length());
         FlatText text = present
                 .filter(at -> origins[at] != Diff.NONE || Tags.insertion(present.attributes(at)) == null);
         int[] owners = IntStream.range(0, text.length()).map(at -> origins[text.source(at)]).toArray();
-        int[] matching = Diff.invert(owners, exported.length());
+        int[] matching = Diff.invert(owners, stored.length());
         for (Diff.Gap gap : Diff.gaps(matching, text.length())) {
-            List<String> lines = lines(exported.substring(gap.from(), gap.to()));
+            List<String> lines = lines(stored.substring(gap.from(), gap.to()));
             List<String> others = lines(text.substring(gap.otherFrom(), gap.otherTo()));
             int[] pairs = Diff.unmatched(lines.size());
             Diff.matchEnds(lines, others, pairs);
@@ -34,7 +34,7 @@ final class ReinsertedText {
             }
         }
         Map<String, Integer> paragraphs = uniqueParagraphs(text);
-        uniqueParagraphs(exported).forEach((paragraph, from) -> {
+        uniqueParagraphs(stored).forEach((paragraph, from) -> {
             Integer otherFrom = paragraphs.get(paragraph);
             if (otherFrom != null) {
                 match(from, otherFrom, paragraph.length(), matching, owners);

@@ -16,22 +16,22 @@ final class Repetitions {
     private static final int MAX_PARAGRAPH = 5_000;
     private static final int ANCHORS = 3;
 
-    private final FlatText exported;
+    private final FlatText stored;
     private final FlatText returned;
     private final FlatText present;
-    private final int[] positions;
+    private final int[] storedToPresent;
     private final BitSet remaining;
-    private final int[] exportedToReturned;
+    private final int[] storedToReturned;
     private final int[] returnedToPresent;
 
-    Repetitions(Comparison comparison, FlatText present, int[] positions, BitSet remaining) {
-        exported = comparison.snapshot.stored;
+    Repetitions(Comparison comparison, FlatText present, int[] storedToPresent, BitSet remaining) {
+        stored = comparison.snapshot.stored;
         returned = comparison.returned;
         this.present = present;
-        this.positions = positions;
+        this.storedToPresent = storedToPresent;
         this.remaining = remaining;
-        exportedToReturned = Diff.invert(IntStream.of(comparison.returnedToSent).map(comparison::stored).toArray(),
-                exported.length());
+        storedToReturned = Diff.invert(IntStream.of(comparison.returnedToSent).map(comparison::sentToStored).toArray(),
+                stored.length());
         returnedToPresent = Diff.unmatched(returned.length());
     }
 
@@ -65,15 +65,15 @@ final class Repetitions {
     private boolean hasSameEdit(Proposal proposal) {
         int[] places = proposal.insertions().mapToInt(Proposal.Insert::from).distinct().toArray();
         if (places.length != 1 || proposal.steps.stream().flatMapToInt(step -> IntStream.range(step.from(), step.to()))
-                .anyMatch(at -> remaining.get(at) && Tags.deletion(present.attributes(positions[at])) == null)) {
+                .anyMatch(at -> remaining.get(at) && Tags.deletion(present.attributes(storedToPresent[at])) == null)) {
             return false;
         }
         int[] own = proposal.insertions().flatMapToInt(step -> IntStream.range(step.returnedFrom(), step.returnedTo()))
                 .toArray();
         int previous = remaining.previousSetBit(places[0] - 1);
         int next = remaining.nextSetBit(places[0]);
-        int from = previous < 0 ? 0 : positions[previous] + 1;
-        int to = Math.min(from + own.length + MAX_PARAGRAPH, next < 0 ? present.length() : positions[next]);
+        int from = previous < 0 ? 0 : storedToPresent[previous] + 1;
+        int to = Math.min(from + own.length + MAX_PARAGRAPH, next < 0 ? present.length() : storedToPresent[next]);
         Map<String, List<Integer>> bySuggestion = IntStream.range(from, to).boxed().collect(Collectors
                 .groupingBy(
                         at -> SuggestionKeys.id(Attributes.object(present.attributes(at), SuggestionKeys.INSERTION))));
@@ -100,25 +100,25 @@ final class Repetitions {
     }
 
     private boolean hasChanged(int from, int to) {
-        return !accepted(present, at -> positions[at], from, to).equals(accepted(exported, at -> at, from, to));
+        return !accepted(present, at -> storedToPresent[at], from, to).equals(accepted(stored, at -> at, from, to));
     }
 
     private boolean isAsReturned(int from, int to) {
-        String now = accepted(present, at -> positions[at], from, to);
-        return now.equals(accepted(returned, at -> exportedToReturned[at], from, to)) && hasChanged(from, to);
+        String now = accepted(present, at -> storedToPresent[at], from, to);
+        return now.equals(accepted(returned, at -> storedToReturned[at], from, to)) && hasChanged(from, to);
     }
 
     /* Returns the nearest characters that all three texts have, and then the nearest such bounds of blocks. */
     private List<Integer> anchors(int start, int direction) {
         List<Integer> found = new ArrayList<>();
         for (int at = start; found.size() < 2 * ANCHORS && Math.abs(at - start) < MAX_PARAGRAPH; at += direction) {
-            if (at < 0 || at == exported.length()) {
+            if (at < 0 || at == stored.length()) {
                 found.add(at);
                 break;
             }
-            boolean common = remaining.get(at) && exportedToReturned[at] != Diff.NONE
-                    && Tags.deletion(present.attributes(positions[at])) == null;
-            if (common && (found.size() < ANCHORS || exported.isBoundary(at))) {
+            boolean common = remaining.get(at) && storedToReturned[at] != Diff.NONE
+                    && Tags.deletion(present.attributes(storedToPresent[at])) == null;
+            if (common && (found.size() < ANCHORS || stored.isBoundary(at))) {
                 found.add(at);
             }
         }
@@ -128,7 +128,7 @@ final class Repetitions {
     private String accepted(FlatText text, IntUnaryOperator position, int after, int before) {
         StringBuilder characters = new StringBuilder();
         IntStream.range(after < 0 ? 0 : position.applyAsInt(after) + 1,
-                before == exported.length() ? text.length() : position.applyAsInt(before))
+                before == stored.length() ? text.length() : position.applyAsInt(before))
                 .filter(at -> Tags.deletion(text.attributes(at)) == null)
                 .forEach(at -> characters.append(text.charAt(at)));
         return characters.toString();

@@ -29,7 +29,7 @@ final class StoredPaths {
         for (int at = 0; at < returned.length(); at = returned.lineEnd(at) + 1) {
             List<JsonObject> path = Entries.of(returned.attributes(at));
             List<JsonObject> stored = continued(Entries.of(Parts.combine(
-                    comparison.snapshot.stored.attributes(comparison.stored(comparison.returnedToSent[at])))));
+                    comparison.snapshot.stored.attributes(comparison.sentToStored(comparison.returnedToSent[at])))));
             for (int i = 0, depth = 0; i < stored.size() && depth < Entries.cellDepth(path); i++) {
                 Kind kind = Kind.of(Entries.type(stored.get(i)));
                 if (kind != null && Entries.is(path.get(depth), kind)) {

@@ -228,7 +228,8 @@ public final class WordFiles<T> {
         CompletableFuture<?> previous = REVIEWS.put(key, ended);
         CompletableFuture<?> turn = previous == null ? CompletableFuture.completedFuture(true) : previous;
         // A copy, because a cancelled task would not run, and so never let the next one begin.
-        return turn.thenApplyAsync(ready -> new FileReview(settings, client, id, file, sender, point).merge(), THREADS)
+        return turn.thenApplyAsync(ready -> new FileReview(settings, client, id,
+                ReturnedFile.read(new Exports(settings, client, id), file, point), sender).merge(), THREADS)
                 .whenComplete((review, failure) -> {
                     REVIEWS.remove(key, ended);
                     ended.complete(true);

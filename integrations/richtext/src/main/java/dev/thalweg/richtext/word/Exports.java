@@ -1,0 +1,61 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** Makes earlier exports of a document again, from its history. */
+record Exports(Settings settings, ThalwegClient client, String id) {
+    /** @param point replaces the one that the file names */
+    Snapshot find(@Nullable Origin origin, @Nullable Integer point) {
+        return point == null ? verified(origin) : snapshot(point, settings.suggestions(), settings.comments() != null);
+    }
+
+    /** Returns the sent text, read in the same way as a returned file. */
+    FileContent readBack(Snapshot snapshot, FileContent returned) {
+        if (returned.pictures.isEmpty()) {
+            return BodyWriter.readBack(snapshot, settings.template(), path -> new byte[0], returned.purpose);
+        }
+        try (SharedDocument<Container> document = client.openAt(id, snapshot.origin.point(), settings.type()).join()) {
+            return BodyWriter.readBack(snapshot, settings.template(), path -> Settings.attachment(document, path),
+                    returned.purpose);
+        }
+    }
+
+    private Snapshot verified(@Nullable Origin origin) {
+        if (origin == null) {
+            throw new IllegalArgumentException(
+                    "the file is no export of this document, or its properties were removed");
+        } else if (!origin.document().equals(id) && !id.contains("://")) {
+            throw new IllegalArgumentException("the file was exported from another document");
+        } else if (origin.comments() && settings.comments() == null) {
+            throw new IllegalArgumentException("the file was exported with comments, so its review needs withComments");
+        }
+        try {
+            Snapshot snapshot = snapshot(origin.point(), origin.suggestions(), origin.comments());
+            if (snapshot.origin.equals(origin)) {
+                return snapshot;
+            }
+        } catch (CompletionException e) {
+            if (Settings.code(e) != 400) {
+                throw e;
+            }
+        }
+        throw new IllegalArgumentException(
+                "the properties of the file do not match the document at the point " + origin.point());
+    }
+
+    private Snapshot snapshot(int point, boolean withSuggestions, boolean withComments) {
+        try (SharedDocument<Container> document = client.openAt(id, point, settings.type()).join()) {
+            return settings.snapshot(document, point, withSuggestions, withComments);
+        } catch (CompletionException e) {
+            throw Settings.code(e) != 410 ? e
+                    : new ServiceException(Failure.permanent(410, "the file was exported at the point "
+                            + point + ", which retention or an erasure has removed from the history"));
+        }
+    }
+}
