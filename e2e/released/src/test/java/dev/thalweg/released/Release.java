@@ -74,6 +74,11 @@ record Release(Path folder, JsonObject manifest) {
         }
     }
 
+    /** Returns false if the run is limited to other releases. */
+    boolean isChosen() {
+        return toString().matches(System.getProperty("thalweg.released", ".*"));
+    }
+
     List<JsonObject> entries() throws ProtocolException {
         return manifest.array("entries").values().stream().map(JsonObject.class::cast).toList();
     }

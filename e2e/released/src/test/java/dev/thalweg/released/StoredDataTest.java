@@ -65,7 +65,7 @@ class StoredDataTest {
         List<DynamicTest> tests = new ArrayList<>();
         for (Release release : Release.all()) {
             for (JsonObject entry : release.entries()) {
-                if (entry.has("file")) {
+                if (entry.has("file") && release.isChosen()) {
                     tests.add(DynamicTest.dynamicTest(release + ": " + entry.string("about"),
                             () -> assertThat(CanonicalJson.of(read(release.folder(), entry, directory)))
                                     .isEqualTo(CanonicalJson.of(entry.require("is")))));
@@ -87,6 +87,9 @@ class StoredDataTest {
             case "permit" -> StoredPermit.read(Release.copy(file, directory), entry);
             case "rich text" -> richText(((JsonObject) JsonValue.parse(Files.readString(file))).array("stored"));
             case "node" -> StoredJournal.node(Release.copy(file, directory), entry);
+            case "tenants" -> StoredTenants.read(release, entry, directory, server);
+            case "tenant export" -> StoredTenants.imported(file);
+            case "Word file" -> StoredWordFile.review(file, entry);
             default -> {
                 try (StoredJournal journal = StoredJournal.open(file, directory, server)) {
                     yield journal.read(entry);

@@ -91,8 +91,7 @@ class StoredProductionTest {
     List<DynamicTest> isReadCompletely() throws Exception {
         List<DynamicTest> tests = new ArrayList<>();
         for (Release release : Release.all()) {
-            if (release.manifest().has("production")
-                    && release.toString().matches(System.getProperty("thalweg.released", ".*"))) {
+            if (release.manifest().has("production") && release.isChosen()) {
                 for (JsonObject stored : objects(release.manifest().array("production"))) {
                     // A list names copies of the same data.
                     for (String data : stored.get("data") instanceof JsonArray copies ? copies.strings()
@@ -153,7 +152,7 @@ class StoredProductionTest {
     }
 
     /** Makes the result independent of today's date. */
-    private static void moveTimes(Connection database, long ageMillis) throws SQLException {
+    static void moveTimes(Connection database, long ageMillis) throws SQLException {
         try (Statement statement = database.createStatement()) {
             for (Map.Entry<String, List<String>> table : TIMES.entrySet()) {
                 // An earlier release lacks some of them.

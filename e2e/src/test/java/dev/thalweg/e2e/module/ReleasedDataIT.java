@@ -214,6 +214,35 @@ class ReleasedDataIT {
         }
     }
 
+    @Tag("interop")
+    @Test
+    void aTypedValueOfATabReturnsToItsControlOrWithItsLabel(@TempDir Path directory) throws Exception {
+        String stored = Files.readString(DATA.resolveSibling("2cd08630").resolve("browser/session-storage.json"));
+        try (StaticServer host = StaticServer.of(ROOT); ServiceProcess server = ServiceProcess
+                .start(copy(DATA.resolveSibling("ae5d505f").resolve("folder"), directory))) {
+            String show = """
+                    async ([url, stored]) => {
+                        Object.assign(sessionStorage, JSON.parse(stored));
+                        window.container = await (await import("/e2e/released/delivery.mjs")).showDelivery(url, { id: "cy" });
+                        window.store = (await import("/web/target/module/stores/index.js")).statusStore(container);
+                        store.subscribe(() => {});
+                    }""";
+            Page first = browser.visit(host.address("/package.json"), new Browser.NewContextOptions());
+            first.evaluate(show, List.of(server.address(""), stored));
+            assertThat(first.locator("[name=mail]")).hasValue("cy at work");
+
+            // Once the field has another value, the typed one does not replace it.
+            first.locator("[name=mail]").fill("cy@example.org");
+            first.locator("[name=mail]").blur();
+            first.evaluate("() => container.synced()");
+            Page second = browser.visit(host.address("/package.json"), new Browser.NewContextOptions());
+            second.evaluate(show, List.of(server.address(""), stored));
+            second.waitForFunction("store.get().returnedValues.length > 0");
+            assertThat(second.evaluate("store.get().returnedValues.map(({ label, text }) => `${label}: ${text}`)"))
+                    .isEqualTo(List.of("Mail address: cy at work"));
+        }
+    }
+
     private static Path copy(Path from, Path directory) throws IOException {
         Path folder = directory.resolve("service");
         try (Stream<Path> files = Files.walk(from)) {
