@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
@@ -38,23 +39,26 @@ public final class Lint {
             "-XDaddTypeAnnotationsToSymbol=true", "-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF");
 
     private final ExecutorService threads;
+    private final List<Path> only;
     private final Map<Path, List<String>> classPaths = new HashMap<>();
     private final Map<Path, CompletableFuture<Boolean>> compiled = new HashMap<>();
 
-    private Lint(ExecutorService threads) {
+    private Lint(ExecutorService threads, List<Path> only) {
         this.threads = threads;
+        this.only = only;
     }
 
     /**
-     * Checks all modules below the working folder. Exits with the status 1 if one has a finding.
+     * Checks the modules below the working folder. Exits with the status 1 if one has a finding.
      *
-     * @param arguments are ignored
+     * @param arguments the only source files to check, against the classes that the build has compiled; none for all
      * @throws IOException if a source or a class path cannot be read
      */
     public static void main(String[] arguments) throws IOException {
         boolean passed;
         try (ExecutorService threads = Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors())) {
-            passed = new Lint(threads).check(Path.of("").toRealPath());
+            Path project = Path.of("").toRealPath();
+            passed = new Lint(threads, Stream.of(arguments).map(project::resolve).toList()).check(project);
         }
         System.exit(passed ? 0 : 1);
     }
@@ -96,23 +100,33 @@ public final class Lint {
     }
 
     private boolean compile(Path module, String folder, String output, List<String> checks) {
-        if (!Files.isDirectory(module.resolve(folder))) {
+        List<Path> files = filesIn(module.resolve(folder));
+        if (files.isEmpty()) {
             return true;
         }
+        String classPath = Stream.concat(Stream.of(CLASSES, TEST_CLASSES).map(each -> module.resolve(each).toString()),
+                classPath(module).stream()).collect(Collectors.joining(File.pathSeparator));
         List<String> arguments = new ArrayList<>(COMMON);
         arguments.addAll(List.of("-d", module.resolve(output).toString(), "-cp",
-                module.resolve(CLASSES) + File.pathSeparator + String.join(File.pathSeparator, classPath(module))));
-        try (Stream<Path> files = Files.walk(module.resolve(folder))) {
-            files.map(Path::toString).filter(file -> file.endsWith(".java")).sorted().forEach(arguments::add);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+                only.isEmpty() ? classPath : classPath.replace("target/lint/", "target/")));
+        files.forEach(file -> arguments.add(file.toString()));
         if (javac(Stream.concat(checks.stream(), arguments.stream()))) {
             return true;
         }
         // A finding stops the compiler, but the modules that depend on this one need its classes.
         javac(Stream.concat(Stream.of("-nowarn"), arguments.stream()));
         return false;
+    }
+
+    private List<Path> filesIn(Path folder) {
+        if (!only.isEmpty() || !Files.isDirectory(folder)) {
+            return only.stream().filter(file -> file.startsWith(folder)).toList();
+        }
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static boolean javac(Stream<String> arguments) {

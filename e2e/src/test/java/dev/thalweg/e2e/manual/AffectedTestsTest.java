@@ -1,0 +1,60 @@
+package dev.thalweg.e2e.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** The tests that {@code ./dev check} selects for changed files. */
+class AffectedTestsTest {
+    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+
+    @Test
+    void aSourceSelectsTheTestsOfItsPackageAndTheRulesOfItsModule() throws Exception {
+        assertThat(testsOf("core/dds/src/main/java/dev/thalweg/dds/map/MapKernel.java"))
+                .contains("SharedMapTest", "CoreRulesTest", "JavaApiTest").doesNotContain("SharedStringRandomTest");
+    }
+
+    @Test
+    void aPackageWithoutTestsSelectsThoseAboveIt() throws Exception {
+        assertThat(testsOf("core/dds/src/main/java/dev/thalweg/dds/map/internal/New.java")).contains("SharedMapTest");
+    }
+
+    @Test
+    void aLongTestRunsOnlyIfItHasChanged() throws Exception {
+        assertThat(testsOf("service/src/main/java/dev/thalweg/service/Main.java")).contains("MainTest")
+                .doesNotContain("ClusterTest");
+        assertThat(testsOf("service/src/test/java/dev/thalweg/service/ClusterTest.java")).contains("ClusterTest");
+    }
+
+    @Test
+    void aDeletedTestIsNotSelected() throws Exception {
+        assertThat(testsOf("server/src/test/java/dev/thalweg/server/GoneTest.java")).containsExactly("TextRulesTest");
+    }
+
+    @Test
+    void eachSubpathOfTheNpmPackageHasTests() throws Exception {
+        try (Stream<Path> folders = Files.list(ROOT.resolve("integrations/js"))) {
+            for (Path index : folders.map(each -> each.resolve("index.ts")).filter(Files::exists).toList()) {
+                assertThat(testsOf(ROOT.relativize(index).toString())).as("tests of %s", index).isNotEmpty();
+            }
+        }
+    }
+
+    private static List<String> testsOf(String path) throws IOException, InterruptedException {
+        Process script = new ProcessBuilder(ROOT.resolve("tools/scripts/affected-tests").toString())
+                .redirectErrorStream(true).start();
+        try (OutputStream paths = script.getOutputStream()) {
+            paths.write((path + "\n").getBytes(StandardCharsets.UTF_8));
+        }
+        String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(script.waitFor()).as(output).isZero();
+        return output.lines().map(line -> line.replaceAll(".*/|\\.java$", "")).toList();
+    }
+}
