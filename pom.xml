@@ -127,10 +127,15 @@
          the longest. -->
     <thalweg.test.groups/>
     <thalweg.test.excluded>interop | processes | slow | deep</thalweg.test.excluded>
+    <!-- The same for modules that test the whole product, with databases, browsers and processes. There, a test without
+         a tag belongs to the profile interop. -->
+    <thalweg.product.groups>smoke</thalweg.product.groups>
+    <thalweg.product.excluded>deep</thalweg.product.excluded>
 
-    <!-- Which rows of the tables programs.txt are compiled for the browser, and when. Scripts select others with -D. -->
+    <!-- Which rows of the tables programs.txt are compiled for the browser, and when. "mvn verify" needs only the first
+         program of the demo page. Profiles and scripts select others. -->
     <thalweg.web.skip>false</thalweg.web.skip>
-    <thalweg.web.groups>demo,page,module</thalweg.web.groups>
+    <thalweg.web.groups>demo</thalweg.web.groups>
     <thalweg.web.targets>all</thalweg.web.targets>
     <thalweg.phase.programs>process-classes</thalweg.phase.programs>
     <thalweg.phase.stock>prepare-package</thalweg.phase.stock>
@@ -749,7 +754,7 @@
   </build>
 
   <profiles>
-    <!-- "mvn install -DskipTests" does not compile tests. -->
+    <!-- "mvn install -DskipTests" does not compile tests, and builds the whole demo page and the ES modules. -->
     <profile>
       <id>skip-tests</id>
       <activation>
@@ -760,6 +765,7 @@
       </activation>
       <properties>
         <maven.test.skip>true</maven.test.skip>
+        <thalweg.web.groups>demo,page,module</thalweg.web.groups>
       </properties>
     </profile>
     <profile>
@@ -772,6 +778,7 @@
       </activation>
       <properties>
         <skipTests>true</skipTests>
+        <thalweg.web.groups>demo,page,module</thalweg.web.groups>
       </properties>
     </profile>
     <profile>
@@ -841,6 +848,8 @@
         <!-- Scripts made up at random for each structure. -->
         <thalweg.cases>100000</thalweg.cases>
         <thalweg.test.excluded/>
+        <thalweg.product.groups/>
+        <thalweg.product.excluded/>
         <!-- They run for hours. -->
         <thalweg.test.jvm>--enable-native-access=ALL-UNNAMED</thalweg.test.jvm>
         <!-- A java of at least 21; ./dev deep names the one that everything else is run with. -->
@@ -893,6 +902,8 @@
         <thalweg.phase.docs>prepare-package</thalweg.phase.docs>
         <thalweg.test.groups>interop | processes | slow</thalweg.test.groups>
         <thalweg.test.excluded>deep</thalweg.test.excluded>
+        <thalweg.product.groups/>
+        <thalweg.product.excluded>smoke | deep</thalweg.product.excluded>
         <!-- A class can have tests in both commands, and keeps the reports of both. -->
         <surefire.reportNameSuffix>interop</surefire.reportNameSuffix>
       </properties>

@@ -17,9 +17,8 @@
     <maven.deploy.skip>true</maven.deploy.skip>
     <thalweg.phase.programs>none</thalweg.phase.programs>
     <thalweg.module>dev.thalweg.e2e</thalweg.module>
-    <!-- Tests that use packages from npm, compare the compilation targets or take long: see the profile interop. -->
-    <thalweg.it.groups/>
-    <thalweg.it.excluded>interop | conformance | processes | slow | deep</thalweg.it.excluded>
+    <thalweg.it.groups>${thalweg.product.groups}</thalweg.it.groups>
+    <thalweg.it.excluded>${thalweg.product.excluded}</thalweg.it.excluded>
   </properties>
 
   <dependencies>
@@ -190,10 +189,6 @@
   <profiles>
     <profile>
       <id>interop</id>
-      <properties>
-        <thalweg.it.groups>interop | conformance | processes | slow</thalweg.it.groups>
-        <thalweg.it.excluded>deep</thalweg.it.excluded>
-      </properties>
       <dependencies>
         <dependency>
           <!-- Only for the build order: it compiles the samples of earlier releases. -->

@@ -16,6 +16,8 @@
     <thalweg.module>dev.thalweg.service</thalweg.module>
     <!-- Most tests wait for databases and processes. -->
     <thalweg.test.forks>3</thalweg.test.forks>
+    <thalweg.test.groups>${thalweg.product.groups}</thalweg.test.groups>
+    <thalweg.test.excluded>${thalweg.product.excluded}</thalweg.test.excluded>
   </properties>
 
   <dependencies>

@@ -19,6 +19,8 @@
     <thalweg.module>dev.thalweg.released</thalweg.module>
     <!-- The module e2e waits for this one, whose tests mostly wait for services and databases. -->
     <thalweg.test.forks>2</thalweg.test.forks>
+    <thalweg.test.groups>${thalweg.product.groups}</thalweg.test.groups>
+    <thalweg.test.excluded>${thalweg.product.excluded}</thalweg.test.excluded>
   </properties>
 
   <dependencies>

@@ -20,6 +20,8 @@
     <!-- The phases that check the sizes of the browser programs; see the profile interop. -->
     <thalweg.phase.size>none</thalweg.phase.size>
     <thalweg.phase.size.verify>none</thalweg.phase.size.verify>
+    <thalweg.test.groups>${thalweg.product.groups}</thalweg.test.groups>
+    <thalweg.test.excluded>${thalweg.product.excluded}</thalweg.test.excluded>
   </properties>
 
   <dependencies>

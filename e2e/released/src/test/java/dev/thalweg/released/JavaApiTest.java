@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs in Java that were written and compiled for a release work with this build. */
+@Tag("smoke")
 class JavaApiTest {
     private static final Path FILE = Path.of(System.getProperty("thalweg.root"), "e2e/released/api/java.txt");
     /** Everything but the demo page and these tests. */

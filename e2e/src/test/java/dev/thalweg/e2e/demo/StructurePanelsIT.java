@@ -40,6 +40,7 @@ class StructurePanelsIT {
     }
 
     @Test
+    @Tag("smoke")
     void mapUsesTheLastSequencedWrite() {
         Map<String, String> seed = Map.of("mill-race", "24", "kettle-run", "61", "low-ford", "42");
         demo.pick("map");

@@ -68,6 +68,7 @@ class SharedDocumentIT {
     }
 
     @Test
+    @Tag("smoke")
     void aClientOnTheJvmConvergesWithThePage() throws Exception {
         demo.pick("counter");
         try (JvmReplica replica = JvmReplica.open(browser.server(), demo.documentId(), "Ada")) {

@@ -77,6 +77,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
@@ -84,6 +85,7 @@ import org.junit.jupiter.api.TestFactory;
  * Lists the ways in which a document can get content, and checks that none leads around a rule. Other nodes of a cluster
  * are in {@link RulesInClusterTest}, and Fluid's client is in {@code RejectedEditsIT}.
  */
+@Tag("smoke")
 class RuleWaysTest {
     private static final String TENANT = ServiceEndpoint.DEVELOPMENT_TENANT;
     private static final String WORD = "forbidden";

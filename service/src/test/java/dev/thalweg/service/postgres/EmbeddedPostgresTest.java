@@ -18,9 +18,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An embedded service on the database of an application. */
+@Tag("smoke")
 class EmbeddedPostgresTest {
     private static EmbeddedService.Builder builder() {
         return EmbeddedService.builder().tenant("acme", "0123456789abcdef0123456789abcdef").port(0);

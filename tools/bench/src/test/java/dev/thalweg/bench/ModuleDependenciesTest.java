@@ -18,9 +18,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks the dependencies between modules in the compiled classes. */
+@Tag("smoke")
 class ModuleDependenciesTest {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
 
