@@ -8,9 +8,9 @@ import * as lists from "@tiptap/pm/schema-list";
 import { redo, undo } from "thalweg/prosemirror";
 import { openCommented, storedWords } from "./commented.mjs";
 import { doc, generator, h, list, quote, schema, table } from "./documents.mjs";
+import { seeds } from "./seeds.mjs";
 
-const FIRST = Number(process.env.SEED ?? 1);
-const RUNS = Number(process.env.RUNS ?? 6);
+const SEEDS = seeds(2);
 const { nodes, marks } = schema;
 const COMMANDS = [
     undo, undo, undo, undo, redo, redo, commands.deleteSelection, commands.deleteSelection, commands.splitBlock, commands.joinBackward,
@@ -105,11 +105,11 @@ async function play(t, seed) {
     }
 }
 
-for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+for (const seed of SEEDS) {
     test(`seed ${seed}`, (t) => play(t, seed));
 }
 
 test("enough threads were checked", (t) => {
     t.diagnostic(`${checked} times a thread was on its words`);
-    assert.ok(checked > 10 * RUNS);
+    assert.ok(checked > 10 * SEEDS.length);
 });

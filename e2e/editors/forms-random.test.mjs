@@ -10,9 +10,9 @@ import { setTimeout } from "node:timers/promises";
 import { ThalwegClient } from "thalweg/full";
 import { generator } from "./documents.mjs";
 import { FormUser, INPUTS, LISTS, SELECT, VALUES } from "./form-pages.mjs";
+import { seeds } from "./seeds.mjs";
 
-const FIRST = Number(process.env.SEED ?? 1);
-const RUNS = Number(process.env.RUNS ?? 20);
+const SEEDS = seeds(4);
 const PATIENCE = Number(process.env.PATIENCE ?? 10_000);
 const ALL = Symbol();
 const NAMES = [...INPUTS, SELECT, ...LISTS];
@@ -216,6 +216,6 @@ for (const [name, script] of Object.entries(SCRIPTS)) {
     }
 }
 
-for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+for (const seed of SEEDS) {
     test(`seed ${seed}`, () => hold(stepsOf(seed), [seed % 2 === 1, seed % 4 > 1]));
 }

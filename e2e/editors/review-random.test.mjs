@@ -3,11 +3,11 @@
 import { test } from "node:test";
 import { input } from "./dom.mjs";
 import { review } from "./review-session.mjs";
+import { seeds } from "./seeds.mjs";
 
-const FIRST = Number(process.env.SEED ?? 1);
-const RUNS = Number(process.env.RUNS ?? 5);
+const SEEDS = seeds(1);
 const STEPS = Number(process.env.STEPS ?? 40);
 
-for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+for (const seed of SEEDS) {
     test(`seed ${seed}`, () => review(seed, input, STEPS));
 }

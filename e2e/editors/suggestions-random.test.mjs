@@ -7,10 +7,10 @@ import { baseOf } from "thalweg/suggestions";
 import { actions, near, START } from "./commands.mjs";
 import { generator, schema } from "./documents.mjs";
 import { assertDocument, Editor, setAttributes } from "./replicas.mjs";
+import { seeds } from "./seeds.mjs";
 import { documentOf, openSuggested, SuggestingEditor } from "./suggested.mjs";
 
-const FIRST = Number(process.env.SEED ?? 1);
-const RUNS = Number(process.env.RUNS ?? 20);
+const SEEDS = seeds(4);
 const NOTHING = () => false;
 
 const isStruck = ({ attributes = {} }) => Object.keys(attributes).some((key) => key.startsWith("$deletion:"));
@@ -187,7 +187,7 @@ test("known failure: two writers suggest a format concurrently, and a further ch
     assert.deepEqual(bob.listed(), ["eve $.level"]);
 });
 
-for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+for (const seed of SEEDS) {
     for (const [name, play] of [["in turn", inTurn], ["concurrently", concurrently]]) {
         test(`${name} with seed ${seed}`, (t) => {
             // Ids decide the order of suggestions that begin at the same character.

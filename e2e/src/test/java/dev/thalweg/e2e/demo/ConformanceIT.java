@@ -3,6 +3,7 @@ package dev.thalweg.e2e.demo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.e2e.support.BrowserProgram;
+import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.programs.conformance.Conformance;
 import dev.thalweg.testkit.CorpusFiles;
@@ -30,9 +31,10 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * digests.
  */
 @Tag("conformance")
+@Tag("random")
 class ConformanceIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final int SEEDS = Integer.getInteger("thalweg.conformance.seeds", 10);
+    private static final int SEEDS = Integer.getInteger("thalweg.conformance.seeds", Seeds.scaled(2));
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();

@@ -7,6 +7,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.TimeoutError;
 import dev.thalweg.e2e.support.EditorPages;
+import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
 import java.io.IOException;
@@ -28,7 +29,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  */
 @Tag("interop")
 class CodeMirrorAndQuillIT {
-    private static final int SEEDS = Integer.getInteger("thalweg.editors.seeds", 5);
+    private static final int SEEDS = Integer.getInteger("thalweg.editors.seeds", Seeds.scaled(1));
     private static final String NAME = "<img src=x onerror=alert(1)>";
     private static final Map<String, StaticServer> HOSTS = new HashMap<>();
 
@@ -57,6 +58,7 @@ class CodeMirrorAndQuillIT {
 
     @ParameterizedTest
     @CsvSource({"codemirror", "quill"})
+    @Tag("random")
     void examplesAndRandomEditsOfThreeEditors(String editor) throws IOException {
         open(editor);
         for (String kind : List.of("local", "string")) {

@@ -67,9 +67,15 @@ class CommentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments", "comments-random", "comments-released", "comments-targets", "elements-package"})
+    @ValueSource(strings = {"comments", "comments-released", "comments-targets", "elements-package"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
+    }
+
+    @Test
+    @Tag("random")
+    void randomEditsInNode() throws IOException {
+        EditorPages.runInNode("comments-random");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.thalweg.e2e.editors.FormUser.Element;
 import dev.thalweg.e2e.editors.FormUser.Value;
 import dev.thalweg.e2e.support.EditorPages;
 import dev.thalweg.e2e.support.Samples;
+import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.embedded.EmbeddedService;
@@ -51,6 +52,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * <p>{@code -Dthalweg.forms.first} and {@code -Dthalweg.forms.cases} choose the seeds. A seed does not fix the timing.
  */
 @Tag("interop")
+@Tag("random")
 class FormsRandomIT {
     private static final String TENANT = "tinylicious";
     private static final String KEY = "a key for tests, with at least 32 bytes";
@@ -137,7 +139,7 @@ class FormsRandomIT {
                 FormUser bob = user("Bob", service)) {
             backend = service.client("backend");
             int first = Integer.getInteger("thalweg.forms.first", 0);
-            for (int seed = first; seed < first + Integer.getInteger("thalweg.forms.cases", 3); seed++) {
+            for (int seed = first; seed < first + Integer.getInteger("thalweg.forms.cases", Seeds.scaled(1)); seed++) {
                 try {
                     play(seed, pages, List.of(ada, bob));
                     System.out.println("seed " + seed + " passed");

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.TimeoutError;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.support.EditorPages;
+import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.embedded.EmbeddedService;
@@ -59,19 +60,27 @@ class SuggestionsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {
-        "suggestions", "suggestions-editing", "suggestions-review", "suggestions-random", "review-random",
-        "suggestions-keys", "extensions", "undone-cells", "catching-up"
+        "suggestions", "suggestions-editing", "suggestions-review", "suggestions-keys", "extensions", "undone-cells",
+        "catching-up"
     })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"suggestions-random", "review-random"})
+    @Tag("random")
+    void randomSessionsInNode(String test) throws IOException {
+        EditorPages.runInNode(test);
+    }
+
     @Test
+    @Tag("random")
     void randomSessionsWithRealKeys() throws IOException {
         try (StaticServer pages = EditorPages.serve("review")) {
             Page page = browser.visit(pages.address("/review.html"),
                     new Browser.NewContextOptions().setViewportSize(800, 1200));
-            for (int seed = 1; seed <= Integer.getInteger("thalweg.review.seeds", 3); seed++) {
+            for (int seed = 1; seed <= Integer.getInteger("thalweg.review.seeds", Seeds.scaled(1)); seed++) {
                 Object command = page.evaluate("seed => start(seed)", seed);
                 while (perform(page, (List<?>) command)) {
                     command = page.evaluate("() => next()");

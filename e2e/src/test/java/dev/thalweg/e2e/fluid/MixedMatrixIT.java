@@ -1,6 +1,7 @@
 package dev.thalweg.e2e.fluid;
 
 import dev.thalweg.dds.matrix.SharedMatrix;
+import dev.thalweg.e2e.support.Seeds;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -12,7 +13,8 @@ import org.junit.jupiter.api.Timeout;
 class MixedMatrixIT {
     @Test
     @Timeout(3600)
+    @Tag("random")
     void allClientsEndEqual() throws Exception {
-        MixedRuns.assertAllEndEqual("matrices", IntStream.rangeClosed(1, 4), MatrixSubject::new);
+        MixedRuns.assertAllEndEqual("matrices", IntStream.rangeClosed(1, Seeds.scaled(2)), MatrixSubject::new);
     }
 }

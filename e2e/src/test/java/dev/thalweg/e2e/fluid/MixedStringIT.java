@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.Side;
 import dev.thalweg.dds.string.StringEvent;
+import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.StockClient;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -28,8 +29,9 @@ import org.junit.jupiter.api.Timeout;
 class MixedStringIT {
     @Test
     @Timeout(3600)
+    @Tag("random")
     void allClientsEndEqual() throws Exception {
-        MixedRuns.assertAllEndEqual("strings", IntStream.rangeClosed(1, 8),
+        MixedRuns.assertAllEndEqual("strings", IntStream.rangeClosed(1, Seeds.scaled(2)),
                 (seed, random) -> new StringSubject(seed, random, "abcdefghijkl"));
     }
 
