@@ -29,15 +29,27 @@ function isStorable(node) {
 const outline = (node) => node.type.name + JSON.stringify(node.attrs)
     + (node.isTextblock ? JSON.stringify(shownText(node)) : `(${node.children.map(outline).join()})`);
 
-async function play(open, seed, t) {
+/* Adds images that the editors' schema can show only as blocks: at the start, inside and at the end of blocks. */
+function fillWithInlineImages(text) {
+    current.setInitialContent(text, START);
+    const image = { insert: "\uFFFC", attributes: { $embed: "image", "$.src": "/b.png" } };
+    for (const [word, index] of [["Plan", 2], ["two", 0], ["tent", 4], ["tent", 4], ["gas", 1], ["said", 0], ["pack", 4], ["end", 3], ["h\n", 1]]) {
+        const stored = text.collaborative().contents().map(({ insert }) => insert).join("");
+        text.collaborative().apply([{ retain: stored.indexOf(word) + index }, image]);
+    }
+}
+
+async function play(open, seed, t, inlineImages) {
     const random = generator(seed);
     // Undo steps end after pauses.
     let now = 0;
     t.mock.method(Date, "now", () => now);
-    const { options, exchange, settle, close } = await open(["ada", "bob", "eve"], (text) => current.setInitialContent(text, START));
+    const { options, exchange, settle, close } = await open(["ada", "bob", "eve"], inlineImages ? fillWithInlineImages : (text) => current.setInitialContent(text, START));
     t.after(close);
     const editors = options.map((each, i) => new Editor(each,
         { schema: i === 2 && seed % 2 === 0 ? withoutTables : schema, binding: i === 1 && seed % 3 === 0 ? released : current }));
+    // Java shows images where they are stored.
+    const print = () => inlineImages || printReading(seed, editors[0].text.contents(), editors[0].doc);
     let writes = 0;
     editors.forEach(({ text }) => text.on("changed", ({ local }) => void (writes += local ? 1 : 0)));
     const receive = async (deliver) => {
@@ -78,7 +90,7 @@ async function play(open, seed, t) {
         if (random(4) === 0) {
             await receive(() => exchange(random(3), random(3)));
             editors.forEach((each) => each.check());
-            printReading(seed, editors[0].text.contents(), editors[0].doc);
+            print();
         }
     }
     await receive(settle);
@@ -90,11 +102,14 @@ async function play(open, seed, t) {
         const letters = (text) => (isMerged ? [...text].toSorted().join("") : text);
         assert.equal(letters(shownText(editor.doc)), letters(storedText(editor.text)));
     }
-    printReading(seed, editors[0].text.contents(), editors[0].doc);
+    print();
 }
 
 for (const [kind, open] of Object.entries(kinds)) {
     for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
         test(`${kind} with seed ${seed}`, (t) => play(open, seed, t));
     }
+}
+for (let seed = FIRST; seed < FIRST + RUNS; seed++) {
+    test(`inline images with seed ${seed}`, (t) => play(kinds.TextDocument, seed, t, true));
 }

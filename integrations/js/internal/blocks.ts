@@ -47,6 +47,8 @@ export interface Block {
     readonly length: number;
 }
 
+type Open = { -readonly [Name in keyof Block]: Block[Name] } & { content: Span[] };
+
 /** Returns the attributes of a block or embed, which its marker has with the prefix `$.`. */
 export function attrsOf(marker: Attributes): Attributes {
     const entries = Object.entries(marker);
@@ -105,7 +107,6 @@ export function sharedDepth(previous: readonly Enclosure[], containers: readonly
  * @param previous the containers of the block before them
  */
 export function readBlocks(contents: readonly Edit[], previous: readonly Enclosure[] = []): Block[] {
-    type Open = { -readonly [Name in keyof Block]: Block[Name] } & { content: Span[] };
     const blocks: Open[] = [];
     const start = (marker: Attributes | undefined): Open => {
         const block: Open = {
@@ -140,6 +141,28 @@ export function readBlocks(contents: readonly Edit[], previous: readonly Enclosu
     }
     return blocks;
 }
+
+/** Divides a block as if some of its embeds were start markers, and the content after each were outside of any block. */
+export function dividedAt(block: Block, chosen: (embed: Span) => boolean): Block[] {
+    const containers = continued(block.containers);
+    const start = (type: string, marker?: Attributes): Open =>
+        ({ type, attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES, containers, marker, content: [], closed: false, length: marker ? 1 : 0 });
+    const parts: Open[] = [{ ...block, content: [], closed: false, length: block.marker ? 1 : 0 }];
+    for (const span of block.content) {
+        if (chosen(span)) {
+            parts.push(start(span.attributes!.$embed as string, span.attributes), start("paragraph"));
+        } else {
+            parts.at(-1)!.content.push(span);
+            parts.at(-1)!.length += span.insert.length;
+        }
+    }
+    const stored = parts.filter(({ length }) => length > 0);
+    Object.assign(stored.at(-1)!, { closed: block.closed, length: stored.at(-1)!.length + Number(block.closed) });
+    return stored;
+}
+
+/** Returns whether a block is an embed at which {@link dividedAt} has divided another. */
+export const isEmbed = (block: Block | undefined): boolean => block?.marker !== undefined && typeof block.marker.$block !== "string";
 
 /** Returns typed or pasted text without U+FFFC, and with U+FFFD for unpaired surrogates, which a text rejects. */
 export function cleanText(text: string): string {

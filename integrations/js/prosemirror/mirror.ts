@@ -2,7 +2,7 @@
 
 import { Fragment, Slice, type Node, type Schema } from "prosemirror-model";
 import { ReplaceStep, type Transform } from "prosemirror-transform";
-import { MARKER, readBlocks, type Block, type Span } from "../internal/blocks.js";
+import { isEmbed, MARKER, readBlocks, type Block, type Span } from "../internal/blocks.js";
 import { sameJson } from "../internal/json.js";
 import { consumed } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
@@ -198,8 +198,10 @@ export class Mirror {
         for (let found = false; start.index > 0 && !(found && leaves[start.index]!.top); found ||= isStored(start.index)) {
             start = this.#previous(start);
         }
+        // The parts around an inline image become one block again if that turns into code.
+        const isPart = (index: number) => isEmbed(leaves[index]!.block) || isEmbed(leaves[index - 1]!.block) && !leaves[index - 1]!.block!.closed;
         let end = this.#next(last);
-        for (let found = false; end.index < leaves.length && !(found && leaves[end.index]!.top); end = this.#next(end)) {
+        for (let found = false; end.index < leaves.length && !(found && leaves[end.index]!.top && !isPart(end.index)); end = this.#next(end)) {
             found ||= isStored(end.index);
         }
         return { start, end };

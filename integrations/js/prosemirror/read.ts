@@ -1,7 +1,7 @@
 // Computes the nodes of a document from stored blocks. docs/specifications/rich-text.md has the rules.
 
 import { Fragment, type Attrs, type ContentMatch, type Node, type NodeType } from "prosemirror-model";
-import { attrsOf, continued, LINE_BREAK, MARKER, NO_ATTRIBUTES, sharedDepth, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import { attrsOf, continued, dividedAt, LINE_BREAK, MARKER, NO_ATTRIBUTES, sharedDepth, type Block, type Enclosure, type Span } from "../internal/blocks.js";
 import { membersOf } from "../internal/json.js";
 import type { JsonValue } from "../thalweg-local.js";
 import { isBlockType, MISPLACED, type Vocabulary } from "./schema.js";
@@ -132,6 +132,11 @@ class Reader {
             this.add({ ...block, type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(block.containers), marker: undefined, length: block.length - 1 });
             return;
         }
+        const parts = type && type !== paragraph && block.type !== "heading" ? undefined : this.#aroundImages(block);
+        if (parts) {
+            parts.forEach((part) => this.add(part));
+            return;
+        }
         this.#blocks.push(block);
         if (block.marker) {
             this.#merged = block.marker.$merged;
@@ -150,6 +155,17 @@ class Reader {
                 vocabulary.policy.report(entry.type, MISPLACED);
             }
         }
+    }
+
+    /* If the schema has images only as blocks, returns the parts into which the inline images of a block divide it. */
+    #aroundImages(block: Block): Block[] | undefined {
+        const { vocabulary } = this;
+        const image = vocabulary.nodes.get("image");
+        const isImage = ({ insert, attributes }: Span) => insert === MARKER && attributes?.$embed === "image"
+            && vocabulary.readAttrs(image!, attrsOf(attributes)) !== undefined;
+        return image?.isBlock && image.isLeaf && block.content.some(isImage)
+            && vocabulary.childrenOf(this.#chain(block.containers).at(-1)?.type ?? vocabulary.schema.topNodeType).has(image)
+            ? dividedAt(block, isImage) : undefined;
     }
 
     /* Text that was typed in a cell while another user merged it with one above. */

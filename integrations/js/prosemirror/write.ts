@@ -2,7 +2,7 @@
 
 import type { Node } from "prosemirror-model";
 import { ReplaceStep, type Step } from "prosemirror-transform";
-import { blockMarker, cleanText, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclosure, type Span } from "../internal/blocks.js";
+import { blockMarker, cleanText, isEmbed, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclosure, type Span } from "../internal/blocks.js";
 import { randomId } from "../internal/hash.js";
 import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
@@ -127,6 +127,9 @@ function withoutNulls(attributes: Attributes): Attributes {
 
 const hasMarker = ({ kind }: Unit) => kind === "start" || kind === "whole";
 
+/* Whether a block is in exactly the containers of the one before it. */
+const continues = ({ shared, path }: Line, previous: Line | undefined) => shared === path.length && shared === (previous?.path.length ?? 0);
+
 function markerOf({ node }: Line, containers?: readonly Enclosure[]): Attributes {
     return blockMarker(storedName(node.type), writeAttrs(node), containers);
 }
@@ -201,7 +204,7 @@ class Comparison {
             }
             next++;
         };
-        for (const unit of this.#after) {
+        for (const [index, unit] of this.#after.entries()) {
             const old = unit.match;
             if (!old) {
                 edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, previous ?? unit.line.origin, false) : undefined, this.#tagged.get(unit));
@@ -211,7 +214,11 @@ class Comparison {
             previous = old.line;
             const [from, to] = storedRange(old);
             edits.skipTo(from);
-            if (from < to) {
+            if (repair && isEmbed(old.line.stored!.leaf.block) && !continues(unit.line, this.#after[index - 1]?.line)) {
+                // An inline image is in the containers of the block before it, and can only leave them as a block.
+                edits.deleteTo(to);
+                edits.insertUnit(unit, this.#marker(unit.line, old.line, true), this.#tagged.get(old));
+            } else if (from < to) {
                 const changed = hasMarker(unit) ? this.#changedMarker(old.line, unit.line, repair) : this.#changedInline(old, unit);
                 if (changed && Object.keys(changed).length > 0) {
                     edits.retain(hasMarker(unit) ? 1 : to - from, changed);
@@ -260,7 +267,7 @@ class Comparison {
                 changed[`$.${attr}`] = null;
             }
         }
-        if ((repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) && !sameJson(combined(stored).$in, wanted.$in)) {
+        if (!isEmbed(old.stored!.leaf.block) && (repair || !sameJson(this.#containers.get(old), this.#containers.get(line))) && !sameJson(combined(stored).$in, wanted.$in)) {
             changed.$in = wanted.$in ?? null;
         }
         if (this.#merged.has(line)) {

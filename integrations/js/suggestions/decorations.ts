@@ -94,6 +94,11 @@ export function decorationsOf(state: EditorState, { from, span, marks: stored }:
         } else {
             const [first, last] = [at(start), at(start + part.length)];
             decorations.push(...(first < last ? marks.map((mark) => inline(first, last, mark)) : []));
+            if (part === MARKER && first < last) {
+                // An inline image may be shown as a block.
+                state.doc.nodesBetween(first, last, ({ isBlock, isLeaf }, position) =>
+                    void (isBlock && isLeaf && decorations.push(...marks.map((mark) => outline(position, position + 1, mark)))));
+            }
         }
     }
     return decorations;
