@@ -7,7 +7,7 @@ import { EditorState } from "@tiptap/pm/state";
 import { EditorView } from "@tiptap/pm/view";
 import { StarterKit } from "@tiptap/starter-kit";
 import { clearStore, SharedString, ThalwegClient } from "thalweg/full";
-import { showImages } from "thalweg/images";
+import { cleanImage, showImages } from "thalweg/images";
 import { attachedImages } from "thalweg/images/prosemirror";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { collaboration, redo, undo } from "thalweg/prosemirror";
@@ -25,15 +25,16 @@ function createProseMirror(options, images) {
 }
 
 /** With `released`, the editor has the binding of an earlier release, which knows no attached images. `image` can be false. */
-window.start = async ({ url, id, token, name, offline, released, plain, image }) => {
+window.start = async ({ url, id, token, name, offline, released, plain, image, clean, nonce }) => {
     const client = new ThalwegClient({ url, tokenProvider: { fetchToken: () => (offline ? new Promise(() => {}) : token) } });
     const container = await client.open(id, { initialObjects: { body: SharedString } }, { store: name });
     const text = container.initialObjects.body;
     const suggestions = new Suggestions({ container, text, user: { id: name, name } });
     const errors = [];
-    const images = { container, maxBytes: 100_000, onError: ({ message }) => errors.push(message) };
+    const images = { container, maxBytes: 100_000, onError: ({ message }) => errors.push(message), prepare: clean && ((file) => cleanImage(file, clean)) };
     const editor = plain ? createProseMirror({ text, container }, images) : new Editor({
         element: add("div"),
+        injectNonce: nonce,
         extensions: [
             StarterKit.configure({ undoRedo: false }), ...image === false ? [] : [Image.configure(image)],
             ...released ? [ReleasedCollaboration.configure({ text, container })] : [
@@ -46,7 +47,7 @@ window.start = async ({ url, id, token, name, offline, released, plain, image })
     container.onRejectedEdit(({ reason }) => errors.push(reason));
     const status = statusStore(container);
     status.subscribe(() => (window.saved = !status.get().unsaved && status.get().stored));
-    Object.assign(window, { client, container, suggestions, editor, errors, showImages });
+    Object.assign(window, { client, container, suggestions, editor, errors, showImages, cleanImage, documentStatus: status });
 };
 
 window.clearStore = clearStore;

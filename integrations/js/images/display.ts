@@ -32,6 +32,7 @@ export class Display {
 
     constructor(private readonly root: Element, private readonly container: Container, private readonly onShown?: (path: string) => void) {
         this.#observer.observe(root, { subtree: true, childList: true, attributeFilter: ["src"] });
+        root.addEventListener("error", this.#refused, true);
         this.#search(root);
     }
 
@@ -48,6 +49,7 @@ export class Display {
     /** Frees the images. Another display can take over their elements. */
     destroy(): void {
         this.#observer.disconnect();
+        this.root.removeEventListener("error", this.#refused, true);
         for (const [path, { elements, stop }] of this.#pictures) {
             stop?.();
             for (const element of elements) {
@@ -57,6 +59,16 @@ export class Display {
         }
         this.#pictures.clear();
     }
+
+    /* The browser cannot decode the bytes, or a Content-Security-Policy blocks their URL. */
+    readonly #refused = ({ target }: Event): void => {
+        for (const picture of this.#pictures.values()) {
+            if (picture.elements.has(target as Element) && (target as Element).getAttribute("src") === picture.url) {
+                picture.failed = true;
+                (target as Element).setAttribute("data-attachment", "missing");
+            }
+        }
+    };
 
     #changed(records: MutationRecord[]): void {
         let released = false;
@@ -110,5 +122,5 @@ function imagesIn(node: Node): Element[] {
 
 function show(element: Element, { url, failed }: Picture): void {
     element.setAttribute("src", url ?? PLACEHOLDER);
-    element.setAttribute("data-attachment", url ? "loaded" : failed ? "missing" : "loading");
+    element.setAttribute("data-attachment", failed ? "missing" : url ? "loaded" : "loading");
 }

@@ -4,6 +4,8 @@ const SIGNATURES = Object.entries({ png: /^\x89PNG/, jpeg: /^\xFF\xD8\xFF/, gif:
 /* A function accepts a limited number of arguments. */
 const CHUNK = 8192;
 
+export const UNKNOWN_FORMAT = "it is not a PNG, JPEG, GIF, WebP or AVIF image";
+
 /** Returns the media type of an image by its first bytes, or undefined for other formats. */
 export function imageType(bytes: Uint8Array): string | undefined {
     const start = String.fromCharCode(...bytes.subarray(0, 12));

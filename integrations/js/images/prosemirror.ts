@@ -13,14 +13,20 @@ import { isRemote } from "../prosemirror/index.js";
 import { waitingImagesOf } from "../stores/uploads.js";
 import { fullQuota } from "../stores/quota.js";
 import type { Container } from "../thalweg.js";
+import { completeCopy, contentOf, embedImages, lateFile, PATH } from "./copies.js";
 import { Display, handleOf, isAttachment } from "./display.js";
-import { fromDataUrl, imageType, toDataUrl } from "./files.js";
+import { fromDataUrl, imageType, UNKNOWN_FORMAT } from "./files.js";
 
 export interface ImageOptions {
     /** The document of the text. */
     readonly container: Container;
     /** The size of the largest image, by default 10,000,000 bytes. */
     readonly maxBytes?: number | undefined;
+    /**
+     * Returns what is uploaded for a file. Pass `cleanImage` of `thalweg/images`, which removes the location of a photo. By
+     * default, readers get all bytes of the file. `maxBytes` applies to the result.
+     */
+    readonly prepare?: ((file: Blob) => Blob | Promise<Blob>) | undefined;
     /** Is called for each image that was not added, with a message for the user. The default logs on the console. */
     readonly onError?: ((error: Error) => void) | undefined;
 }
@@ -55,8 +61,6 @@ interface Change {
 }
 
 const key = new PluginKey<readonly Waiting[]>("thalwegImages");
-/* In copied HTML, it has the path of an image whose `src` has the bytes. */
-const PATH = "data-thalweg-attachment";
 /* A file without a type may be an image, too. */
 const IMAGE_TYPE = /^(image\/(png|jpeg|gif|webp|avif))?$/;
 /* Addresses that mean something only on the author's device, or inside the program that has copied them. */
@@ -154,7 +158,7 @@ function placeholder({ dom }: EditorView): HTMLElement {
  * a node `image` with the attribute `src`.
  */
 export function attachedImages(options: ImageOptions): Plugin {
-    const { container, maxBytes = 10_000_000, onError = console.error } = options;
+    const { container, maxBytes = 10_000_000, prepare, onError = console.error } = options;
     if (typeof container?.uploadBlob !== "function") {
         throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
     }
@@ -175,13 +179,15 @@ export function attachedImages(options: ImageOptions): Plugin {
     const report = (file: Blob | undefined, cause: Error) =>
         queueMicrotask(() => onError(new Error(`${nameOf(file)} was not added: ${reasonOf(cause)}`, { cause })));
 
-    async function upload(file: Blob): Promise<string> {
+    async function upload(given: Blob): Promise<string> {
+        const original = await contentOf(given);
+        const file = prepare ? await prepare(original) : original;
         if (file.size > maxBytes) {
             throw new RangeError(`it has ${file.size} bytes, and the limit is ${maxBytes}`);
         }
         const bytes = new Uint8Array(await file.arrayBuffer());
         if (!imageType(bytes)) {
-            throw new TypeError("it is not a PNG, JPEG, GIF, WebP or AVIF image");
+            throw new TypeError(UNKNOWN_FORMAT);
         }
         return (await container.uploadBlob(bytes)).url;
     }
@@ -243,7 +249,7 @@ export function attachedImages(options: ImageOptions): Plugin {
         if (isAttachment(path) && !doubtful && (known.has(path) || container.resolve(handleOf(path)).kind === "blob")) {
             image.setAttribute("src", path);
         } else if (isAttachment(source) || /^data:/i.test(source) || image.hasAttribute("src") && LOCAL.test(source)) {
-            const file = fromDataUrl(source);
+            const file = fromDataUrl(source) ?? lateFile(source);
             if (file) {
                 const address = `#thalweg-upload-${pasted.size}`;
                 pasted.set(address, file);
@@ -267,25 +273,21 @@ export function attachedImages(options: ImageOptions): Plugin {
         return insertImages(files, position)(view.state, view.dispatch, view);
     }
 
-    /* Other documents and programs cannot read a path, so copies have the bytes, too. */
     const clipboardSerializer = new DOMSerializer({}, {});
     clipboardSerializer.serializeFragment = (fragment, serializing, target) => {
         const result = DOMSerializer.fromSchema(current!.view.state.schema).serializeFragment(fragment, serializing, target);
-        for (const image of result.querySelectorAll("img")) {
-            const path = image.getAttribute("src") ?? "";
-            const bytes = current!.display.bytes(path);
-            if (bytes) {
-                copied.set(path, container.clientId);
-                image.setAttribute(PATH, path);
-                image.setAttribute("src", toDataUrl(bytes) ?? path);
-            }
-        }
+        embedImages(result, container, (path) => current!.display.bytes(path)).forEach((path) => copied.set(path, container.clientId));
         return result;
     };
 
+    /* The event reaches the root after the editor has written the clipboard. */
+    function afterCopy({ root, dom }: EditorView, event: ClipboardEvent): void {
+        root.addEventListener(event.type, (same) => same === event && completeCopy(event, dom.ownerDocument, container), { once: true });
+    }
+
     return new Plugin<readonly Waiting[]>({
         key,
-        thalwegUploads: { maxBytes, undo } satisfies Uploads,
+        thalwegUploads: { maxBytes: prepare ? Infinity : maxBytes, undo } satisfies Uploads,
         state: {
             init: () => [],
             apply(tr, value) {
@@ -321,6 +323,7 @@ export function attachedImages(options: ImageOptions): Plugin {
         },
         props: {
             clipboardSerializer,
+            handleDOMEvents: { copy: afterCopy, cut: afterCopy },
             decorations: (state) => DecorationSet.create(state.doc,
                 key.getState(state)!.map(({ position }) => Decoration.widget(position, placeholder, { side: -1 }))),
             transformPastedHTML(html, view) {

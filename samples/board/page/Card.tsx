@@ -6,6 +6,7 @@ import { useComments } from "thalweg/comments/react";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import { SharedString, Tree, type Handle } from "thalweg/app";
 import { colorOf } from "thalweg/elements";
+import { cleanImage } from "thalweg/images";
 import { AttachedImages } from "thalweg/images/tiptap";
 import { useBlobUrl, useStructure, useValue } from "thalweg/react";
 import { useSuggestions } from "thalweg/suggestions/react";
@@ -17,6 +18,8 @@ import type { BoardDocument } from "./document";
 import type { Card, Column } from "./schema";
 
 const MAX_IMAGE_BYTES = 5_000_000;
+/* Readers of a board must not learn where a photo was taken. */
+const prepare = (file: Blob) => cleanImage(file, { maxSide: 2560 });
 
 interface Props { doc: BoardDocument; name: string; readOnly: boolean }
 
@@ -24,10 +27,10 @@ export function CardDialog({ doc, card, name, readOnly, onClose }: Props & { car
     const description = useStructure(doc, card.description, SharedString);
     const images = useValue(card.images);
     async function attach({ image }: Record<string, unknown>) {
-        const file = image as File;
-        if (file.size > MAX_IMAGE_BYTES) throw new Error(`${file.name} is larger than ${MAX_IMAGE_BYTES / 1e6} MB.`);
-        await createImageBitmap(file)
-            .catch(() => Promise.reject(new Error(`${file.name} is not an image that this browser can show.`)));
+        const chosen = image as File;
+        const file = await prepare(chosen)
+            .catch(() => Promise.reject(new Error(`${chosen.name} is not an image that this browser can show.`)));
+        if (file.size > MAX_IMAGE_BYTES) throw new Error(`${chosen.name} is larger than ${MAX_IMAGE_BYTES / 1e6} MB.`);
         card.images.insertAtEnd(await doc.uploadBlob(new Uint8Array(await file.arrayBuffer())));
     }
     function remove() {
@@ -68,7 +71,7 @@ function Description({ doc, text, name, children }: Omit<Props, "readOnly"> & { 
             CommentHighlights.configure({ comments }),
             Image,
             // An upload can fail after the dialog was closed.
-            AttachedImages.configure({ container: doc, maxBytes: MAX_IMAGE_BYTES, onError: ({ message }) => alert(message) }),
+            AttachedImages.configure({ container: doc, maxBytes: MAX_IMAGE_BYTES, prepare, onError: ({ message }) => alert(message) }),
         ],
         editorProps: { attributes: { role: "textbox", "aria-label": "Description", "aria-multiline": "true" } },
     }, [text, comments, suggestions]);

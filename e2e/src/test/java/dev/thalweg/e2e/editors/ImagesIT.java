@@ -1,10 +1,13 @@
 package dev.thalweg.e2e.editors;
 
+import static com.microsoft.playwright.options.WaitForSelectorState.ATTACHED;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Dialog;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.TimeoutError;
@@ -25,9 +28,15 @@ import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.storage.GitBlob;
 import java.awt.image.BufferedImage;
+import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import javax.imageio.ImageIO;
@@ -42,6 +51,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 class ImagesIT {
     private static final String TENANT = "tinylicious";
     private static final String KEY = "a key for tests, with at least 32 bytes";
+    private static final String PLACE = "48.3985N 9.9918E";
     private static final DocumentType<SharedString> TYPE = DocumentType
             .of(parts -> parts.object("body", SharedString.TYPE));
 
@@ -392,8 +402,135 @@ class ImagesIT {
         assertThat(ada.locator(".tiptap img:not(.ProseMirror-separator)").count()).isOne();
     }
 
+    @Test
+    void imagesThatHadNotLoadedWhenTheyWereCutArriveInOtherDocuments() throws IOException {
+        try (SharedDocument<SharedString> steps = backend.open("steps", TYPE).join()) {
+            String image = steps.uploadBlob(png(91).buffer).join().path();
+            steps.edit(text -> RichTexts.setMarkdown(text.collaborative(), "Open\n![](" + image + ")\nSave"));
+            steps.synced().join();
+        }
+        Page ada = visit();
+        List<Route> held = new ArrayList<>();
+        ada.route("**/git/blobs/*", held::add);
+        open(ada, "steps", "Ada", Map.of());
+        await("Open |[loading]| Save", ada);
+        press(ada, "ControlOrMeta+a", "ControlOrMeta+x");
+        ada.evaluate("async () => void (await container.synced(), window.source = documentStatus)");
+        assertThat(ada.evaluate("source.get().unsaved")).isEqualTo(true);
+
+        // A paste in the same page waits for the download.
+        open(ada, "same-page", "Ada", Map.of());
+        press(ada, "ControlOrMeta+v");
+        ada.locator("progress").waitFor();
+        ada.route("**/git/blobs/*", Route::resume);
+        held.forEach(Route::resume);
+        await("Open |[91]| Save", ada);
+        ada.waitForFunction("saved && !source.get().unsaved");
+
+        ada.reload();
+        open(ada, "next-page", "Ada", Map.of());
+        press(ada, "ControlOrMeta+v");
+        await("Open |[91]| Save", ada);
+        assertThat(errors(ada)).isEmpty();
+    }
+
+    @Test
+    void aCleanedPhotoIsUprightSmallAndWithoutItsMetadata() throws IOException {
+        Page ada = visit();
+        open(ada, "site", "Ada", Map.of("clean", Map.of("maxSide", 100)));
+        // It is larger than the limit until it has been cleaned.
+        choose(ada, new FilePayload("photo.jpg", "image/jpeg", photo(400, 200, new byte[100_000])), png(92));
+        await("[50]|[92]", ada);
+        assertThat(errors(ada)).isEmpty();
+        try (SharedDocument<SharedString> site = backend.openExisting("site", TYPE).join()) {
+            List<byte[]> stored = attachments(ada, "site").stream().map(path -> site.readBlob(new Handle(path)).join())
+                    .toList();
+            assertThat(new String(stored.getFirst(), ISO_8859_1)).doesNotContain("Exif", PLACE);
+            BufferedImage upright = ImageIO.read(new ByteArrayInputStream(stored.getFirst()));
+            assertThat(upright.getHeight()).isEqualTo(100);
+            assertThat(upright.getRGB(25, 10) & 0xff).as("the white half is at the top").isGreaterThan(200);
+            assertThat(stored.getLast()).as("an image without metadata").isEqualTo(png(92).buffer);
+        }
+        // Metadata is also removed from small images, in each format. A clean image is not drawn again.
+        assertThat(ada.evaluate("""
+                async ([jpeg, place]) => {
+                    const canvas = new OffscreenCanvas(9, 9);
+                    canvas.getContext("2d");
+                    const encoded = async (type) => (await canvas.convertToBlob({ type })).bytes();
+                    const webp = await encoded("image/webp");
+                    webp[20] |= 4;
+                    new DataView(webp.buffer).setUint32(4, webp.length + place.length, true);
+                    const files = [[Uint8Array.fromBase64(jpeg)], [await encoded("image/jpeg"), place], [await encoded("image/png"), place],
+                        [webp, "XMP ", new Uint32Array([place.length]), place]];
+                    return Promise.all(files.map(async (parts) => {
+                        const clean = await cleanImage(new Blob(parts));
+                        return `${clean.type} ${(await clean.text()).includes(place)} ${await cleanImage(clean) === clean}`;
+                    }));
+                }""", List.of(Base64.getEncoder().encodeToString(photo(8, 8, new byte[0])), PLACE))).isEqualTo(List
+                .of("image/jpeg false true", "image/jpeg false true", "image/png false true", "image/webp false true"));
+    }
+
+    @Test
+    void thePolicyOfTheManualPermitsImagesAndPastesAndABlockedImageIsMissing() throws IOException {
+        Path root = Path.of(System.getProperty("thalweg.root"));
+        String manual = Files.readString(root.resolve("docs/security.md"));
+        int start = manual.indexOf("default-src");
+        String policy = manual.substring(start, manual.indexOf("```", start)).replace('\n', ' ')
+                .replace("https://docs.example.org", service.address())
+                .replace("wss://docs.example.org", service.address().replace("http", "ws"));
+        Path folder = root.resolve("e2e/editors/target");
+        try (StaticServer site = StaticServer.of(folder, Map.of("Content-Security-Policy", policy));
+                StaticServer strict = StaticServer.of(folder,
+                        Map.of("Content-Security-Policy", policy.replace("blob:", "")))) {
+            Page ada = visit(site);
+            byte[] linked = png(94).buffer;
+            ada.route("https://*.googleusercontent.com/**",
+                    route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(linked)));
+            ada.evaluate("() => addEventListener('securitypolicyviolation', (event) => errors.push(event.blockedURI))");
+            open(ada, "policy", "Ada", Map.of("nonce", "RANDOM"));
+            choose(ada, png(93));
+            await("[93]", ada);
+            ada.evaluate("html => navigator.clipboard.write([new ClipboardItem({ 'text/html': html })])", """
+                    <b style="font-weight:normal" id="docs-internal-guid-1"><p><span style="font-weight:400">Take </span>\
+                    <span style="font-weight:700">boots</span></p>\
+                    <p><img src="https://lh7.googleusercontent.com/map" alt="Map"></p></b>""");
+            press(ada, "ControlOrMeta+v");
+            ada.locator("[alt=Map]").evaluate("image => image.decode()");
+            assertThat(ada.locator(".tiptap strong").allTextContents()).containsExactly("boots");
+            assertThat(errors(ada)).isEmpty();
+
+            browser.expect("Content Security Policy");
+            Page bob = visit(strict);
+            bob.route("https://*.googleusercontent.com/**",
+                    route -> route.fulfill(new Route.FulfillOptions().setBodyBytes(linked)));
+            attachments(ada, "policy");
+            open(bob, "policy", "Bob", Map.of("nonce", "RANDOM"));
+            bob.locator("[data-attachment=missing]").waitFor(new Locator.WaitForOptions().setState(ATTACHED));
+        }
+    }
+
+    /** Returns a JPEG file whose left half is white, and whose EXIF data turns it clockwise and names a place. */
+    private static byte[] photo(int width, int height, byte[] trailer) throws IOException {
+        BufferedImage image = new BufferedImage(width, height, BufferedImage.TYPE_INT_RGB);
+        for (int i = 0; i < width / 2 * height; i++) {
+            image.setRGB(i / height, i % height, 0xffffff);
+        }
+        ByteArrayOutputStream plain = new ByteArrayOutputStream();
+        ImageIO.write(image, "jpeg", plain);
+        // A TIFF header, and a directory with the orientation 6.
+        byte[] exif = HexFormat.of().parseHex("457869660000" + "4d4d002a00000008" + "0001011200030000000100060000"
+                + "00000000" + HexFormat.of().formatHex(PLACE.getBytes(UTF_8)));
+        return ByteBuffer.allocate(4 + exif.length + plain.size() + trailer.length).putInt(0xffd8ffe1)
+                .putShort((short) (2 + exif.length)).put(exif).put(plain.toByteArray(), 2, plain.size() - 2)
+                .put(trailer).array();
+    }
+
     private Page visit() {
-        return browser.visit(pages.address("/images.html"),
+        return visit(pages);
+    }
+
+    private Page visit(StaticServer site) {
+        return browser.visit(site.address("/images.html"),
                 new Browser.NewContextOptions().setPermissions(List.of("clipboard-read", "clipboard-write")));
     }
 
