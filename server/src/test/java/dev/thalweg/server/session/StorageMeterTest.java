@@ -11,6 +11,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import java.lang.reflect.Proxy;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +25,7 @@ class StorageMeterTest {
     private long stored;
     private int measurements;
     private boolean failing;
+    private Runnable whileMeasuring = () -> {};
     private final ManagedStore store = (ManagedStore) Proxy.newProxyInstance(ManagedStore.class.getClassLoader(),
             new Class<?>[] {ManagedStore.class}, (proxy, method, arguments) -> {
                 measurements++;
@@ -31,7 +33,9 @@ class StorageMeterTest {
                 if (failing) {
                     throw new StoreException("the database is down");
                 }
-                return new ManagedStore.Usage(1, stored);
+                ManagedStore.Usage usage = new ManagedStore.Usage(1, stored);
+                whileMeasuring.run();
+                return usage;
             });
     private final StorageMeter meter = new StorageMeter(store, "acme", new TenantLimits(LIMITS), Runnable::run,
             () -> now);
@@ -62,6 +66,41 @@ class StorageMeterTest {
         stored = 0;
         now += 10 * SECOND;
         assertThat(fits(QUOTA)).isTrue();
+    }
+
+    @Test
+    void anOpenReservationDelaysNoOtherAndKeepsItsSpace() {
+        try (Reservation slow = meter.reserve(QUOTA / 2, 0)) {
+            assertThat(slow.refusal()).isNull();
+            assertThat(CompletableFuture.supplyAsync(() -> fits(QUOTA / 2))).succeedsWithin(1, TimeUnit.MINUTES)
+                    .isEqualTo(true);
+            assertThat(fits(QUOTA / 2 + 1)).isFalse();
+        }
+        assertThat(fits(QUOTA)).isTrue();
+    }
+
+    @Test
+    void anUploadThatAMeasurementMissesStillCounts() {
+        Reservation upload = meter.reserve(QUOTA / 2, 0);
+        whileMeasuring = () -> {
+            whileMeasuring = () -> {};
+            stored += QUOTA / 2;
+            meter.add(QUOTA / 2, 0, now);
+            upload.close();
+        };
+        assertThat(fits(QUOTA / 2 + 1)).isFalse();
+    }
+
+    @Test
+    void anUploadThatCountsTwiceCausesNoRefusal() {
+        Reservation upload = meter.reserve(QUOTA / 2, 0);
+        stored += QUOTA / 2;
+        whileMeasuring = () -> {
+            whileMeasuring = () -> {};
+            meter.add(QUOTA / 2, 0, now);
+            upload.close();
+        };
+        assertThat(fits(QUOTA / 2)).isTrue();
     }
 
     @Test

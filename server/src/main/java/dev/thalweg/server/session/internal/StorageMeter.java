@@ -5,12 +5,14 @@ import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** What one tenant has stored: the last measurement of the store, and the writes of this node since then. Thread-safe. */
@@ -19,8 +21,9 @@ import org.jspecify.annotations.Nullable;
  * small part of the space that was free then, and measures again before it refuses a write or admits a large one. Only
  * writes cause measurements, so an idle tenant costs nothing.
  *
- * A reservation holds the read lock until its write has ended, and a measurement holds the write lock. So a measurement
- * neither misses an upload or a new document of this node, nor counts it twice. Edits never wait for the lock.
+ * A measurement waits for no write. One that overlaps it may count twice until the next measurement, but never zero times.
+ * So a request is refused at once only if the measurement alone leaves no space. Otherwise it waits briefly for the open
+ * reservations, and measures again.
  */
 public final class StorageMeter {
     private static final System.Logger LOG = SafeLog.of(StorageMeter.class);
@@ -34,19 +37,44 @@ public final class StorageMeter {
     /* After a burst of two seconds, measuring takes at most a tenth of the time. */
     private static final int PAUSE_FACTOR = 10;
     private static final long BURST = PAUSE_FACTOR * TimeUnit.SECONDS.toNanos(2);
+    /* A request that waits occupies a thread. An upload that is still open then keeps its space. */
+    private static final long MAX_WAIT = TimeUnit.SECONDS.toNanos(2);
 
     /** Bytes or documents. */
     private static final class Amount {
         long measured;
         long added;
+        /* Of writes that the last measurement may or may not include. */
+        long overlapping;
         long reserved;
+        /* The part of the writes that had ended when the running measurement began. */
+        private long included;
+
+        void beginMeasurement() {
+            included = added + overlapping;
+        }
+
+        void endMeasurement(long result) {
+            measured = result;
+            overlapping += added - included;
+            added = 0;
+        }
 
         long used() {
-            return measured + added + reserved;
+            return measured + added + overlapping + reserved;
+        }
+
+        long usedWithoutOverlapping() {
+            return used() - overlapping;
+        }
+
+        /* Returns what leaves no space for more, without the writes that may count twice if that suffices. */
+        long usedBeside(long more, long limit) {
+            return measured + more > limit ? measured : used();
         }
 
         boolean isSmall(long more, long limit) {
-            return more == 0 || added + reserved + more <= (limit - measured) / TRUSTED_FRACTION;
+            return more == 0 || used() - measured + more <= (limit - measured) / TRUSTED_FRACTION;
         }
     }
 
@@ -55,10 +83,16 @@ public final class StorageMeter {
     private final TenantLimits limits;
     private final Executor workers;
     private final LongSupplier nanos;
-    private final ReadWriteLock lock = new ReentrantReadWriteLock();
+    /* Held during a measurement. Edits never wait for it. */
+    private final Lock measuring = new ReentrantLock();
     /* All others are guarded by this object. */
     private final Amount bytes = new Amount();
     private final Amount documents = new Amount();
+    /* The reservations that were ever made, and those that have not been closed. */
+    private long granted;
+    private int open;
+    /* Reaches zero when none is open. Waiting in the monitor would pin a virtual thread before Java 24. */
+    private CountDownLatch closed = new CountDownLatch(0);
     private boolean attempted;
     private boolean scheduled;
     private long measuredAt;
@@ -84,43 +118,63 @@ public final class StorageMeter {
         return Math.max(MIN_MARGIN, limits.get(Limit.TENANT_BYTES, tenantId) / 10);
     }
 
-    /** Reserves space within the quota. Blocks; the thread must not have another reservation. */
-    @SuppressWarnings("LockNotBeforeTry") // Closing the result releases the read lock.
+    /** Reserves space within the quota. Blocks. */
     public Reservation reserve(long size, int newDocuments) {
-        lock.readLock().lock();
         synchronized (this) {
             if (!isOlder(UPLOAD_AGE) && bytes.isSmall(size, maxBytes(0))
-                    && documents.isSmall(newDocuments, limits.get(Limit.TENANT_DOCUMENTS, tenantId))) {
+                    && documents.isSmall(newDocuments, maxDocuments())) {
                 return take(size, newDocuments);
             }
         }
-        lock.readLock().unlock();
-        lock.writeLock().lock();
-        try {
+        long end = System.nanoTime() + MAX_WAIT;
+        for (boolean mayWait = true;;) {
+            long ended;
+            synchronized (this) {
+                ended = granted - open;
+            }
             measureUnlessPaused();
-            lock.readLock().lock();
-            return take(size, newDocuments);
-        } finally {
-            lock.writeLock().unlock();
+            CountDownLatch others;
+            synchronized (this) {
+                boolean certain = ended == granted || bytes.measured + size > maxBytes(0)
+                        || newDocuments > 0 && documents.measured + newDocuments > maxDocuments();
+                if (certain || !mayWait || refusal(size, newDocuments, Amount::used) == null) {
+                    return take(size, newDocuments);
+                }
+                others = closed;
+            }
+            mayWait = await(others, end - System.nanoTime());
         }
     }
 
-    /* The result takes over the read lock. */
+    private static boolean await(CountDownLatch latch, long time) {
+        try {
+            return time > 0 && latch.await(time, TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
     private synchronized Reservation take(long size, int newDocuments) {
-        String refusal = refusal(size, newDocuments);
+        String refusal = refusal(size, newDocuments, Amount::used);
         if (refusal != null) {
-            return new Reservation(refusal, lock.readLock()::unlock);
+            return new Reservation(refusal, () -> {});
         }
-        addReserved(size, newDocuments);
-        return new Reservation(null, () -> {
-            addReserved(-size, -newDocuments);
-            lock.readLock().unlock();
-        });
-    }
-
-    private synchronized void addReserved(long size, int newDocuments) {
         bytes.reserved += size;
         documents.reserved += newDocuments;
+        granted++;
+        if (open++ == 0) {
+            closed = new CountDownLatch(1);
+        }
+        return new Reservation(null, () -> release(size, newDocuments));
+    }
+
+    private synchronized void release(long size, int newDocuments) {
+        bytes.reserved -= size;
+        documents.reserved -= newDocuments;
+        if (--open == 0) {
+            closed.countDown();
+        }
     }
 
     /** Returns why edits of some size exceed the quota and its margin, or null if they fit. May measure the store. */
@@ -144,7 +198,7 @@ public final class StorageMeter {
     /** Returns why the quota is used up as far as this node knows, or null. Returns immediately. */
     public @Nullable String full(boolean creates) {
         refreshIfOld();
-        return refusal(1, creates ? 1 : 0);
+        return refusal(1, creates ? 1 : 0, Amount::usedWithoutOverlapping);
     }
 
     /**
@@ -153,60 +207,66 @@ public final class StorageMeter {
      * @param started the time of the clock before it was made
      */
     public synchronized void add(long size, int newDocuments, long started) {
-        // A measurement that ended during the write may include it.
         if (!attempted || measuredAt - started <= 0) {
             bytes.added += size;
             documents.added += newDocuments;
+        } else {
+            bytes.overlapping += size;
+            documents.overlapping += newDocuments;
         }
     }
 
-    /** Measures the store now, after the running uploads have ended. */
+    /** Measures the store now. */
     public ManagedStore.Usage measure() throws StoreException {
-        lock.writeLock().lock();
+        measuring.lock();
         long start = nanos.getAsLong();
-        ManagedStore.Usage usage = null;
         try {
-            usage = store.usage(tenantId);
+            synchronized (this) {
+                bytes.beginMeasurement();
+                documents.beginMeasurement();
+            }
+            ManagedStore.Usage usage = store.usage(tenantId);
+            synchronized (this) {
+                bytes.endMeasurement(usage.bytes());
+                documents.endMeasurement(usage.documents());
+            }
             return usage;
         } finally {
-            measured(usage, start);
-            lock.writeLock().unlock();
+            attempted(start);
+            measuring.unlock();
         }
     }
 
-    private synchronized void measured(ManagedStore.@Nullable Usage usage, long start) {
-        if (usage != null) {
-            // Edits that were written meanwhile may be missing until the next time.
-            bytes.measured = usage.bytes();
-            bytes.added = 0;
-            documents.measured = usage.documents();
-            documents.added = 0;
-        }
+    private synchronized void attempted(long start) {
         attempted = true;
         measuredAt = nanos.getAsLong();
         duration = measuredAt - start;
         pausedUntil = start + Math.max(0, pausedUntil - start) + PAUSE_FACTOR * duration;
     }
 
+    private synchronized boolean isPaused() {
+        return pausedUntil - nanos.getAsLong() > BURST;
+    }
+
     private void measureUnlessPaused() {
-        synchronized (this) {
-            if (pausedUntil - nanos.getAsLong() > BURST) {
-                return;
-            }
-        }
+        measuring.lock();
         try {
-            var unused = measure();
+            if (!isPaused()) {
+                var unused = measure();
+            }
         } catch (StoreException | RuntimeException e) {
             LOG.log(System.Logger.Level.WARNING, "Cannot measure what a tenant has stored: {0}", e.getMessage());
+        } finally {
+            measuring.unlock();
         }
     }
 
     private void measureIfIdle() {
-        if (lock.writeLock().tryLock()) {
+        if (measuring.tryLock()) {
             try {
                 measureUnlessPaused();
             } finally {
-                lock.writeLock().unlock();
+                measuring.unlock();
             }
         }
     }
@@ -238,14 +298,18 @@ public final class StorageMeter {
         return Math.min(limits.get(Limit.TENANT_BYTES, tenantId), Long.MAX_VALUE - margin) + margin;
     }
 
-    private synchronized @Nullable String refusal(long size, int newDocuments) {
-        if (newDocuments > 0 && documents.used() + newDocuments > limits.get(Limit.TENANT_DOCUMENTS, tenantId)) {
-            return Reasons.documentsFull(tenantId, documents.used(), limits.get(Limit.TENANT_DOCUMENTS, tenantId));
+    private long maxDocuments() {
+        return limits.get(Limit.TENANT_DOCUMENTS, tenantId);
+    }
+
+    private synchronized @Nullable String refusal(long size, int newDocuments, ToLongFunction<Amount> used) {
+        if (newDocuments > 0 && used.applyAsLong(documents) + newDocuments > maxDocuments()) {
+            return Reasons.documentsFull(tenantId, documents.usedBeside(newDocuments, maxDocuments()), maxDocuments());
         }
-        return bytes.used() + size <= maxBytes(0) ? null : noSpaceFor(size);
+        return used.applyAsLong(bytes) + size <= maxBytes(0) ? null : noSpaceFor(size);
     }
 
     private String noSpaceFor(long size) {
-        return Reasons.storageFull(tenantId, bytes.used(), limits.get(Limit.TENANT_BYTES, tenantId), size);
+        return Reasons.storageFull(tenantId, bytes.usedBeside(size, maxBytes(0)), limits.get(Limit.TENANT_BYTES, tenantId), size);
     }
 }
