@@ -333,6 +333,7 @@ public final class EmbeddedService implements AutoCloseable {
     /** The configuration of an embedded service. Not thread-safe. */
     public static final class Builder {
         private static final int MIN_KEY_BYTES = 32;
+        private static final int MAX_LISTENER_THREADS = 256;
         private static final String FLYWAY = "org.flywaydb.database.postgresql.PostgreSQLDatabaseType";
 
         interface Data {
@@ -366,6 +367,7 @@ public final class EmbeddedService implements AutoCloseable {
         Duration collectAfter;
         BucketSettings bucket = BucketSettings.NONE;
         Duration listenerTime = Duration.ofSeconds(10);
+        int listenerThreads = 1;
         Duration closeTime = Duration.ofSeconds(30);
 
         private Builder() {}
@@ -648,6 +650,21 @@ public final class EmbeddedService implements AutoCloseable {
         /** Like {@link EmbeddedService#onEdit}, but from the start, so that the listener misses no edit. */
         public Builder onEdit(Consumer<? super DocumentEdited> listener) {
             listeners.add(Objects.requireNonNull(listener, "listener"));
+            return this;
+        }
+
+        /**
+         * Lets each listener be called for several tenants at the same time, so that a slow call delays only the events of
+         * its tenant. These keep their order, and arrive one at a time. The listeners must be thread-safe.
+         *
+         * @param threads from 1, which is the default, to 256
+         */
+        public Builder listenerThreads(int threads) {
+            if (threads < 1 || threads > MAX_LISTENER_THREADS) {
+                throw new IllegalArgumentException(
+                        "the threads of a listener must be from 1 to " + MAX_LISTENER_THREADS + ", were " + threads);
+            }
+            listenerThreads = threads;
             return this;
         }
 

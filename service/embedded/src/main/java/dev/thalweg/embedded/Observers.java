@@ -21,6 +21,7 @@ final class Observers implements ServerMonitor {
 
     private final List<EditQueue> listeners = new CopyOnWriteArrayList<>();
     private final Duration time;
+    private final int threads;
     private final List<CallObserver> calls;
     private volatile ServerMonitor metrics = ServerMonitor.of(List.of());
     private volatile Consumer<Deleted> deletions = data -> {};
@@ -28,8 +29,12 @@ final class Observers implements ServerMonitor {
     /* Guarded by this. */
     private boolean stopped;
 
-    /** @param time how long listeners may take to catch up */
-    Observers(Duration time, List<CallObserver> calls) {
+    /**
+     * @param time how long listeners may take to catch up
+     * @param threads of each listener
+     */
+    Observers(Duration time, int threads, List<CallObserver> calls) {
+        this.threads = threads;
         this.time = time;
         this.calls = calls;
     }
@@ -40,7 +45,7 @@ final class Observers implements ServerMonitor {
         }
         EditQueue queue = EditQueue
                 .start(event -> ObservedCall.ofListener(event.tenantId(), event.documentId(), event.users())
-                        .run(calls, () -> listener.accept(event)));
+                        .run(calls, () -> listener.accept(event)), threads);
         listeners.add(queue);
         return () -> {
             listeners.remove(queue);

@@ -42,7 +42,7 @@ final class ServiceStart {
         ServerSettings settings = builder.changes.apply(builder.base.withBriefHealth()
                 .withOptions(builder.base.options().withTenants(signers)));
         List<CallObserver> calls = List.copyOf(builder.callObservers);
-        Observers observers = new Observers(builder.listenerTime, calls);
+        Observers observers = new Observers(builder.listenerTime, builder.listenerThreads, calls);
         Consumer<Throwable> crashed = observers::crashed;
         // The summaries log errors, which the default monitor would repeat.
         // Afterwards, so that a function that returns other settings cannot drop them.

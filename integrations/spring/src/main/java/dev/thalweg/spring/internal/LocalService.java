@@ -100,6 +100,7 @@ final class LocalService implements Service {
         set("tenant", () -> builder.tenant(properties.tenant(), key));
         set("embedded.host", () -> builder.host(embedded.host()).port(embedded.ownPort()));
         set("embedded.origins", () -> builder.origins(embedded.origins()));
+        set("embedded.listener-threads", () -> builder.listenerThreads(embedded.listenerThreads()));
         Duration retention = embedded.retention();
         if (retention != null && !isAmbiguous(environment, "thalweg.embedded.retention")) {
             set("embedded.retention", () -> builder.retention(retention));

@@ -35,7 +35,7 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             @DefaultValue("127.0.0.1") String host, @Nullable Integer port, boolean sharedPort,
             @DefaultValue List<String> origins, @Nullable @DurationUnit(ChronoUnit.DAYS) Duration retention,
             @Nullable @DurationUnit(ChronoUnit.DAYS) Duration collectAfter, @DefaultValue Cluster cluster,
-            boolean traceRules, @DefaultValue S3 s3) {
+            boolean traceRules, @DefaultValue S3 s3, @DefaultValue("1") int listenerThreads) {
         /** Returns the port of the service itself. Beside a shared one, a fixed port could only be in the way. */
         int ownPort() {
             return port != null ? port : sharedPort ? 0 : 7070;
