@@ -45,16 +45,17 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
 
 /** Returns the notice for work or a connection that waits because a quota is used up. */
 export function quotaNotice({ full, deferred, unsaved }: Status, texts: Messages): Notice | false {
+    const storageFull = `${texts.reasonStorageFull} ${texts.noticeFreeSpace}`;
     if (full?.discardUploads && full.quota === "storage" && !deferred) {
         // With its own key, a confirmation for the files never becomes one for an edit.
-        const text = `${texts.reasonStorageFull} ${texts.noticeRetrying} ${texts.noticeDiscardFiles}`;
+        const text = `${storageFull} ${texts.noticeAwaitingSpace} ${texts.noticeDiscardFiles}`;
         return { key: "files", title: texts.noticeFilesWaiting, text, words: [], discard: full.discardUploads };
     }
     return full?.waiting === true && {
         key: "quota",
         title: unsaved ? texts.noticeWaiting : texts.statusOffline,
-        text: { storage: texts.reasonStorageFull, documents: texts.reasonDocumentsFull, connections: texts.reasonConnectionsFull }[full.quota]
-            + (unsaved ? ` ${texts.noticeRetrying}` : ""),
+        text: { storage: storageFull, documents: texts.reasonDocumentsFull, connections: texts.reasonConnectionsFull }[full.quota]
+            + (unsaved ? ` ${full.quota === "storage" ? texts.noticeAwaitingSpace : texts.noticeRetrying}` : ""),
         words: [],
         discard: deferred?.discard,
     };
@@ -139,7 +140,7 @@ class Problems {
             full?.waiting === false && !this.#uploadDismissed && {
                 key: "upload",
                 title: texts.noticeNotUploaded,
-                text: texts.reasonStorageFull,
+                text: `${texts.reasonStorageFull} ${texts.noticeFreeSpace}`,
                 words: [],
                 dismiss: () => (this.#uploadDismissed = true),
             },

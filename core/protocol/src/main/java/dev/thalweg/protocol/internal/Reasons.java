@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reasons {
     /* docs/quotas.md promises these words to other clients. */
     private static final String BYTES_QUOTA = " bytes; its quota is ";
+    private static final String DOCUMENTS_QUOTA = " documents; its quota is ";
 
     private Reasons() {}
 
@@ -151,7 +152,8 @@ public final class Reasons {
     /** For a write of so many bytes that exceeds the quota of a tenant. */
     public static String storageFull(String tenant, long used, long quota, long size) {
         return "The tenant '" + tenant + "' has stored " + grouped(used) + BYTES_QUOTA + grouped(quota)
-                + (size > 1 ? ", so " + grouped(size) + " more do not fit" : "");
+                + (size > 1 ? ", so " + grouped(size) + " more do not fit" : "")
+                + ". Deleting documents frees space; deleted content counts while the history holds it";
     }
 
     /** Returns whether a message with the status 429 contains a result of {@link #storageFull}. */
@@ -161,7 +163,12 @@ public final class Reasons {
 
     /** For a new document that exceeds the quota of a tenant. */
     public static String documentsFull(String tenant, long used, long quota) {
-        return "The tenant '" + tenant + "' has stored " + grouped(used) + " documents; its quota is " + grouped(quota);
+        return "The tenant '" + tenant + "' has stored " + grouped(used) + DOCUMENTS_QUOTA + grouped(quota);
+    }
+
+    /** Returns whether a message with the status 429 contains a result of {@link #documentsFull}. */
+    public static boolean isDocumentsFull(String message) {
+        return message.contains(DOCUMENTS_QUOTA);
     }
 
     /** For a WebSocket above the limit. */
