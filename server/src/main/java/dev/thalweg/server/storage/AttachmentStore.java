@@ -29,6 +29,17 @@ public interface AttachmentStore {
     void delete(String key) throws IOException;
 
     /**
+     * Deletes a key together with the earlier versions that the storage keeps of it. The default only calls
+     * {@link #delete}, which suffices for storage without versions.
+     *
+     * @return false if the key is deleted, but versions may remain, for example because a permission is missing
+     */
+    default boolean erase(String key) throws IOException {
+        delete(key);
+        return true;
+    }
+
+    /**
      * Returns the next keys in ascending order, as many as is convenient. The result is empty only at the end.
      *
      * @param after exclusive, or an empty text to start with the first key

@@ -6,8 +6,11 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +20,9 @@ import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.model.CopyObjectResult;
+import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
+import software.amazon.awssdk.services.s3.model.ListObjectVersionsResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -25,7 +30,8 @@ import software.amazon.awssdk.utils.Md5Utils;
 
 /**
  * Stores attachments below a prefix of an S3 bucket. It needs the permissions {@code s3:GetObject}, {@code s3:PutObject}
- * and {@code s3:DeleteObject} below the prefix, and {@code s3:ListBucket}. Thread-safe.
+ * and {@code s3:DeleteObject} below the prefix, and {@code s3:ListBucket}. To {@linkplain #erase erase} versions, it
+ * also needs {@code s3:DeleteObjectVersion} and {@code s3:ListBucketVersions}. Thread-safe.
  */
 /*
  * All requests are idempotent, so the client may repeat them. Keys are deleted one by one, because DeleteObjects needs a
@@ -39,6 +45,8 @@ public final class S3AttachmentStore implements AttachmentStore {
     private final S3Client client;
     private final String bucket;
     private final String prefix;
+    /* The service reserves no memory for the bytes of a copy, so only one at a time passes through this process. */
+    private final Lock transfer = new ReentrantLock(true);
 
     /**
      * Creates a store. This sends no request.
@@ -113,8 +121,66 @@ public final class S3AttachmentStore implements AttachmentStore {
             }
             return true;
         } catch (S3Exception e) {
-            // Servers differ in their errors for a missing source.
-            if ((e.statusCode() == 400 || e.statusCode() == 404) && open(source) == null) {
+            // Copying an object with tags needs further permissions. Servers also differ in their errors for a missing source.
+            if (isRefusal(e)) {
+                return transfer(source, target);
+            }
+            throw failed(e);
+        } catch (SdkException | UncheckedIOException e) {
+            throw failed(e);
+        }
+    }
+
+    /* Whether the same request would fail again. */
+    private static boolean isRefusal(S3Exception failure) {
+        int status = failure.statusCode();
+        return status == 501 || status / 100 == 4 && status != 408 && status != 429;
+    }
+
+    private boolean transfer(String source, String target) throws IOException {
+        try {
+            transfer.lockInterruptibly();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("a copy was interrupted", e);
+        }
+        try (InputStream input = open(source)) {
+            if (input != null) {
+                put(target, input.readAllBytes());
+            }
+            return input != null;
+        } finally {
+            transfer.unlock();
+        }
+    }
+
+    @Override
+    public void delete(String key) throws IOException {
+        var unused = deleteCurrent(key);
+    }
+
+    /* Returns whether the bucket has versions, and so has only added a delete marker. */
+    private boolean deleteCurrent(String key) throws IOException {
+        try {
+            DeleteObjectResponse response = client.deleteObject(request -> request.bucket(bucket).key(prefix + key));
+            return Boolean.TRUE.equals(response.deleteMarker()) || response.versionId() != null;
+        } catch (NoSuchKeyException e) {
+            // Amazon's service reports success instead.
+            return false;
+        } catch (SdkException | UncheckedIOException e) {
+            throw failed(e);
+        }
+    }
+
+    @Override
+    public boolean erase(String key) throws IOException {
+        try {
+            for (String version : deleteCurrent(key) ? versions(prefix + key) : List.<String>of()) {
+                client.deleteObject(request -> request.bucket(bucket).key(prefix + key).versionId(version));
+            }
+            return true;
+        } catch (S3Exception e) {
+            if (isRefusal(e)) {
                 return false;
             }
             throw failed(e);
@@ -123,15 +189,19 @@ public final class S3AttachmentStore implements AttachmentStore {
         }
     }
 
-    @Override
-    public void delete(String key) throws IOException {
-        try {
-            client.deleteObject(request -> request.bucket(bucket).key(prefix + key));
-        } catch (NoSuchKeyException e) {
-            // Amazon's service reports success instead.
-        } catch (SdkException | UncheckedIOException e) {
-            throw failed(e);
+    /* Delete markers come last: without its marker, a version that cannot be deleted would be the object again. */
+    private List<String> versions(String path) {
+        List<String> versions = new ArrayList<>();
+        List<String> markers = new ArrayList<>();
+        for (ListObjectVersionsResponse page : client
+                .listObjectVersionsPaginator(request -> request.bucket(bucket).prefix(path))) {
+            page.versions().stream().filter(each -> each.key().equals(path))
+                    .forEach(each -> versions.add(each.versionId()));
+            page.deleteMarkers().stream().filter(each -> each.key().equals(path))
+                    .forEach(each -> markers.add(each.versionId()));
         }
+        versions.addAll(markers);
+        return versions;
     }
 
     @Override

@@ -112,6 +112,40 @@ class S3AttachmentStoreTest {
     }
 
     @Test
+    void aRefusedCopyIsReadAndWritten() throws IOException {
+        respond(403, error("AccessDenied"));
+        respond(200, "weir");
+        respond(200, "");
+        assertThat(store.copy("a", "b")).isTrue();
+        assertThat(requests.getLast()).startsWith("/files/app/b ").endsWith(" weir");
+    }
+
+    private void respondWithMarker() {
+        responses.add(exchange -> {
+            exchange.getResponseHeaders().add("x-amz-delete-marker", "true");
+            exchange.sendResponseHeaders(204, -1);
+        });
+    }
+
+    @Test
+    void anErasureReportsVersionsThatItMayNotList() throws IOException {
+        respondWithMarker();
+        respond(403, error("AccessDenied"));
+        assertThat(store.erase("a")).isFalse();
+    }
+
+    @Test
+    void aLockedVersionKeepsItsDeleteMarker() throws IOException {
+        respondWithMarker();
+        respond(200, "<ListVersionsResult><DeleteMarker><Key>app/a</Key><VersionId>2</VersionId></DeleteMarker>"
+                + "<Version><Key>app/ab</Key><VersionId>7</VersionId></Version>"
+                + "<Version><Key>app/a</Key><VersionId>1</VersionId></Version></ListVersionsResult>");
+        respond(403, error("AccessDenied"));
+        assertThat(store.erase("a")).isFalse();
+        assertThat(requests).hasSize(3).last().asString().startsWith("/files/app/a?versionId=1 ");
+    }
+
+    @Test
     void anEmptyPageIsNotTheEndOfAList() throws IOException {
         respond(200, "<ListBucketResult><IsTruncated>true</IsTruncated>"
                 + "<NextContinuationToken>next</NextContinuationToken></ListBucketResult>");
