@@ -1147,6 +1147,34 @@ export interface ErasureResult {
   deletedVersions: NamedVersion[];
   /** The numbers of removed entries that have stayed, by part or path. */
   retainedEntries?: Record<string, number>;
+  /** Of how many attachments the bucket keeps versions; missing for none. */
+  retainedAttachments?: number;
+}
+
+/** What remains of an erased document. */
+export interface ErasedDocument {
+  /** Of how many attachments the bucket keeps versions; missing for none. */
+  retainedAttachments?: number;
+}
+
+/** Which attachments are removed. */
+export interface AttachmentRemoval {
+  /** For how long nothing must have referred to them. */
+  unusedSeconds: number;
+  /** For a tenant, the member next of the previous page. */
+  after?: string;
+}
+
+/** What a removal of attachments has done. */
+export interface RemovedAttachments {
+  /** Their number. */
+  attachments: number;
+  /** Their total size. */
+  bytes: number;
+  /** For a tenant, the documents that the service cannot read. */
+  skipped?: string[];
+  /** For a tenant; missing on the last page. */
+  next?: string;
 }
 
 /** A user, and who takes their place. */

@@ -12,8 +12,11 @@ public final class ErasureResult {
     private final int oldest;
     private final List<NamedVersion> deletedVersions;
     private final Map<String, Integer> retainedEntries;
+    private final int retainedAttachments;
 
-    private ErasureResult(int oldest, List<NamedVersion> deletedVersions, Map<String, Integer> retainedEntries) {
+    private ErasureResult(int oldest, List<NamedVersion> deletedVersions, Map<String, Integer> retainedEntries,
+            int retainedAttachments) {
+        this.retainedAttachments = retainedAttachments;
         this.oldest = oldest;
         this.deletedVersions = deletedVersions;
         this.retainedEntries = retainedEntries;
@@ -26,7 +29,12 @@ public final class ErasureResult {
             retained.put(counts.name(i), counts.integer(counts.name(i), 0, Integer.MAX_VALUE));
         }
         return new ErasureResult(HistoryJson.point(json, "oldest"),
-                HistoryJson.list(json, "deletedVersions", NamedVersion::read), Collections.unmodifiableMap(retained));
+                HistoryJson.list(json, "deletedVersions", NamedVersion::read), Collections.unmodifiableMap(retained),
+                retainedIn(json));
+    }
+
+    static int retainedIn(JsonObject response) throws ProtocolException {
+        return response.optionalInteger("retainedAttachments", 0, Integer.MAX_VALUE, 0);
     }
 
     /** Returns the point at which the history now begins. It is later than the requested one if edits overlap that. */
@@ -47,9 +55,17 @@ public final class ErasureResult {
         return retainedEntries;
     }
 
+    /**
+     * Returns the number of erased attachments of which a bucket with versioning keeps earlier versions, because the
+     * service may not delete these. Repeat the erasure when it may.
+     */
+    public int retainedAttachments() {
+        return retainedAttachments;
+    }
+
     @Override
     public String toString() {
         return "ErasureResult[oldest=" + oldest + ", deletedVersions=" + deletedVersions + ", retainedEntries="
-                + retainedEntries + "]";
+                + retainedEntries + ", retainedAttachments=" + retainedAttachments + "]";
     }
 }

@@ -504,6 +504,11 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
                 JsonObject.builder().put(HistoryRequest.VERSION, version), result -> null);
     }
 
+    /** Returns what removes unused attachments, and erases documents. */
+    public Cleanup cleanup() {
+        return new Cleanup(manager);
+    }
+
     /** Like {@link #eraseHistory(String, int)}, at the latest point that the service has stored. */
     public CompletableFuture<ErasureResult> eraseHistory(String id) {
         return documents.history(HistoryRequest.ERASE, id, JsonObject.builder(), ErasureResult::read);

@@ -169,6 +169,8 @@ public final class ThalwegServer implements AutoCloseable {
         management = new Management(index, documents, authority, listener::loop, this::deleteLocalFirst, clock,
                 new History(index, replicas, stored.storage(), new Restores(this::documentsOf), erasures));
         listener.serve(management);
+        listener.connections().leadTo((document, isLocalFirst, reason) -> isLocalFirst ? sync.release(document, reason)
+                : documents.close(document, reason));
     }
 
     private ServiceFactory documentsOf(TokenClaims caller, Timers timers) {

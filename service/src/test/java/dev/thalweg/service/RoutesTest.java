@@ -304,7 +304,10 @@ class RoutesTest {
                 .isEqualTo("draft");
         call("GET /deltas/{tenant}/{document}/edits", token, "", "acme", "draft");
         call("DELETE " + feed, token, "", "acme", "table");
+        call("POST " + document + "/remove-attachments", token, "{'unusedSeconds':60}", "acme", "draft");
+        call("POST /deltas/{tenant}/attachments/remove", token, "{'unusedSeconds':60}", "acme");
         call("DELETE " + document, token, "", "acme", "draft");
+        call("POST " + document + "/erase", token, "", "acme", "draft");
     }
 
     private void console() throws Exception {

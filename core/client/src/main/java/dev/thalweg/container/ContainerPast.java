@@ -5,6 +5,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.ReplicaPast;
 import dev.thalweg.container.internal.StoredComments;
 import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
@@ -255,6 +256,19 @@ final class ContainerPast implements ReplicaPast {
     @Override
     public Set<String> unreferenced() {
         return references().unreached();
+    }
+
+    @Override
+    public Set<String> unusedAttachments() {
+        Set<String> ids = unreferenced();
+        ids.removeIf(name -> !name.equals(container.parts.blobs.find(name)));
+        for (JsonValue removed : replica.garbage.removed().values()) {
+            String name = removed instanceof JsonString path ? new Handle(path.value()).blobName() : null;
+            if (name != null && container.parts.blobs.find(name) == null) {
+                ids.add(name);
+            }
+        }
+        return ids;
     }
 
     private References references() {

@@ -8,6 +8,12 @@ public enum ManagementRequest {
     UNLOCK("DELETE", "/documents/{tenant}/{document}/lock"),
     /** Deletes a document and revokes its tokens. */
     DELETE("DELETE", "/documents/{tenant}/{document}"),
+    /** Does the same if it exists, and deletes its attachments from the bucket at once. */
+    ERASE("POST", "/documents/{tenant}/{document}/erase"),
+    /** Removes the attachments of a document that have been unused for a time. */
+    REMOVE_ATTACHMENTS("POST", "/documents/{tenant}/{document}/remove-attachments"),
+    /** Does the same for a page of documents. */
+    REMOVE_TENANT_ATTACHMENTS("POST", "/deltas/{tenant}/attachments/remove"),
     /** Lists a page of documents. */
     LIST("GET", "/documents/{tenant}"),
     /** Tells whether and by whom a document was edited after a sequence number. */
@@ -39,11 +45,16 @@ public enum ManagementRequest {
 
     /** Returns whether the service mostly waits while it performs the request, for a second or more. */
     public boolean waits() {
-        return this == LOCK || this == UNLOCK || this == DELETE || this == REPLACE_USER;
+        return this == LOCK || this == UNLOCK || this == REPLACE_USER || frees();
+    }
+
+    /** Returns whether it frees space, and is therefore accepted when the store is full. */
+    public boolean frees() {
+        return this == DELETE || this == ERASE || this == REMOVE_ATTACHMENTS || this == REMOVE_TENANT_ATTACHMENTS;
     }
 
     /** Returns whether the path names a document or a feed. */
     public boolean hasTarget() {
-        return this != LIST && this != REPLACE_USER;
+        return this != LIST && this != REPLACE_USER && this != REMOVE_TENANT_ATTACHMENTS;
     }
 }

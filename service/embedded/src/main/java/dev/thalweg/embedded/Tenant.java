@@ -8,7 +8,9 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.http.internal.history.UnusedAttachments;
 import dev.thalweg.server.http.internal.rest.AuditLog;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
@@ -16,8 +18,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * id.
  */
 public final class Tenant {
-    private static final int DISCONNECT_MILLIS = 250;
+    private static final int WAIT_SECONDS = 30;
 
     private final TenantContext context;
     private final TenantDeletion deletion;
@@ -110,7 +117,16 @@ public final class Tenant {
         requireExisting();
         try {
             ManagedStore.Usage usage = context.server().usage(id);
-            return new StorageUsage(usage.documents(), usage.bytes());
+            return new StorageUsage(usage.documents(), usage.bytes(), this::unusedAttachmentBytes);
+        } catch (StoreException e) {
+            throw TenantContext.unavailable("measure", id, e);
+        }
+    }
+
+    private long unusedAttachmentBytes() {
+        requireExisting();
+        try {
+            return UnusedAttachments.bytesOf(context.server().replicas(), context.parts().store(), id);
         } catch (StoreException e) {
             throw TenantContext.unavailable("measure", id, e);
         }
@@ -118,12 +134,20 @@ public final class Tenant {
 
     /**
      * Refuses its tokens and disconnects its users, whose devices keep their unsent edits. Its {@link #client()},
-     * projections and exports keep working. Takes up to a second, in which the instances close the connections.
+     * projections and exports keep working. Returns when this instance has closed their connections and stored their
+     * edits. The other instances of a cluster have had half a second for that.
      */
     public void suspend() {
+        OpenConnections connections = context.server().connections();
+        List<OpenConnections.Entry> open = connections.withTokens(id);
         context.update("suspend", id, () -> requireExisting().with(State.SUSPENDED));
-        // Connections end on their own threads, and edits that they have received are still stored.
-        TenantContext.attempt("suspend", id, () -> Thread.sleep(DISCONNECT_MILLIS));
+        TenantContext.attempt("disconnect the users of", id, () -> {
+            try {
+                connections.closeAll(id, open).get(WAIT_SECONDS, TimeUnit.SECONDS);
+            } catch (ExecutionException | TimeoutException e) {
+                throw new IOException("their edits were not stored within " + WAIT_SECONDS + " s", e);
+            }
+        });
     }
 
     /** Ends its suspension. */
@@ -161,23 +185,35 @@ public final class Tenant {
 
     /**
      * Writes a ZIP file with its documents of both kinds, and their history, named versions, attachments and locks. Each
-     * document is in the state that it has when its turn comes, so suspend the tenant before a final export.
+     * document is in the state that it has when its turn comes, so suspend the tenant before a final export. Attachments
+     * that the storage has lost are left out and logged; {@link #exportTo(OutputStream, BiConsumer)} also reports them.
      *
      * @param zip is flushed, but not closed
      * @throws IOException if a document cannot be read or the file cannot be written; the file is incomplete then
      */
     public void exportTo(OutputStream zip) throws IOException {
+        exportTo(zip, (document, attachment) -> {});
+    }
+
+    /**
+     * Like {@link #exportTo(OutputStream)}, and reports each attachment that the file lacks because the storage has lost
+     * it.
+     *
+     * @param missing receives the id of the document and that of the attachment. If it throws, the export ends with that
+     *                exception, and the file is incomplete
+     */
+    public void exportTo(OutputStream zip, BiConsumer<String, String> missing) throws IOException {
         requireExisting();
         AuditLog.tenant("export", id);
         try {
-            archive().write(zip, this::requireStored);
+            archive().write(zip, this::requireStored, missing);
         } catch (StoreException e) {
             throw new IOException("cannot export the tenant '" + id + "': " + e.getMessage(), e);
         }
     }
 
     /**
-     * Adds the documents that {@link #exportTo} has written, for any tenant of any installation. Rules and the quota do not
+     * Adds the documents that {@link #exportTo(OutputStream)} has written, for any tenant of any installation. Rules and the quota do not
      * apply. Each document is added completely or not at all, and another call continues after a failure.
      *
      * @param zip is copied to a temporary file, and not closed
@@ -206,6 +242,7 @@ public final class Tenant {
      * Disconnects its users, closes its clients, and deletes it permanently with all its documents. Projections are
      * notified of each one. Returns when that is done, which takes at least a second. If the call fails or the process
      * ends after the deletion has begun, the service completes it in the background. Further calls wait for that.
+     * If a bucket keeps versions of its attachments, {@link EmbeddedService#warnings()} and the log say so.
      *
      * @throws IllegalStateException for the tenant of the builder, which always exists
      */

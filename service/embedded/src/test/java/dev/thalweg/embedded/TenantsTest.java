@@ -24,7 +24,10 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.embedded.DocumentAccess;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,9 +36,20 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
@@ -153,6 +167,114 @@ class TenantsTest {
                         .isInstanceOf(IOException.class).hasMessageContaining("damaged");
             }
             assertThat(get(north.client().documents()).documents()).isEmpty();
+        }
+    }
+
+    @Test
+    void anExportThatWasPackedAgainIsImported() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            set(get(service.client("ada").open("thalweg-tenant")), "kept");
+            type(get(service.client("ada").openText("notes")), "tide");
+            byte[] zip = export(service.tenants().get("acme"));
+            List<UnaryOperator<String>> layouts = List.of(name -> "acme (1)/" + name, name -> name.replace('/', '\\'),
+                    name -> ("Müller/export/" + name).replace('/', '\\'));
+            for (UnaryOperator<String> layout : layouts) {
+                Tenant tenant = service.tenants().create("north-" + layouts.indexOf(layout));
+                tenant.importFrom(repack(zip, List.of(layout, name -> "__MACOSX/" + name.replaceAll("[^/]+$", "._$0"))));
+                assertThat(get(tenant.client().read("thalweg-tenant", SharedMap::keys))).containsExactly("kept");
+                assertThat(text(get(tenant.client().openText("notes")))).isEqualTo("tide");
+            }
+            assertThatThrownBy(() -> service.tenants().create("south")
+                    .importFrom(repack(zip, List.of(name -> "a/" + name, name -> "b/" + name))))
+                    .hasMessageContaining("one export, but has 2");
+        }
+    }
+
+    private static InputStream repack(byte[] zip, List<UnaryOperator<String>> names) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (var input = new ZipInputStream(new ByteArrayInputStream(zip));
+                var output = new ZipOutputStream(packed, Charset.forName("IBM437"))) {
+            for (ZipEntry entry = input.getNextEntry(); entry != null; entry = input.getNextEntry()) {
+                byte[] content = input.readAllBytes();
+                for (UnaryOperator<String> name : names) {
+                    output.putNextEntry(new ZipEntry(name.apply(entry.getName())));
+                    output.write(content);
+                }
+            }
+        }
+        return new ByteArrayInputStream(packed.toByteArray());
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "it deletes the file when the process ends")
+    void aRunningExportHasNoFileThatAKillWouldLeave() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            byte[] scan = new byte[100_000];
+            new Random(1).nextBytes(scan);
+            get(get(service.client("ada").open("plan")).uploadBlob(scan));
+            List<String> before = temporaryFiles();
+            service.tenants().get("acme").exportTo(new ByteArrayOutputStream() {
+                @Override
+                public synchronized void write(byte[] bytes, int offset, int length) {
+                    assertThat(before).containsAll(temporaryFiles());
+                }
+            });
+        }
+    }
+
+    /* The empty ones may be those of another process that has not opened them yet. */
+    private static List<String> temporaryFiles() {
+        return Stream.of(new File(System.getProperty("java.io.tmpdir")).listFiles())
+                .filter(file -> file.getName().startsWith("thalweg-export") && file.length() > 0).map(File::getName)
+                .toList();
+    }
+
+    @Test
+    void withMoreThreadsASlowListenerDelaysOnlyItsTenant() throws Exception {
+        List<String> begun = new CopyOnWriteArrayList<>();
+        CompletableFuture<Boolean> released = new CompletableFuture<>();
+        try (var service = builder().inMemory().multiTenant().listenerThreads(3).onEdit(event -> {
+            begun.add(event.tenantId() + "/" + event.documentId());
+            var unused = event.tenantId().equals("north") && released.join();
+        }).start()) {
+            ThalwegClient north = service.tenants().create("north").client();
+            List.of("a", "b", "c").forEach(id -> set(get(north.open(id)), "edited"));
+            set(get(service.client("ada").open("a")), "edited");
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(begun).containsExactlyInAnyOrder("north/a", "acme/a"));
+            released.complete(true);
+        }
+        assertThat(begun).endsWith("north/b", "north/c").hasSize(4);
+        assertThatThrownBy(() -> builder().listenerThreads(0)).hasMessageContaining("from 1 to 256, were 0");
+    }
+
+    @Test
+    void aSuspensionWaitsForAnEditThatTheServiceHasReceived() throws Exception {
+        AtomicBoolean armed = new AtomicBoolean();
+        CompletableFuture<Boolean> received = new CompletableFuture<>();
+        try (var service = builder().inMemory().multiTenant().rule(EditRule.of(TYPE, id -> true, edit -> {
+            if (armed.get() && received.complete(true)) {
+                new CompletableFuture<>().completeOnTimeout(null, 600, TimeUnit.MILLISECONDS).join();
+            }
+        })).start()) {
+            Tenant north = service.tenants().create("north");
+            try (var ada = remote(service, "north", north.tokenIssuer())) {
+                var notes = get(north.client().openText("notes"));
+                type(get(ada.openText("notes")), "tide");
+                var plan = get(ada.open("plan", TYPE));
+                armed.set(true);
+                plan.edit(map -> map.set("slow", JsonValue.of(1)));
+                get(received);
+
+                north.suspend();
+
+                assertThat(service.server().connections().withTokens("north")).isEmpty();
+                assertThat(get(north.client().read("plan", SharedMap::keys))).containsExactly("slow");
+                type(notes, ">");
+                assertThat(text(notes)).isEqualTo(">tide");
+                north.resume();
+                get(plan.synced());
+            }
         }
     }
 

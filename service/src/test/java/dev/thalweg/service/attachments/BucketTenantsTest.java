@@ -14,9 +14,13 @@ import dev.thalweg.embedded.Tenant;
 import dev.thalweg.embedded.TenantQuota;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.service.postgres.TestDatabase;
+import dev.thalweg.storage.GitBlob;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.Test;
 
 /** Quotas, exports and deletions of tenants include the bucket. */
@@ -42,6 +46,76 @@ class BucketTenantsTest {
             join(acme.client().delete("report"));
             attach(notes, 3);
             assertThat(acme.usage().bytes()).isBetween(200_000L, 250_000L);
+        }
+    }
+
+    @Test
+    void aSlowUploadDelaysNoOtherWriteUnderAQuota() throws Exception {
+        try (BucketService app = start()) {
+            Tenant acme = app.service.tenants().create("acme", TenantQuota.DEFAULT.withBytes(500_000));
+            CountDownLatch begun = new CountDownLatch(1);
+            CountDownLatch released = new CountDownLatch(1);
+            bucket.at("put", (step, key) -> {
+                bucket.fault = MemoryBucket.NONE;
+                begun.countDown();
+                released.await();
+            });
+            var slow = join(acme.client().open("report", MAP)).uploadBlob(photo(1));
+            begun.await();
+
+            SharedDocument<SharedMap> notes = join(acme.client().open("notes", MAP));
+            attach(notes, 2);
+            assertThatThrownBy(() -> attach(notes, 3)).hasMessageContaining("quota");
+
+            assertThat(slow).isNotDone();
+            released.countDown();
+            join(slow);
+        }
+    }
+
+    @Test
+    void erasuresDeleteVersionsOrSayThatTheyRemainAndOtherDeletionsKeepThem() throws Exception {
+        try (BucketService app = start()) {
+            SharedDocument<SharedMap> report = app.open("report", 1, 2);
+            report.edit(map -> map.delete("photo1"));
+            join(report.synced());
+            bucket.mayDeleteVersions = false;
+            assertThat(join(app.backend.eraseHistory("report")).retainedAttachments()).isEqualTo(1);
+            assertThat(app.service.warnings()).singleElement().asString().contains("noncurrent versions");
+            assertThat(join(app.backend.cleanup().eraseDocument("report"))).isEqualTo(2);
+            assertThat(bucket.attachments()).isEmpty();
+
+            bucket.mayDeleteVersions = true;
+            assertThat(join(app.backend.cleanup().eraseDocument("report"))).isZero();
+            Tenant acme = app.service.tenants().create("acme");
+            attach(join(acme.client().open("report", MAP)), 3);
+            acme.delete();
+            assertThat(bucket.versions).isEmpty();
+
+            app.open("notes", 4);
+            join(app.backend.delete("notes"));
+            assertThat(bucket.attachments()).hasSize(1);
+            app.passDays(36);
+            assertThat(bucket.attachments()).isEmpty();
+            assertThat(bucket.versions).hasSize(1);
+        }
+    }
+
+    @Test
+    void anExportNamesEachLostAttachment() throws Exception {
+        try (BucketService app = start()) {
+            app.open("report", 1, 2);
+            join(app.backend.saveVersion("report", "Draft"));
+            app.open("notes", 3);
+            bucket.attachments().forEach(bucket.objects::remove);
+            app.open("report", 4);
+            List<String> missing = new ArrayList<>();
+
+            app.service.tenants().get("tinylicious").exportTo(OutputStream.nullOutputStream(),
+                    (document, attachment) -> missing.add(document + " " + attachment));
+
+            assertThat(missing).containsExactlyInAnyOrder("report " + new GitBlob(photo(1)).id(),
+                    "report " + new GitBlob(photo(2)).id(), "notes " + new GitBlob(photo(3)).id());
         }
     }
 

@@ -5,6 +5,8 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
@@ -20,6 +22,9 @@ final class MemoryBucket implements AttachmentStore {
     };
 
     final ConcurrentNavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
+    /** The keys of which a bucket with versioning would have noncurrent versions. */
+    final Set<String> versions = ConcurrentHashMap.newKeySet();
+    volatile boolean mayDeleteVersions = true;
     volatile Fault fault = NONE;
 
     List<String> attachments() {
@@ -62,7 +67,18 @@ final class MemoryBucket implements AttachmentStore {
     @Override
     public void delete(String key) throws IOException {
         step("delete", key);
-        objects.remove(key);
+        if (objects.remove(key) != null && key.startsWith("attachment-")) {
+            versions.add(key);
+        }
+    }
+
+    @Override
+    public boolean erase(String key) throws IOException {
+        delete(key);
+        if (mayDeleteVersions) {
+            versions.remove(key);
+        }
+        return mayDeleteVersions;
     }
 
     @Override

@@ -33,6 +33,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.BucketVersioningStatus;
+import software.amazon.awssdk.services.s3.model.ObjectVersion;
 
 /** The store, the production jar and its commands with a real S3 server. */
 @Tag("interop")
@@ -79,6 +81,27 @@ class SeaweedFsTest {
     }
 
     @Test
+    void onlyAnErasureDeletesVersions() throws IOException {
+        String bucket = "versioned";
+        s3.client.createBucket(request -> request.bucket(bucket));
+        s3.client.putBucketVersioning(request -> request.bucket(bucket)
+                .versioningConfiguration(versioning -> versioning.status(BucketVersioningStatus.ENABLED)));
+        AttachmentStore store = new S3AttachmentStore(s3.client, bucket, "app");
+        await().atMost(Duration.ofMinutes(1)).ignoreExceptions().untilAsserted(() -> store.put("a", photo(1)));
+        store.put("a", photo(1));
+        store.put("ab", photo(2));
+        store.delete("a");
+        store.delete("ab");
+
+        assertThat(store.erase("a")).isTrue();
+
+        assertThat(s3.client.listObjectVersions(request -> request.bucket(bucket)).versions())
+                .map(ObjectVersion::key).containsExactly("app/ab");
+        assertThat(store.open("a")).isNull();
+        assertThat(s3.store("plain").erase("a")).isTrue();
+    }
+
+    @Test
     void aWrongKeyOrBucketIsNoMissingAttachment() {
         try (S3Client wrong = s3.client("another-secret")) {
             assertThatThrownBy(() -> new S3AttachmentStore(wrong, SeaweedFs.BUCKET, "app").open("a"))
@@ -112,6 +135,8 @@ class SeaweedFsTest {
             AttachmentStore store = s3.store("live");
             store.delete(store.list("").getFirst());
             assertThat(run("live", 1, "verify", url)).contains("missing or damaged in the bucket");
+            assertThat(run("live", 1, "export", url, "tinylicious/report", folder.resolve("incomplete.json")))
+                    .contains("Not exported: the attachment");
             String forgotten = "attachment-" + UUID.randomUUID();
             store.put(forgotten, photo(3));
             assertThat(run("live", 0, "attachments", "list-unknown", url)).contains(forgotten, "Found 1 ");

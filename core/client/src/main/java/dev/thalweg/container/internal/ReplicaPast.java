@@ -68,6 +68,9 @@ public interface ReplicaPast {
     /** Returns the ids of the structures and attachments that nothing refers to, and that are not kept. */
     Set<String> unreferenced();
 
+    /** Returns the storage ids of the attachments among these, and the names of those that have been removed. */
+    Set<String> unusedAttachments();
+
     /** Returns the quorum at the last applied message. */
     ProtocolState protocol();
 

@@ -4,16 +4,19 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.TokenError;
+import dev.thalweg.server.storage.DocumentKey;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class OpenConnections implements AutoCloseable {
     /** How often {@link #checkKeys} is called. */
     public static final int KEY_MILLIS = 250;
+    private static final ByteBuffer REMOVED_KEY = ByteBuffer.allocate(0);
 
     private final Revocations revocations;
     private final Function<String, @Nullable Credential> tokens;
@@ -34,6 +38,16 @@ public final class OpenConnections implements AutoCloseable {
     private final Map<Signer, Set<Entry>> bySigner = new HashMap<>();
     /* Why new connections with a token are closed, or null. */
     private volatile @Nullable String refusal;
+    private volatile Documents documents = (document, localFirst, reason) -> CompletableFuture.completedFuture(null);
+
+    /** The documents to which the connections lead. */
+    @FunctionalInterface
+    public interface Documents {
+        /** Stores the edits that this node has received for a document, and disconnects its clients. */
+        CompletableFuture<?> close(DocumentKey document, boolean localFirst, String reason);
+    }
+
+    private record Target(DocumentKey document, boolean localFirst) {}
 
     private record Signer(String tenant, @Nullable ByteBuffer key) {}
 
@@ -64,7 +78,7 @@ public final class OpenConnections implements AutoCloseable {
     public Credential credential(String token, TokenClaims claims) {
         Credential credential = tokens.apply(token);
         return credential != null ? credential
-                : new Credential(claims, ByteBuffer.allocate(0), "", Credential.NO_REVISION);
+                : new Credential(claims, REMOVED_KEY, "", Credential.NO_REVISION);
     }
 
     /**
@@ -81,6 +95,9 @@ public final class OpenConnections implements AutoCloseable {
         if (reason != null && credential.key() != null) {
             entry.close(reason);
         }
+        if (REMOVED_KEY.equals(credential.key())) {
+            checkKeys();
+        }
         return entry;
     }
 
@@ -88,6 +105,37 @@ public final class OpenConnections implements AutoCloseable {
     public List<Entry> refuseTokens(String reason) {
         refusal = reason;
         return list().stream().filter(entry -> entry.credential.key() != null).toList();
+    }
+
+    /** Sets what {@link #closeAll} uses. */
+    public void leadTo(Documents open) {
+        documents = open;
+    }
+
+    /** Returns the connections with a token of a tenant. */
+    public List<Entry> withTokens(String tenant) {
+        return list().stream()
+                .filter(entry -> entry.credential.key() != null && entry.claims().tenantId().equals(tenant)).toList();
+    }
+
+    /**
+     * Ends the connections of a tenant whose keys have been removed.
+     *
+     * @param earlier those that it had before, which may have ended already
+     * @return completes when all have ended, and the edits that they have received are stored
+     */
+    public CompletableFuture<Void> closeAll(String tenant, List<Entry> earlier) {
+        Access.Denied denied = new TokenError.UnknownTenant(tenant).denied();
+        List<Entry> all = Stream.concat(earlier.stream(), withTokens(tenant).stream()).distinct().toList();
+        all.forEach(entry -> entry.end(denied));
+        return allOf(all.stream().map(entry -> entry.ended))
+                .thenComposeAsync(unused -> allOf(all.stream().map(Entry::target).distinct()
+                        .map(target -> documents.close(target.document(), target.localFirst(), denied.message()))),
+                        task -> Thread.ofVirtual().name("thalweg-disconnect").start(task));
+    }
+
+    private static CompletableFuture<Void> allOf(Stream<CompletableFuture<?>> futures) {
+        return CompletableFuture.allOf(futures.toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns all connections. */
@@ -142,6 +190,7 @@ public final class OpenConnections implements AutoCloseable {
         private final Scheduler scheduler;
         private final Consumer<Access.Denied> end;
         private final long since = clock.getAsLong();
+        private final CompletableFuture<@Nullable Void> ended = new CompletableFuture<>();
         private volatile Credential credential;
         private volatile boolean removed;
 
@@ -200,11 +249,16 @@ public final class OpenConnections implements AutoCloseable {
                 removed = true;
                 unlink();
             }
+            ended.complete(null);
         }
 
         private void unlink() {
             drop(byUser, credential.user(), this);
             drop(bySigner, signer(), this);
+        }
+
+        private Target target() {
+            return new Target(new DocumentKey(claims().tenantId(), claims().documentId()), localFirst);
         }
 
         private Signer signer() {

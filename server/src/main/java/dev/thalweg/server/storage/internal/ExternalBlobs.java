@@ -69,11 +69,15 @@ public interface ExternalBlobs {
     default void moveLater(DocumentStore store, DocumentKey document) {}
 
     /**
-     * Deletes the bytes of deleted attachments now instead of after the delay. It can be repeated after a failure.
+     * Deletes the bytes of deleted attachments now instead of after the delay, with their versions. It can be repeated
+     * after a failure.
      *
      * @param documentId null for all documents that the tenant has or had
+     * @return the number of attachments of which the bucket keeps versions
      */
-    default void purge(String tenantId, @Nullable String documentId) throws StoreException {}
+    default int purge(String tenantId, @Nullable String documentId) throws StoreException {
+        return 0;
+    }
 
     /** Returns why attachments cannot be stored, read or deleted at the moment, or null. Does not block. */
     default @Nullable String problem() {

@@ -1,11 +1,11 @@
 package dev.thalweg.service.internal.cli;
 
 import dev.thalweg.embedded.internal.DataFolder;
+import dev.thalweg.embedded.internal.export.ExportWriter;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
-import dev.thalweg.service.copy.DocumentExport;
 import dev.thalweg.service.copy.DocumentObject;
 import dev.thalweg.service.copy.StoredDocument;
 import dev.thalweg.service.internal.backup.Report;
@@ -53,7 +53,8 @@ final class ExportCommand extends AdminCommand {
                 if (values) {
                     writeValues(from.documents(), key, output, report);
                 } else {
-                    DocumentExport.write(from.documents(), key, sequenceNumber, output);
+                    ExportWriter.write(from.documents(), key, sequenceNumber, output).forEach(
+                            id -> report.failed("Not exported: the attachment " + id + ", because it is missing"));
                 }
             }
             from.requireUnchanged();

@@ -16,6 +16,7 @@ import java.util.List;
 
 /** The bodies of requests about the history of service documents. */
 final class HistoryBodies {
+    private static final String RETAINED = "Of how many attachments the bucket keeps versions; missing for none.";
     static final List<Definition> ALL = List.of(
             new Definition("HistoryUser", "A user. The members are empty if their token had none.",
                     object(required("id", TEXT, ""), required("name", TEXT, ""))),
@@ -67,7 +68,17 @@ final class HistoryBodies {
                     required("oldest", INTEGER, "The point at which the history now begins."),
                     required("deletedVersions", ref("NamedVersion").list(), "The latest point first."),
                     optional("retainedEntries", new Dictionary(INTEGER),
-                            "The numbers of removed entries that have stayed, by part or path."))),
+                            "The numbers of removed entries that have stayed, by part or path."),
+                    optional("retainedAttachments", INTEGER, RETAINED))),
+            new Definition("ErasedDocument", "What remains of an erased document.",
+                    object(optional("retainedAttachments", INTEGER, RETAINED))),
+            new Definition("AttachmentRemoval", "Which attachments are removed.", object(
+                    required("unusedSeconds", NUMBER, "For how long nothing must have referred to them."),
+                    optional("after", TEXT, "For a tenant, the member next of the previous page."))),
+            new Definition("RemovedAttachments", "What a removal of attachments has done.", object(
+                    required("attachments", INTEGER, "Their number."), required("bytes", NUMBER, "Their total size."),
+                    optional("skipped", TEXT.list(), "For a tenant, the documents that the service cannot read."),
+                    optional("next", TEXT, "For a tenant; missing on the last page."))),
             new Definition("UserReplacement", "A user, and who takes their place.", object(required("id", TEXT, ""),
                     required("newId", TEXT, ""), required("newName", TEXT, ""),
                     optional("after", TEXT, "The member next of the previous page."),

@@ -119,6 +119,13 @@ public final class Routes {
         add("PUT", "/documents/{tenant}/{document}/lock", "Makes a document read-only. The body can be left out.",
                 ref("LockCondition"), 200, ref("LockPosition"));
         add("DELETE", "/documents/{tenant}/{document}/lock", "Ends a lock.", null, 200, ref("LockPosition"));
+        add("POST", "/documents/{tenant}/{document}/erase",
+                "Deletes the documents if they exist, and their attachments from the bucket at once.", null, 200,
+                ref("ErasedDocument"));
+        post("/documents/{tenant}/{document}/remove-attachments", "Removes the attachments that only its history holds.",
+                "AttachmentRemoval", 200, "RemovedAttachments");
+        post("/deltas/{tenant}/attachments/remove", "Removes such attachments from a page of documents.",
+                "AttachmentRemoval", 200, "RemovedAttachments");
         post("/deltas/{tenant}/users/replace", "Replaces a user in the history of a page of documents.",
                 "UserReplacement", 200, "UserReplacementPage");
         post("/deltas/{tenant}/feeds/{name}", "Stores the progress in a feed, and returns documents that have changed.",

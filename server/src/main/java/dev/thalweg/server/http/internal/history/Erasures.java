@@ -61,8 +61,13 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     JsonObject erase(DocumentKey key, int point, int latest) throws Refusal, StoreException, ProtocolException {
         JsonObject result = ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
         // Not in the rewrite, during which the document is closed.
-        ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
-        return result;
+        return purge(key, result);
+    }
+
+    /** Deletes the bytes of a document's deleted attachments from the bucket, and adds to a response what remains. */
+    public JsonObject purge(DocumentKey key, JsonObject response) throws StoreException {
+        int retained = ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
+        return retained == 0 ? response : response.with("retainedAttachments", JsonValue.of(retained));
     }
 
     /**
@@ -183,7 +188,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
         return new ReplacedAuthor(arguments.string("id"), arguments.string("newId"), arguments.string("newName"));
     }
 
-    private JsonObject ask(DocumentKey key, JsonObject arguments) throws Refusal, StoreException, ProtocolException {
+    /** Lets the owner of a document perform a request, and returns its result. */
+    JsonObject ask(DocumentKey key, JsonObject arguments) throws Refusal, StoreException, ProtocolException {
         LockCall call = new LockCall(new RewriteRequest(arguments).claims(key), loops.get(), new CompletableFuture<>());
         host.connect(key, call);
         ConnectError response;
@@ -207,6 +213,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 result = new HistoryRewrite(documents, replicas, key, Redaction.ofSurroundings(documents.store(), key))
                         .erase(arguments.integer(POINT, 0, documents.existing(key).headSequenceNumber()),
                                 arguments.optionalBool(ALL, false));
+            } else if (arguments.has(AttachmentRemoval.SECONDS) && documents.store() instanceof ManagedStore store) {
+                result = new AttachmentRemoval(this, store).perform(key, arguments);
             } else {
                 ReplacedAuthor author = author(arguments);
                 AuthoredContent content = AuthoredContent.read(documents.store(), key, author);

@@ -90,7 +90,12 @@ final class UnusedObjects {
 
     /** Returns the ids of the objects that were uploaded within the last day. */
     static Set<String> recentUploads(ManagedStore store, DocumentKey key) throws StoreException {
-        return new HashSet<>(store.uploads(key, System.currentTimeMillis() - UPLOAD_MILLIS));
+        return new HashSet<>(store.uploads(key, recentSince()));
+    }
+
+    /** Returns the time from which on uploads are recent, in milliseconds since 1970. */
+    static double recentSince() {
+        return System.currentTimeMillis() - UPLOAD_MILLIS;
     }
 
     /* Blobs come first: after an interruption, only their trees tell that they are no pending uploads. */

@@ -40,6 +40,7 @@ final class VersionObjects {
     /** The maximum length of the messages after the summary. It is half of what clients parse. */
     static final int MAX_CHARACTERS = 32 * 1024 * 1024;
     private static final String TAIL = ".logTail";
+    private static final String ATTACHMENTS = ".blobs";
     private static final String SUMMARY = "summary";
     /* The retention follows only the entries of trees, so the commit is listed like a blob. */
     private static final String COMMIT = "commit";
@@ -106,8 +107,29 @@ final class VersionObjects {
                 : with(version, isState(stored) ? STATE : WITH_MESSAGES, after, attachments(stored));
     }
 
-    private NamedVersion with(NamedVersion version, String form, String summary, List<GitTree.Entry> attachments)
+    /*
+     * An earlier point can have attachments that were removed since, which would count as damage of the version. Their
+     * names stay in the table of the summary, so that reading them fails as it does at that point.
+     */
+    private String withoutRemovedAttachments(String summary) throws ProtocolException {
+        GitTree root = objects.tree(summary);
+        GitTree.Entry folder = root.entry(ATTACHMENTS);
+        if (folder == null || !folder.folder()) {
+            return summary;
+        }
+        List<GitTree.Entry> stored = new ArrayList<>(objects.tree(folder.id()).entries());
+        if (!stored.removeIf(entry -> SummaryNode.Attachment.standsAt(ATTACHMENTS + "/" + entry.name())
+                && staged.info(entry.id()) == null)) {
+            return summary;
+        }
+        List<GitTree.Entry> entries = new ArrayList<>(root.entries());
+        entries.set(entries.indexOf(folder), new GitTree.Entry(ATTACHMENTS, true, objects.putTree(stored).id()));
+        return objects.putTree(entries).id();
+    }
+
+    private NamedVersion with(NamedVersion version, String form, String state, List<GitTree.Entry> attachments)
             throws ProtocolException {
+        String summary = withoutRemovedAttachments(state);
         // Each version has a commit of its own, because that is its id.
         GitCommit commit = NamedVersions.commit(summary, documents.now(),
                 form + version.sequenceNumber() + " " + UUID.randomUUID());

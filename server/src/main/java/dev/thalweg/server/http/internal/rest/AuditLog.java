@@ -30,7 +30,7 @@ public final class AuditLog {
     private static final System.Logger LOG = System.getLogger("audit");
     /* The other members of a request are not recorded, such as the name of a version or a user. */
     private static final List<String> ARGUMENTS = List.of("sequenceNumber", "except", "id", "newId",
-            HistoryRequest.VERSION);
+            "unusedSeconds", HistoryRequest.VERSION);
 
     private AuditLog() {}
 
@@ -40,6 +40,8 @@ public final class AuditLog {
             case LOCK -> "lock";
             case UNLOCK -> "unlock";
             case DELETE -> "delete";
+            case ERASE -> "erase document";
+            case REMOVE_ATTACHMENTS, REMOVE_TENANT_ATTACHMENTS -> "remove attachments";
             case REPLACE_USER -> "replace user";
             case LIST, EDITS, POLL_FEED, DELETE_FEED -> null;
         };

@@ -10,6 +10,7 @@ import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.auth.internal.Revocation;
+import dev.thalweg.server.http.internal.history.AttachmentRemoval;
 import dev.thalweg.server.http.internal.history.History;
 import dev.thalweg.server.http.internal.history.StoredEdits;
 import dev.thalweg.server.session.DocumentHost;
@@ -20,6 +21,7 @@ import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Feeds;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +69,9 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
                 case LOCK -> lock(key, LockArguments.read(arguments));
                 case UNLOCK -> done(ask(key, false, LockRequest.ANY, List.of()));
                 case DELETE -> delete(key);
+                case ERASE -> erase(key);
+                case REMOVE_ATTACHMENTS -> removal().ofDocument(key, arguments);
+                case REMOVE_TENANT_ATTACHMENTS -> removal().ofTenant(new DocumentKey(tenant, after(arguments)), arguments);
                 case LIST -> list(tenant, after(arguments),
                         arguments.optionalInteger("limit", 1, MAX_LIMIT, DEFAULT_LIMIT));
                 case EDITS -> edits(key, arguments.has("created") ? arguments.number("created") : 0,
@@ -188,6 +193,21 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         }
         authority.deleted(key);
         return JsonObject.EMPTY;
+    }
+
+    /* A repetition finds no document, but the keys of its attachments. */
+    private JsonObject erase(DocumentKey key) throws Refusal, StoreException, IOException, InterruptedException {
+        if (managed().header(key) != null || index.hasLocalFirst(key)) {
+            var unused = delete(key);
+        }
+        if (store() instanceof LogRewrite.Store files) {
+            files.overwriteJournals();
+        }
+        return history.erasures().purge(key, JsonObject.EMPTY);
+    }
+
+    private AttachmentRemoval removal() throws Refusal {
+        return new AttachmentRemoval(history.erasures(), managed());
     }
 
     private ManagedStore managed() throws Refusal {

@@ -128,7 +128,7 @@ public final class RestRoutes {
         Match<ManagementRequest> managing = ManagementRoutes.TABLE.find(request.method(), path);
         Match<HistoryRequest> past = HistoryRoutes.TABLE.find(request.method(), path);
         // Deleting a document, a version or a history makes space.
-        boolean frees = managing != null && managing.handler() == ManagementRequest.DELETE
+        boolean frees = managing != null && managing.handler().frees()
                 || past != null && (past.handler() == HistoryRequest.DELETE_VERSION
                         || past.handler() == HistoryRequest.ERASE);
         String full = request.method().equals("GET") || frees ? null : store.full();

@@ -30,6 +30,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,14 +72,15 @@ public final class ExportWriter {
      * Writes a document.
      *
      * @param sequenceNumber of the last operation to include, or -1 for the newest one
+     * @return the ids of the attachments of that state and its named versions that the store lacks, and so the file
      * @throws IllegalArgumentException if there is no such document or operation
      */
-    public static void write(DocumentStore store, DocumentKey document, int sequenceNumber, Writer output)
+    public static Set<String> write(DocumentStore store, DocumentKey document, int sequenceNumber, Writer output)
             throws StoreException, ProtocolException, IOException {
         Position position = position(store, document, sequenceNumber);
         StoredLock lock = StoredLock.of(store.header(document));
         // An earlier state was not locked.
-        new ExportWriter(store, document, output).write(position,
+        return new ExportWriter(store, document, output).write(position,
                 lock.at() <= position.last() ? lock : StoredLock.NONE);
     }
 
@@ -89,8 +91,9 @@ public final class ExportWriter {
      * @param deleted number of messages that are not stored any more
      * @param last sequence number of the last message
      * @param summary the latest summary that does not contain later messages
+     * @param summarized the sequence number of that summary
      */
-    public record Position(double created, int deleted, int last, String summary) {}
+    public record Position(double created, int deleted, int last, String summary, int summarized) {}
 
     /**
      * Returns the state after a message, or the newest one for -1.
@@ -122,7 +125,7 @@ public final class ExportWriter {
             throw new IllegalArgumentException("The sequence number must be from " + earliest(store, document, deleted)
                     + " to " + head + ", the last one of " + document + ", was " + sequenceNumber);
         }
-        return new Position(header.created(), deleted, last, summary.id());
+        return new Position(header.created(), deleted, last, summary.id(), summary.sequenceNumber());
     }
 
     private static int earliest(DocumentStore store, DocumentKey document, int deleted)
@@ -136,7 +139,8 @@ public final class ExportWriter {
         return earliest;
     }
 
-    private void write(Position position, StoredLock lock) throws StoreException, ProtocolException, IOException {
+    private Set<String> write(Position position, StoredLock lock)
+            throws StoreException, ProtocolException, IOException {
         int deleted = position.deleted();
         int last = position.last();
         String summary = position.summary();
@@ -154,6 +158,8 @@ public final class ExportWriter {
             ids.add(named);
         }
         ObjectNames names = new ObjectNames();
+        ObjectNames later = new ObjectNames();
+        Set<String> lost = new TreeSet<>();
         int at = deleted;
         while (at < last) {
             List<LoggedMessage> page = store.page(document, at, last + 1, PAGE, PAGE_CHARACTERS);
@@ -167,6 +173,9 @@ public final class ExportWriter {
                 // As an import sees it: an escape sequence before an id can hide it, or look like its beginning.
                 ids.addAll(names.all(new LoggedMessage(message.sequenceNumber(), message.shapesQuorum(),
                         JsonStream.compact(message.json()))));
+                if (message.sequenceNumber() > position.summarized()) {
+                    lost.addAll(later.attachments(message));
+                }
                 checksum.addMessage(message.json());
                 at = message.sequenceNumber();
             }
@@ -186,12 +195,15 @@ public final class ExportWriter {
         if (missing != null) {
             throw new StoreException(document + " is damaged: a named version lacks the object " + missing);
         }
-        missing = graph.missing(summary);
-        if (missing != null) {
+        lost.removeAll(graph.ids());
+        lost.addAll(graph.allMissing(summary));
+        lost.addAll(named == null ? List.of() : graph.allMissing(named));
+        for (String id : lost) {
             SafeLog.of(ExportWriter.class).log(System.Logger.Level.WARNING,
-                    document + " and its export lack the attachment " + missing);
+                    document + " and its export lack the attachment " + id);
         }
         output.write("],\"sha256\":\"" + checksum.finish(position.created(), summary) + "\"}\n");
+        return lost;
     }
 
     /* Returns a commit that lists the named versions up to a sequence number, or null if there are none. */

@@ -5,6 +5,7 @@ import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,26 +53,33 @@ public final class ObjectGraph {
 
     /** Returns the id of an object that a summary needs and that was not added, or null if it is complete. */
     public @Nullable String missing(String summary) {
-        return missing(summary, true);
+        return allMissing(summary).stream().findFirst().orElse(null);
     }
 
     /** Does the same, but ignores attachments, without which a document still opens. */
     public @Nullable String missingExceptAttachments(String summary) {
-        return missing(summary, false);
+        return missing(summary, false).stream().findFirst().orElse(null);
     }
 
-    private @Nullable String missing(String summary, boolean attachments) {
+    /** Returns the ids of all objects that a summary needs and that were not added. */
+    public List<String> allMissing(String summary) {
+        return missing(summary, true);
+    }
+
+    private List<String> missing(String summary, boolean attachments) {
+        List<String> missing = new ArrayList<>();
         Set<String> seen = new HashSet<>();
         Deque<String> ids = new ArrayDeque<>(List.of(summary));
         while (!ids.isEmpty()) {
             String id = ids.remove();
             List<String> own = parts.get(id);
             if (own == null) {
-                return id;
+                missing.add(id);
+                continue;
             }
             boolean all = attachments || !attachmentFolders.contains(id);
             own.stream().filter(part -> all || metadata.contains(part)).filter(seen::add).forEach(ids::add);
         }
-        return null;
+        return missing;
     }
 }

@@ -1,5 +1,9 @@
 package dev.thalweg.embedded.internal.export;
 
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.JsonCasts;
@@ -16,16 +20,21 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
+import java.io.BufferedWriter;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.Writer;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
@@ -50,11 +59,16 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         void run() throws IOException;
     }
 
-    /** Writes the file. Its manifest comes last, so that what a failed export has written cannot be imported. */
-    public void write(OutputStream output, Check check) throws IOException, StoreException {
+    /**
+     * Writes the file. Its manifest comes last, so that what a failed export has written cannot be imported.
+     *
+     * @param missing receives the ids of a document and of an attachment that it has lost
+     */
+    public void write(OutputStream output, Check check, BiConsumer<String, String> missing)
+            throws IOException, StoreException {
         // Closing it would close the caller's stream, and make an incomplete file look complete.
         ZipOutputStream zip = new ZipOutputStream(new BufferedOutputStream(output));
-        int count = writeServiceDocuments(zip) + writeLocalFirst(zip);
+        int count = writeServiceDocuments(zip, missing) + writeLocalFirst(zip);
         check.run();
         zip.putNextEntry(new ZipEntry(MANIFEST));
         zip.write(Utf8.encode(JsonObject.builder().put("format", FORMAT).put("version", 1).put("tenant", tenant)
@@ -63,34 +77,42 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         zip.flush();
     }
 
-    private int writeServiceDocuments(ZipOutputStream zip) throws IOException, StoreException {
-        // An entry cannot be taken back if its document is deleted while it is written.
-        Path file = Files.createTempFile("thalweg-export", ".json");
-        try {
+    private int writeServiceDocuments(ZipOutputStream zip, BiConsumer<String, String> missing)
+            throws IOException, StoreException {
+        // An entry cannot be taken back if its document is deleted while it is written. The file loses its name when it
+        // is opened, or on Windows when the process ends, so nothing remains after a kill.
+        try (FileChannel file = FileChannel.open(Files.createTempFile("thalweg-export", ".json"), READ, WRITE,
+                DELETE_ON_CLOSE)) {
             int count = 0;
             for (DocumentKey key = next(new DocumentKey(tenant, "")); key != null; key = next(key)) {
-                if (!key.documentId().equals(GitRoutes.SHARED) && writeUnlessDeleted(key, file)) {
-                    zip.putNextEntry(new ZipEntry("documents/" + Percent.encode(key.documentId()) + ".json"));
-                    Files.copy(file, zip);
+                String id = key.documentId();
+                Set<String> lost = id.equals(GitRoutes.SHARED) ? null : writeUnlessDeleted(key, file.truncate(0));
+                if (lost != null) {
+                    zip.putNextEntry(new ZipEntry("documents/" + Percent.encode(id) + ".json"));
+                    Channels.newInputStream(file.position(0)).transferTo(zip);
+                    lost.forEach(attachment -> missing.accept(id, attachment));
                     count++;
                 }
             }
             return count;
-        } finally {
-            Files.deleteIfExists(file);
         }
     }
 
-    private boolean writeUnlessDeleted(DocumentKey key, Path file) throws IOException, StoreException {
-        try (Writer text = Files.newBufferedWriter(file)) {
-            ExportWriter.write(store, key, -1, text);
+    /* Returns the missing attachments, or null if the document has been deleted. */
+    private @Nullable Set<String> writeUnlessDeleted(DocumentKey key, FileChannel file)
+            throws IOException, StoreException {
+        // Closing it would close the file.
+        Writer text = new BufferedWriter(Channels.newWriter(file, StandardCharsets.UTF_8));
+        try {
+            Set<String> missing = ExportWriter.write(store, key, -1, text);
+            text.flush();
+            return store.header(key) == null ? null : missing;
         } catch (StoreException | ProtocolException | IllegalArgumentException e) {
             if (store.header(key) != null) {
                 throw new StoreException(String.valueOf(e.getMessage()), e);
             }
-            return false;
+            return null;
         }
-        return store.header(key) != null;
     }
 
     private @Nullable DocumentKey next(DocumentKey after) throws StoreException {
@@ -127,11 +149,15 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
             try (OutputStream output = Files.newOutputStream(copy)) {
                 input.transferTo(output);
             }
-            try (ZipFile zip = new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE)) {
-                for (ZipEntry entry : documents(zip)) {
+            // Windows writes the name of a folder in a code page, which is no valid UTF-8. All other names are ASCII.
+            try (ZipFile zip = new ZipFile(copy.toFile(), ZipFile.OPEN_READ | ZipFile.OPEN_DELETE,
+                    StandardCharsets.ISO_8859_1)) {
+                ZipEntry manifest = manifest(zip);
+                String folder = path(manifest).substring(0, path(manifest).length() - MANIFEST.length());
+                for (ZipEntry entry : documents(zip, manifest, folder)) {
                     check.run();
                     try {
-                        readDocument(zip, entry, check);
+                        readDocument(zip, entry, path(entry).substring(folder.length()), check);
                     } catch (ProtocolException e) {
                         throw new ProtocolException(entry.getName() + ": " + e.getMessage());
                     }
@@ -144,25 +170,40 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         }
     }
 
-    private static List<? extends ZipEntry> documents(ZipFile zip) throws IOException, ProtocolException {
-        ZipEntry entry = zip.getEntry(MANIFEST);
-        if (entry == null) {
-            throw new ProtocolException("the file is not the export of a tenant: it has no " + MANIFEST);
+    /* Some programs of Windows separate folders with backslashes. */
+    private static String path(ZipEntry entry) {
+        return entry.getName().replace('\\', '/');
+    }
+
+    /* An export that was unpacked and packed again can be in a folder. */
+    private static ZipEntry manifest(ZipFile zip) throws ProtocolException {
+        ZipEntry atRoot = zip.getEntry(MANIFEST);
+        List<? extends ZipEntry> found = atRoot != null ? List.of(atRoot)
+                : zip.stream().filter(entry -> path(entry).endsWith("/" + MANIFEST)
+                        && !path(entry).endsWith("documents/" + MANIFEST)).toList();
+        if (found.size() != 1) {
+            throw new ProtocolException(found.isEmpty()
+                    ? "the file is not the export of a tenant: it has no " + MANIFEST
+                    : "the file must have one export, but has " + found.size() + " folders with " + MANIFEST);
         }
+        return found.getFirst();
+    }
+
+    private static List<? extends ZipEntry> documents(ZipFile zip, ZipEntry entry, String folder)
+            throws IOException, ProtocolException {
         JsonObject manifest = JsonCasts.object(JsonValue.parse(Utf8.decode(bytes(zip, entry, MAX_MANIFEST))), MANIFEST);
         manifest.integer("version", 1, 1);
         int expected = manifest.integer("documents", 0, Integer.MAX_VALUE);
-        List<? extends ZipEntry> found = zip.stream().filter(each -> DOCUMENT.matcher(each.getName()).matches())
-                .toList();
+        List<? extends ZipEntry> found = zip.stream().filter(each -> path(each).startsWith(folder)
+                && DOCUMENT.matcher(path(each).substring(folder.length())).matches()).toList();
         if (found.size() != expected) {
             throw new ProtocolException("the file must have " + expected + " documents, but has " + found.size());
         }
         return found;
     }
 
-    private void readDocument(ZipFile zip, ZipEntry entry, Check check)
+    private void readDocument(ZipFile zip, ZipEntry entry, String name, Check check)
             throws IOException, StoreException, ProtocolException {
-        String name = entry.getName();
         String id = Percent.decode(name.substring(name.indexOf('/') + 1, name.lastIndexOf('.')));
         if (id == null || id.indexOf(0) >= 0) {
             throw new ProtocolException("the name is not that of a document");

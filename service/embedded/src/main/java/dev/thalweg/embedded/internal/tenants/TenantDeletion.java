@@ -2,6 +2,7 @@ package dev.thalweg.embedded.internal.tenants;
 
 import dev.thalweg.embedded.internal.ServiceParts;
 import dev.thalweg.embedded.internal.tenants.StoredTenant.State;
+import dev.thalweg.journals.internal.StreamNames;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.auth.internal.FollowedStream;
@@ -9,8 +10,6 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import java.io.IOException;
-import java.sql.Connection;
-import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -94,7 +93,8 @@ public final class TenantDeletion implements AutoCloseable {
                 Thread.sleep(SETTLE_MILLIS);
             } while (deleteDocuments(tenant));
             if (continues(tenant)) {
-                ExternalBlobs.of(parts.store()).purge(tenant.id(), null);
+                // The log and the health tell of versions that remain.
+                var unused = ExternalBlobs.of(parts.store()).purge(tenant.id(), null);
                 deleteNames(tenant.id());
             }
             if (continues(tenant)) {
@@ -159,11 +159,8 @@ public final class TenantDeletion implements AutoCloseable {
     private void deleteNames(String id) throws StoreException {
         DataSource tables = parts.tables();
         if (tables != null) {
-            try (Connection connection = tables.getConnection();
-                    PreparedStatement delete = connection.prepareStatement("DELETE FROM thalweg_stream"
-                            + " WHERE starts_with(name, ?) AND version = 0 AND snapshot_version IS NULL")) {
-                delete.setString(1, id + "/");
-                delete.executeUpdate();
+            try {
+                StreamNames.deleteUnused(tables, id + "/");
             } catch (SQLException e) {
                 throw new StoreException("cannot delete the names of local-first documents: " + e.getMessage(), e);
             }

@@ -180,14 +180,29 @@ public final class AttachmentKeys {
                 after);
     }
 
+    List<String> erased(String after) throws StoreException {
+        return texts("SELECT key FROM attachment_key WHERE state = 'erased'" + PAGE, after);
+    }
+
+    /** Records that the bucket keeps versions of erased keys. They keep their owner, whose next erasure tries again. */
+    void retained(Collection<String> keys) throws StoreException {
+        update("UPDATE attachment_key SET state = 'retained' WHERE state = 'erased' AND key = ANY (?)",
+                (Object) keys.toArray(String[]::new));
+    }
+
+    int countRetained(String tenant, String document) throws StoreException {
+        return all("SELECT count(*) FROM attachment_key WHERE state = 'retained' AND " + OWNER, row -> row.getInt(1),
+                tenant, document).getFirst();
+    }
+
     /** Releases the keys that have been pending for a time. Their writers have failed or were killed. */
     void expire(Duration age) throws StoreException {
         update("UPDATE attachment_key SET state = 'released' WHERE state = 'pending' AND " + OLDER, age.toMillis());
     }
 
     List<String> due(Duration delay, String after) throws StoreException {
-        return texts("SELECT key FROM attachment_key WHERE (state = 'erased' OR state = 'released' AND " + OLDER + ")"
-                + PAGE, delay.toMillis(), after);
+        return texts("SELECT key FROM attachment_key WHERE state IN ('released', 'retained') AND " + OLDER + PAGE,
+                delay.toMillis(), after);
     }
 
     /**

@@ -29,7 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +41,9 @@ import org.jspecify.annotations.Nullable;
 public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(PostgresAttachments.class);
     private static final String NO_BUCKET = "The database has attachments in a bucket, but the settings name no bucket";
+    private static final String VERSIONS_REMAIN = "The bucket keeps noncurrent versions of erased attachments, because"
+            + " the service may not list or delete them";
+    private static final Duration REPORT_TIME = Duration.ofHours(1);
     private static final int TICK_SECONDS = 5;
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
     private static final Duration LONGEST_UPLOAD = Duration.ofHours(1);
@@ -69,6 +72,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     private volatile @Nullable ScheduledExecutorService worker;
     private volatile boolean permitted;
     private volatile boolean lacksBucket;
+    private volatile long reportVersionsUntil = System.nanoTime();
 
     public PostgresAttachments(DataSource pool, Gate gate) {
         this.pool = pool;
@@ -171,7 +175,8 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
             return "New attachments stay in the database while an earlier release uses it";
         }
         String failure = known.problem();
-        return failure != null ? failure : Objects.requireNonNull(owner).problem();
+        failure = failure != null ? failure : Objects.requireNonNull(owner).problem();
+        return failure == null && System.nanoTime() - reportVersionsUntil < 0 ? VERSIONS_REMAIN : failure;
     }
 
     @Override
@@ -270,7 +275,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         keys.abandon(location.key());
         // The upload does not wait for the right to delete. A sweep finds the key later.
         if (owner().isOwner()) {
-            deleteRecorded(List.of(location.key()));
+            deleteRecorded(List.of(location.key()), true);
         }
     }
 
@@ -289,25 +294,30 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     }
 
     @Override
-    public void purge(String tenantId, @Nullable String documentId) throws StoreException {
+    public int purge(String tenantId, @Nullable String documentId) throws StoreException {
         String document = documentId == null ? "" : documentId;
         keys.erase(tenantId, document);
-        deleteAll(after -> keys.erased(tenantId, document, after));
+        deleteAll(after -> keys.erased(tenantId, document, after), true);
+        return keys.countRetained(tenantId, document);
     }
 
     /** Deletes the bytes that no object has needed for a time, and those that an erasure has left. */
     public void sweep(Duration delay) throws StoreException {
         keys.expire(Collections.max(List.of(delay, LONGEST_UPLOAD)));
-        deleteAll(after -> keys.due(delay, after));
+        try {
+            deleteAll(keys::erased, true);
+        } finally {
+            deleteAll(after -> keys.due(delay, after), false);
+        }
     }
 
     /* A key that cannot be deleted, for example because it is locked, does not keep the others. */
-    private void deleteAll(Pages pages) throws StoreException {
+    private void deleteAll(Pages pages, boolean versions) throws StoreException {
         StoreException failure = null;
         for (List<String> page = pages.after(""); !page.isEmpty(); page = pages.after(page.getLast())) {
             bucket().requireAvailable();
             try {
-                deleteRecorded(page);
+                deleteRecorded(page, versions);
             } catch (StoreException e) {
                 failure = e;
             }
@@ -317,21 +327,36 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         }
     }
 
-    private void deleteRecorded(List<String> page) throws StoreException {
+    private void deleteRecorded(List<String> page, boolean versions) throws StoreException {
         Collection<String> deleted = new ConcurrentLinkedQueue<>();
+        Collection<String> retained = new ConcurrentLinkedQueue<>();
         try {
-            delete(page, deleted::add);
+            delete(page, versions, (key, complete) -> (complete ? deleted : retained).add(key));
         } finally {
             keys.deleted(deleted);
+            if (!retained.isEmpty()) {
+                keys.retained(retained);
+                reportVersionsUntil = System.nanoTime() + REPORT_TIME.toNanos();
+                retained.forEach(key -> LOG.log(System.Logger.Level.WARNING, "{0}: {1}", VERSIONS_REMAIN, key));
+            }
         }
     }
 
-    /* Every deletion of attachments passes here, because a copy of the database must not delete those of its original. */
-    private void delete(List<String> doomed, Consumer<String> deleted) throws StoreException {
+    /**
+     * Every deletion of attachments passes here, because a copy of the database must not delete those of its original.
+     *
+     * @param versions whether those that the bucket keeps are deleted, too
+     * @param deleted receives each key, and false if its versions were to be deleted but remain
+     */
+    private void delete(List<String> doomed, boolean versions, BiConsumer<String, Boolean> deleted)
+            throws StoreException {
         owner().require();
-        bucket().forEach(doomed, key -> deleted.accept(bucket().call("delete", store -> {
+        bucket().forEach(doomed, key -> deleted.accept(key, bucket().call("delete", store -> {
+            if (versions) {
+                return store.erase(key);
+            }
             store.delete(key);
-            return key;
+            return true;
         })));
     }
 
@@ -351,7 +376,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
             unknown.addAll(keys.unknown(page.stream().filter(AttachmentKeys.KEY.asMatchPredicate()).toList()));
         }
         if (delete) {
-            delete(unknown, key -> {});
+            delete(unknown, false, (key, complete) -> {});
         }
         return unknown;
     }
