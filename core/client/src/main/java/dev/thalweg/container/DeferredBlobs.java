@@ -45,7 +45,7 @@ final class DeferredBlobs {
 
     /** Plans the next upload, if there is a blob and none is planned. */
     void schedule() {
-        if (timer == null && !uploading && owner.container().connection.sends() && !deferred().isEmpty()) {
+        if (timer == null && !uploading && canUpload(owner.container()) && !deferred().isEmpty()) {
             double limit = quotaRefusals > 0 && quotaRefusals < QUOTA_ATTEMPTS ? QUOTA_MILLIS : MAX_MILLIS;
             timer = owner.opening.services.timers().schedule(Math.min(limit, backoff.next()), () -> {
                 timer = null;
@@ -72,6 +72,11 @@ final class DeferredBlobs {
         }
     }
 
+    /* An idle client is connected as a reader. It can upload the bytes, and their operation makes it a writer again. */
+    private static boolean canUpload(Container container) {
+        return container.connectionState() == ConnectionState.CONNECTED && container.writable();
+    }
+
     private List<UnsentEdit> deferred() {
         List<UnsentEdit> blobs = new ArrayList<>(copy.unsent);
         blobs.removeIf(edit -> !StoredBlobs.isDeferred(edit));
@@ -81,7 +86,7 @@ final class DeferredBlobs {
     private void upload() {
         List<UnsentEdit> blobs = deferred();
         Container container = owner.container();
-        if (blobs.isEmpty() || !container.connection.sends()) {
+        if (blobs.isEmpty() || !canUpload(container)) {
             return;
         }
         // In turn, so that a blob that is always refused does not hold back the others.
@@ -93,7 +98,7 @@ final class DeferredBlobs {
                 uploading = false;
                 backoff.reset();
                 quotaRefusals = 0;
-                if (container.connection.sends() && copy.removeUnsent(List.of(blob))) {
+                if (container == owner.container() && canUpload(container) && copy.removeUnsent(List.of(blob))) {
                     owner.batches().blobs.add(StoredBlobs.localId(blob), StoredBlobs.bytes(blob), storageId);
                 }
                 schedule();

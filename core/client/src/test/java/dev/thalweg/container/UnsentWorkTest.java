@@ -244,6 +244,21 @@ class UnsentWorkTest {
     }
 
     @Test
+    void aBlobIsUploadedWhileItsAuthorOnlyReads() {
+        device.refusedBlobs.put(3, Failure.temporary(507, "full"));
+        Handle blob = attachOffline(3);
+        first.link.restore();
+        rig.service.advance(60_000);
+        rig.service.leaveIdle(1_000);
+        rig.service.advance(600_000);
+        assertThat(first.container().connection.sends()).as("after refused attempts").isFalse();
+        device.refusedBlobs.clear();
+        rig.service.advance(300_000);
+        assertThat(first.opened.get().refusedBlob()).isNull();
+        assertThat(read(atService(), blob).get()).hasSize(3);
+    }
+
+    @Test
     void aRefusedBlobIsUploadedByTheNextOpening() {
         device.refusedBlobs.put(3, Failure.temporary(507, "full"));
         Handle blob = attachOffline(3);
