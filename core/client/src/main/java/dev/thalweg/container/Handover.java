@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.UnsendableWork;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -24,6 +25,9 @@ final class Handover {
     private @Nullable Listener<? super ReturnedWork<Container>> returnedListener;
     /* The returned work that the present listener has received. */
     private final List<StoredCopy> offered = new ArrayList<>();
+    private @Nullable UnsendableWork observer;
+    /* The edits that it has received last. */
+    private List<UnsentEdit> observed = List.of();
     private boolean delivering;
     /* Whether a listener has failed. The rest is delivered at the next opening, or when a listener is set. */
     private boolean suspended;
@@ -56,6 +60,35 @@ final class Handover {
         deliverReturned();
     }
 
+    void watch(UnsendableWork next) {
+        observer = next;
+        observed = List.of();
+        tellObserver();
+    }
+
+    private void tellObserver() {
+        UnsendableWork told = observer;
+        List<UnsentEdit> waiting = told == null || editListener != null || workListener != null ? List.of() : due();
+        if (told == null || waiting.equals(observed)) {
+            return;
+        }
+        observed = waiting;
+        List<StoredCopy> kept = copy.kept;
+        told.changed(waiting.isEmpty() ? null
+                : new ReturnedWork<>(document(kept.isEmpty() ? copy : kept.get(kept.size() - 1)), waiting, () -> {
+                    if (!owner.isReleased() && copy.removeUnsent(waiting)) {
+                        copy.forget(kept);
+                        owner.writer.changed(true);
+                    }
+                }));
+    }
+
+    private List<UnsentEdit> due() {
+        List<UnsentEdit> due = new ArrayList<>(copy.unsent);
+        due.removeIf(StoredBlobs::isDeferred);
+        return due;
+    }
+
     private void listenForReturned() {
         offered.clear();
         copy.listening = true;
@@ -82,6 +115,7 @@ final class Handover {
     /** Calls the listeners if there is something for them. */
     void deliver() {
         deliverReturned();
+        tellObserver();
         if (delivering) {
             return;
         }
@@ -91,8 +125,7 @@ final class Handover {
         if (refused != null && listening) {
             giveUp(refused.message());
         }
-        List<UnsentEdit> due = new ArrayList<>(copy.unsent);
-        due.removeIf(StoredBlobs::isDeferred);
+        List<UnsentEdit> due = due();
         if (due.isEmpty() && copy.batches.isEmpty()) {
             // The withheld edits for which they were kept have turned out to be sequenced.
             copy.forget(copy.kept);

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.UnsendableWork;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.platform.Failure;
@@ -135,6 +136,11 @@ public final class StoredContainer {
      */
     public void onUnsentWork(BiConsumer<UnsentWork<Container>, Outcome<Boolean>> listener) {
         handover.onWork(listener);
+    }
+
+    /** Sets the observer of the edits that wait for the listener of {@link #onUnsentEdit} or {@link #onUnsentWork}. */
+    public void watchUnsendable(UnsendableWork observer) {
+        handover.watch(observer);
     }
 
     /** Sets the listener for damaged records, failed writes and refused blobs. It also receives the earlier ones. */
@@ -274,6 +280,7 @@ public final class StoredContainer {
                 if (container.writable()) {
                     others.send();
                 }
+                deferred.schedule();
             }
         });
         Subscription unusedRejections = container.onRejectedEdit(edit -> {
