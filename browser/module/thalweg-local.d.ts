@@ -205,6 +205,8 @@ export interface TokenRequest {
     readonly documentId: string;
     /** Whether the server rejected the previous token, so that a new one is needed. */
     readonly refresh: boolean;
+    /** True for a local-first document whose options name no tenant. The token's own tenant is then used, whatever `tenantId` is. */
+    readonly anyTenant?: boolean;
 }
 
 /** Signs tokens in the client. For development only: with the key, a user can open every document of the tenant. */
@@ -221,6 +223,8 @@ export interface SessionOptions {
     readonly tokenProvider: TokenProvider;
     /** The tenant that owns the document, by default `tinylicious`. */
     readonly tenant?: string;
+    /** The id of the page's user. A token of another user then counts as an expired login. */
+    readonly userId?: string | undefined;
     /**
      * The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`.
      * A socket without the property `binaryType` gets only text, and edits are then sent over HTTP.

@@ -119,6 +119,8 @@ export interface TokenRequest {
     readonly documentId: string;
     /** Whether the service rejected the previous token, so that a new one is needed. */
     readonly refresh: boolean;
+    /** True for a local-first document whose options name no tenant. The token's own tenant is then used, whatever `tenantId` is. */
+    readonly anyTenant?: boolean;
 }
 
 /** Signs tokens in the client. For development only: with the key, a user can open every document of the tenant. */
@@ -152,6 +154,11 @@ export interface ClientOptions {
      * {@link ThalwegClient.create}. Other methods use no store.
      */
     readonly store?: string | undefined;
+    /**
+     * The id of the page's user. A token of another user then counts as an expired login, also after a reload. Without this
+     * option, the client keeps the user of its earlier tokens only while it has a store or unsent work.
+     */
+    readonly userId?: string | undefined;
 }
 
 /** The class of a data structure, as used in a {@link ContainerSchema}. */
@@ -397,6 +404,11 @@ export class ThalwegClient {
     constructor(options: ClientOptions);
     /** Starts a service for tests, which has any number of clients and uses no server or socket. */
     static inMemory(): InMemoryService;
+    /**
+     * Gives the stores and the unsent work of this client to another user, for example to a guest who has signed in. Call it
+     * as soon as the token provider has that user's tokens. Open documents use their present token until it expires.
+     */
+    continueAs(userId: string): void;
     /**
      * Opens a document, or creates it if it does not exist. It connects automatically. Without a schema, it has one
      * {@link SharedMap}, named `root`.

@@ -100,7 +100,8 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
 export function backendTokens(base = "/thalweg", options: BackendRequestOptions = {}): TokenProvider {
     const url = route(base, "token");
     return {
-        async fetchToken({ tenantId, documentId }) {
+        async fetchToken({ tenantId: requested, documentId, anyTenant }) {
+            const tenantId = anyTenant ? undefined : requested;
             // Such a token could create any document. After this refusal, `open` asks for that of its id.
             if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
             const plain = `${url}?document=${encodeURIComponent(documentId)}`;

@@ -22,6 +22,7 @@ const SENTENCES: { readonly [Key in ReasonKey]?: readonly string[] } = {
         "DocumentId and/or TenantId in token claims do not match requested resource"],
     // The second one is the refusal of a token provider.
     reasonNoAccess: ["Access was revoked", "no access: *"],
+    reasonOtherUser: ["*Another user has logged in"],
     reasonDecided: ["The suggestion was decided or changed in the meantime"],
     reasonDocumentFull: ["The document would be too large: it would need about *, the limit is *"],
     reasonStorageFull: ["*The tenant '*' has stored * bytes; its quota is *"],

@@ -36,7 +36,7 @@ export const nodeEventsOf = (source: object | undefined) => hookOf<(event: strin
 /** Sets whether the content of the next new node below this one goes to the node that another user has created concurrently. */
 export const setCreates = (node: object, next?: true): void => hookOf<(next?: true) => void>(node, "thalweg.creates")!(next);
 
-// Containers and clients: JsStore.
+// Containers and clients: JsStore and WorkHooks.
 
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 
@@ -59,7 +59,8 @@ export interface WorkHooks {
 
 export const workHooksOf = (container: object) => hookOf<WorkHooks>(container, "thalweg.work");
 
-export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>];
+export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>,
+    userIdOf?: (store: string) => string | undefined];
 
 /** Returns what lists the stores of a client, or undefined if it has no service. */
 export const storesOf = (client: object) => hookOf<() => ClientStores>(client, "thalweg.stores")?.();

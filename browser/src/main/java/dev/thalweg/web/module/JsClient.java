@@ -14,7 +14,6 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
-import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -41,10 +40,10 @@ public final class JsClient {
     private static final int MAX_VERSIONS = 100;
     private static final String POINT = "sequenceNumber";
 
+    final ClientUser user;
     private final Platform platform;
     private final JSObject webSocket;
     private final @Nullable ServiceEndpoint endpoint;
-    private final TokenProvider tokens;
     private final Client client;
     private final JSObject summaries;
     /* For documents that are opened without one. */
@@ -62,7 +61,7 @@ public final class JsClient {
         // A server that only renders pages needs no class, so its lack is reported when a document is opened.
         webSocket = Js.missing(given) ? BrowserSockets.own() : BrowserSockets.required(given);
         platform = BrowserPlatform.create(webSocket);
-        tokens = new JsTokens(Js.member(options, "tokenProvider"));
+        user = new ClientUser(new JsTokens(Js.member(options, "tokenProvider")), options);
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
@@ -79,7 +78,9 @@ public final class JsClient {
         this.platform = platform;
         webSocket = Js.undefined();
         endpoint = new ServiceEndpoint("", "", "", "none");
-        tokens = (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts"));
+        this.user = new ClientUser(
+                (request, outcome) -> outcome.failed(Failure.permanent(501, "an in-memory service has no accounts")),
+                options);
         client = client(Js.optionalText(Js.member(options, "mode"), "mode")).granted(user, List.of());
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
@@ -90,6 +91,12 @@ public final class JsClient {
     public static JsInMemory inMemory() {
         Errors.install();
         return new JsInMemory();
+    }
+
+    /** Lets another user continue with the stores and the unsent work of this client. */
+    @JSExport
+    public void continueAs(JSObject userId) {
+        user.continueAs(userId);
     }
 
     /** Opens a document by its id or URL, or creates it. */
@@ -110,7 +117,7 @@ public final class JsClient {
             DocumentUrl url = DocumentUrl.of(Js.text(id, "id"), endpoint);
             Opening opening = new Opening(schema, options);
             ContainerSchema structures = opening.schema.structures();
-            ContainerServices services = services(url.endpoint(), true);
+            ContainerServices services = services(url.endpoint(), true, opening.store);
             opening.open(url, services, loaded -> {
                 if (creates) {
                     NamedDocuments.open(services, url.documentId(), structures,
@@ -132,7 +139,7 @@ public final class JsClient {
     public JSPromise<Object> create(JSObject schema, JSObject options) {
         return JsPromises.<JsContainer>start(options, outcome -> {
             Opening opening = new Opening(schema, options);
-            ContainerServices services = services(endpoint(), true);
+            ContainerServices services = services(endpoint(), true, opening.store);
             Container container = Container.create(services, opening.schema.structures());
             opening.initialize(container);
             container.attach(Outcome.then(outcome, id -> opening.open(new DocumentUrl(endpoint(), id), services,
@@ -210,8 +217,8 @@ public final class JsClient {
             if (most < 1 && !Js.missing(limit)) {
                 throw new IllegalArgumentException("limit must be at least 1, was " + most);
             }
-            new SocketIoServiceFactory(platform, endpoint(), tokens).documents(after == null ? "" : after, most,
-                    outcome);
+            new SocketIoServiceFactory(platform, endpoint(), user.tokens(defaultStore))
+                    .documents(after == null ? "" : after, most, outcome);
         }, page -> Js.out(page));
     }
 
@@ -294,6 +301,7 @@ public final class JsClient {
             Opening opening = new Opening(schema, options);
             Outcome<Mergeable> copied = Outcome.then(outcome, copy -> {
                 JsDraft made = new JsDraft(copy, platform, opening.schema.typed());
+                WorkHooks.install(this, made);
                 opened.accept(made);
                 if (defaultStore != null) {
                     made.endWith(defaultStore, DocumentUrl.of(Js.text(id, "id"), endpoint));
@@ -410,7 +418,7 @@ public final class JsClient {
 
     private DocumentVersions versions(JSObject id) {
         DocumentUrl url = DocumentUrl.of(Js.text(id, "id"), endpoint);
-        return new DocumentVersions(services(url.endpoint(), false), url.documentId());
+        return new DocumentVersions(services(url.endpoint()), url.documentId());
     }
 
     @JSBody(params = "versions", script = """
@@ -422,7 +430,7 @@ public final class JsClient {
     public JSPromise<Object> createContainer(JSObject schema) {
         return new JSPromise<>((resolve, reject) -> {
             Structures.Schema wanted = Structures.schema(schema);
-            resolve.accept(wrap(Container.create(services(endpoint(), false), wanted.structures()), wanted));
+            resolve.accept(wrap(Container.create(services(endpoint()), wanted.structures()), wanted));
         });
     }
 
@@ -430,7 +438,7 @@ public final class JsClient {
     public JSPromise<Object> getContainer(JSObject id, JSObject schema, JSObject options) {
         Structures.Schema wanted = Structures.schema(schema);
         return JsPromises.<Container>start(options,
-                outcome -> Container.load(services(endpoint(), false), Js.text(id, "id"), wanted.structures(), outcome),
+                outcome -> Container.load(services(endpoint()), Js.text(id, "id"), wanted.structures(), outcome),
                 container -> wrap(container, wanted), Container::dispose);
     }
 
@@ -442,6 +450,7 @@ public final class JsClient {
     private JsContainer wrap(Container container, Structures.Schema schema) {
         JsContainer made = new JsContainer(container, platform, schema.typed());
         JsStore.assign(null, made, endpoint == null ? "" : endpoint.tenant());
+        WorkHooks.install(this, made);
         opened.accept(made);
         return made;
     }
@@ -453,8 +462,15 @@ public final class JsClient {
         return endpoint;
     }
 
-    /** @param summarizes whether documents are summarized unless the client's options say otherwise */
-    private ContainerServices services(ServiceEndpoint at, boolean summarizes) {
+    private ContainerServices services(ServiceEndpoint at) {
+        return services(at, false, defaultStore);
+    }
+
+    /**
+     * @param summarizes whether documents are summarized unless the client's options say otherwise
+     * @param store      the one whose user the tokens must have
+     */
+    private ContainerServices services(ServiceEndpoint at, boolean summarizes, @Nullable String store) {
         if (memory != null && !at.ordererUrl().isEmpty()) {
             throw new IllegalArgumentException("a client of an in-memory service opens documents by id, not by URL");
         }
@@ -462,7 +478,7 @@ public final class JsClient {
             BrowserSockets.required(webSocket);
         }
         ContainerServices plain = new ContainerServices(
-                memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,
+                memory == null ? new SocketIoServiceFactory(platform, at, user.tokens(store)) : memory,
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
         if (!Js.missing(summaries)) {
             return truthy(summaries) ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;

@@ -45,6 +45,9 @@ public class JsContainer {
     final RunningUploads uploads = new RunningUploads();
     @Nullable
     JsStore store;
+    /** Null if the container only shows returned work. */
+    @Nullable
+    JsClient client;
     private final Container container;
     private final Platform platform;
     /* Each data structure has one JavaScript object, so that references can be compared. */
@@ -519,6 +522,9 @@ public class JsContainer {
         container.replaceWhenOutdated(replacement -> {
             JsContainer next = sibling(replacement.container());
             JsStore.assign(store, next, JsStore.tenant(this));
+            if (client != null) {
+                WorkHooks.install(client, next);
+            }
             next.unsent = unsent;
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;
@@ -580,7 +586,7 @@ public class JsContainer {
         unsent.returned.follow(store == null ? container : store.container(), this::sibling);
     }
 
-    private JsContainer sibling(Container other) {
+    JsContainer sibling(Container other) {
         return new JsContainer(other, platform, typed);
     }
 

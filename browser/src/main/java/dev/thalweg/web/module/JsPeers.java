@@ -99,7 +99,7 @@ final class JsPeers {
     private static PeerLink.Settings settings(DocumentUrl url, JSObject options, Channels channels) {
         String topology = Js.optionalText(Js.member(options, "topology"), "topology");
         return new PeerLink.Settings(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
-                url.endpoint().ordererUrl(), new JsTokens(Js.member(options, "tokenProvider")),
+                url.endpoint().ordererUrl(), JsTokens.ofLocalFirst(options, url.endpoint().tenant()),
                 new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false),
                 (calls, listener) -> open(channels, calls, listener),
                 topology == null ? null : PeerTopology.read(topology));

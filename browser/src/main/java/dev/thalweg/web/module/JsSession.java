@@ -168,7 +168,7 @@ public final class JsSession {
      */
     static Link.Transport service(String url, TokenProvider.Request document, JSObject options) {
         return ServiceLink.transport(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
-                url, new JsTokens(Js.member(options, "tokenProvider")), document);
+                url, JsTokens.ofLocalFirst(options, document.tenantId()), document);
     }
 
     private static String label(SyncSession.State state) {

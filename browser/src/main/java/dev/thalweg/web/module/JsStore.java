@@ -5,6 +5,7 @@ import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.StoredContainer;
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.container.internal.UnsendableWork;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -46,8 +47,8 @@ final class JsStore {
     }
 
     @JSFunctor
-    private interface Listing extends JSObject {
-        JSObject list(String name);
+    private interface ByStore extends JSObject {
+        JSObject get(String name);
     }
 
     @JSFunctor
@@ -125,7 +126,7 @@ final class JsStore {
                 done -> Js.undefined());
     }
 
-    /** Lets {@code stores/unsent.ts} read the options of a client, and list the unsent streams of a database. */
+    /** Lets {@code stores/unsent.ts} read the options of a client, the unsent streams of a database, and its user. */
     static void offerListing(JsClient client, JSObject options, String tenant) {
         offerListing(client, options, tenant, name -> JsPromises.<List<String>>start(Js.undefined(),
                 outcome -> DatabaseStore.open(name, Outcome.then(outcome, store -> store.listUnsent(
@@ -133,12 +134,13 @@ final class JsStore {
                             store.close();
                             outcome.succeeded(streams);
                         })))),
-                streams -> Js.out(String.join("\n", streams))));
+                streams -> Js.out(String.join("\n", streams))), name -> Js.out(client.user.owner(tenant, name)));
     }
 
-    @JSBody(params = {"client", "options", "tenant",
-        "list"}, script = "client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list]; };")
-    private static native void offerListing(Object client, JSObject options, String tenant, Listing list);
+    @JSBody(params = {"client", "options", "tenant", "list", "owner"}, script = """
+            client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list, owner]; };""")
+    private static native void offerListing(Object client, JSObject options, String tenant, ByStore list,
+            ByStore owner);
 
     /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */
     static JsStore require(@Nullable JsStore store) {
@@ -227,6 +229,10 @@ final class JsStore {
     void onUnsentEdit(JSObject listener) {
         JSObject function = Js.function(listener, "listener");
         stored.onUnsentEdit((edit, outcome) -> deliver(function, Js.out(json(edit)), outcome));
+    }
+
+    void watchUnsendable(UnsendableWork observer) {
+        stored.watchUnsendable(observer);
     }
 
     /** @param wrap returns the JavaScript object of a container */

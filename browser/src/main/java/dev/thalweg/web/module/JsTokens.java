@@ -1,5 +1,6 @@
 package dev.thalweg.web.module;
 
+import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -10,10 +11,23 @@ import org.teavm.jso.JSObject;
 /** Requests tokens from a JavaScript object with a method {@code fetchToken}. */
 final class JsTokens implements TokenProvider {
     private final JSObject provider;
+    private final boolean anyTenant;
 
     JsTokens(JSObject provider) {
+        this(provider, false);
+    }
+
+    private JsTokens(JSObject provider, boolean anyTenant) {
         Js.function(Js.member(provider, "fetchToken"), "tokenProvider.fetchToken");
         this.provider = provider;
+        this.anyTenant = anyTenant;
+    }
+
+    /** Returns the tokens for a local-first document, whose tenant the service takes from its token. */
+    static TokenProvider ofLocalFirst(JSObject options, String tenant) {
+        boolean unnamed = Js.missing(Js.member(options, "tenant")) && tenant.equals(ServiceEndpoint.DEVELOPMENT_TENANT);
+        return new ClientUser(new JsTokens(Js.member(options, "tokenProvider"), unnamed), options)
+                .tokens(Js.optionalText(Js.member(options, "store"), "store"));
     }
 
     @JSFunctor
@@ -28,19 +42,23 @@ final class JsTokens implements TokenProvider {
 
     @Override
     public void token(Request request, Outcome<String> outcome) {
-        fetch(provider, Js.out(Plain.object().put("tenantId", request.tenantId())
-                .put("documentId", request.documentId()).put("refresh", request.refresh()).build()), token -> {
-                    String text = null;
-                    try {
-                        text = Js.text(token, "a token");
-                    } catch (IllegalArgumentException e) {
-                        outcome.failed(Failure.permanent(0, "tokenProvider: " + e.getMessage()));
-                    }
-                    if (text != null) {
-                        outcome.succeeded(text);
-                    }
-                }, (status, message, retryable, after) -> outcome.failed(
-                        new Failure(status, "tokenProvider: " + message, retryable, after)));
+        Plain members = Plain.object().put("tenantId", request.tenantId()).put("documentId", request.documentId())
+                .put("refresh", request.refresh());
+        if (anyTenant) {
+            members.put("anyTenant", true);
+        }
+        fetch(provider, Js.out(members.build()), token -> {
+            String text = null;
+            try {
+                text = Js.text(token, "a token");
+            } catch (IllegalArgumentException e) {
+                outcome.failed(Failure.permanent(0, "tokenProvider: " + e.getMessage()));
+            }
+            if (text != null) {
+                outcome.succeeded(text);
+            }
+        }, (status, message, retryable, after) -> outcome.failed(
+                new Failure(status, "tokenProvider: " + message, retryable, after)));
     }
 
     /*

@@ -109,7 +109,8 @@ final class TextStore<C> {
         DeviceStore.inTurn(force ? List.<String>of() : all,
                 (index, next) -> FolderStore.clear(Js.member(files, index), true, next),
                 Outcome.then(outcome, allowed -> DeviceStore.inTurn(all,
-                        (index, next) -> FolderStore.clear(Js.member(files, index), false, next), outcome)));
+                        (index, next) -> FolderStore.clear(Js.member(files, index), false, next),
+                        ClientUser.clearing(name, outcome))));
     }
 
     /** Deletes all documents of a database. */
@@ -117,7 +118,7 @@ final class TextStore<C> {
         DatabaseStore.open(name, Outcome.then(outcome, store -> store.clear(force,
                 Outcome.then(releasing(store::close, outcome), done -> {
                     store.close();
-                    outcome.succeeded(true);
+                    ClientUser.clearing(name, outcome).succeeded(true);
                 }))));
     }
 

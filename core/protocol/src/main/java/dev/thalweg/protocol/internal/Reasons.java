@@ -38,6 +38,11 @@ public final class Reasons {
 
     // Permissions
 
+    /** For a token of another user than the one whose store or unsent work a client has. */
+    public static String otherUser() {
+        return "Another user has logged in";
+    }
+
     /** For an edit or a request during a lock. */
     public static String documentLocked() {
         return "The document is locked";
