@@ -4,14 +4,16 @@
 import { computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
 import { stableOptions } from "../forms/stable.js";
+import { bindOrDisable } from "../forms/waiting.js";
 import {
     blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
-    type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
+    type BlobUrl, type DocumentOptions, type OpeningStore, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
 import { returnedWorkStore } from "../stores/returned.js";
 import type { LocalFirst } from "../stores/status.js";
 import { selectionStore, type Equal, type Select } from "../stores/values.js";
+import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
@@ -27,7 +29,12 @@ const CLIENT = new InjectionToken<ThalwegClient>("ThalwegClient");
  * @param client or a function that creates it, which may call `inject`
  */
 export function provideThalweg(client: ThalwegClient | (() => ThalwegClient)): Provider {
-    return { provide: CLIENT, useFactory: typeof client === "function" ? client : () => client };
+    const useFactory = () => {
+        const provided = typeof client === "function" ? client() : client;
+        provideClient(provided);
+        return provided;
+    };
+    return { provide: CLIENT, useFactory };
 }
 
 /** Returns the provided client, for example for its `history`. Throws if there is none. */
@@ -45,25 +52,35 @@ export interface DocumentSignals<T> {
     readonly error: Signal<unknown>;
 }
 
-function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: string) => Store<Opening<T>>): DocumentSignals<T> {
-    const opening = injectStore(id, storeFor);
-    return { document: computed(() => opening()?.document), error: computed(() => opening()?.error) };
+/** An opening that fails for a temporary cause is repeated, and keeps its `error` until then. */
+export interface OpeningSignals<T> extends DocumentSignals<T> {
+    /** Opens the document again if that has failed, or if an error has closed it, for example after a new login. */
+    readonly retry: () => void;
+}
+
+function injectOpening<T>(id: MaybeSignal<string | undefined>, storeFor: (id: string) => OpeningStore<T>): OpeningSignals<T> {
+    const [opening, name] = [injectStore(id, storeFor), toSignal(id)];
+    const retry = () => {
+        const present = name();
+        return present == null ? undefined : storeFor(present).retry();
+    };
+    return { document: computed(() => opening()?.document), error: computed(() => opening()?.error), retry };
 }
 
 /**
  * Opens or creates a service document, but not on a server. Components that pass the same id and store share it, with the schema
- * and options of the first. It is closed when none of them is left and its edits are sent. If it must be loaded again,
+ * and options of the first. It is closed when none of them is left and its work is saved. If it must be loaded again,
  * `document` gets the new container.
  */
 export function injectDocument<S extends ContainerSchema>(
     id: MaybeSignal<string | undefined>, schema: S, options: DocumentOptions<S> = {},
-): DocumentSignals<Container<S>> {
+): OpeningSignals<Container<S>> {
     const client = injectClient();
     return injectOpening(id, (each) => documentStore(client, each, schema, options));
 }
 
 /** Like {@link injectDocument}, for a local-first text. It needs no provider. The options are those of `openText`. */
-export function injectText(name: MaybeSignal<string | undefined>, options: Omit<TextOptions, "signal">): DocumentSignals<OpenText> {
+export function injectText(name: MaybeSignal<string | undefined>, options: Omit<TextOptions, "signal">): OpeningSignals<OpenText> {
     return injectOpening(name, (each) => textStore(each, options));
 }
 
@@ -151,12 +168,14 @@ export function injectBlobUrl(
 /** An `ElementRef`, such as that of `viewChild`. */
 type View<E> = MaybeSignal<{ readonly nativeElement: E } | undefined>;
 
-function injectBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>): void {
+function injectBinding<E extends HTMLElement, O extends object>(
+    bind: (element: E, options: O) => FormBinding, element: View<E>, options: MaybeSignal<O | undefined>,
+): void {
     const [view, latest, stable] = [toSignal(element), toSignal(options), stableOptions<O>()];
     const given = computed(() => stable(latest()));
     const binding = signal<FormBinding | undefined>(undefined);
-    injectSubscription(computed(() => view() && given() && [view()!.nativeElement, given()!] as const), (pair) => {
-        const unbind = bind(...pair as readonly [E, O]);
+    injectSubscription(computed(() => view() && [view()!.nativeElement, given()] as const), ([target, present]) => {
+        const unbind = bindOrDisable(bind, target, present);
         binding.set(unbind);
         return unbind;
     });
@@ -164,7 +183,10 @@ function injectBinding<E, O extends object>(bind: (element: E, options: O) => Fo
     effect(() => latest() && given() && binding()?.refresh());
 }
 
-/** Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. */
+/**
+ * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. When the
+ * options become undefined, the controls are reset and disabled.
+ */
 export function injectForm(element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>): void {
     injectBinding(bindForm, element, options);
 }

@@ -20,6 +20,8 @@ const bound = new WeakMap<Element, Field | undefined>();
 
 export const isBound = (control: Element): boolean => bound.get(control) !== undefined;
 
+export const wasBound = (control: Element): boolean => bound.has(control);
+
 /** The controls of a form that have one name. */
 export class ControlField extends Field {
     readonly #closed = new AbortController();

@@ -3,10 +3,9 @@
 import { randomId } from "../internal/hash.js";
 import { isMultiTenant, storagePrefixOf, tenantOf } from "../internal/hooks.js";
 import { isObject } from "../internal/json.js";
+import { CLEARED } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 
-/* The reason with which `clearStore` closes containers. */
-const CLEARED = "the store was cleared";
 /* A page that has just ended may still have its lock. */
 const PATIENCE_MILLIS = 2000;
 

@@ -3,6 +3,7 @@
 import { markEdited } from "../internal/hooks.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
+import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import type { Field, Interrupted } from "./field.js";
 import { hasStore, KeptValues, type Kept } from "./kept.js";
@@ -36,7 +37,6 @@ export class Unsaved {
     #hidden = false;
     /* Whether the store has the returned values. The storage of a tab ends with it. */
     #returnedStored = false;
-    #endWarnings: Unsubscribe | undefined;
 
     /** @param fields the bound ones */
     constructor(private readonly container: Container, private readonly fields: ReadonlySet<Field>) {
@@ -74,12 +74,14 @@ export class Unsaved {
             this.#keep();
         };
         active.add(this);
-        this.#endWarnings ??= this.#warnBeforeLeaving(page?.defaultView);
+        const work = workOf(this.container);
+        work.set(this, { kind: "values", exist: () => this.#exist(), atRisk: () => this.#atRisk() });
         this.#hidden = page?.visibilityState === "hidden";
         const setShown = (shown: boolean) => this.#device?.setShown(shown && this.container.connectionState !== "closed");
         setShown(true);
         this.#load();
         return all(
+            work.show(),
             on(page?.defaultView, "pagehide", (event) => {
                 this.#endInterruptions();
                 setHidden(true);
@@ -99,46 +101,24 @@ export class Unsaved {
                 setShown(false);
                 // A record may have been on its way.
                 this.#loaded &&= this.#device?.locks === undefined;
-                queueMicrotask(() => (this.#handOver(), this.#release()));
+                queueMicrotask(() => (this.#handOver(), work.changed()));
             },
         );
     }
 
-    #warnBeforeLeaving(view: Window | null | undefined): Unsubscribe {
-        let submit: Event | undefined;
-        return all(
-            on(view, "submit", (event) => (submit = event)),
-            on(view, "beforeunload", (event) => {
-                if (this.#atRisk(submit?.defaultPrevented === false)) {
-                    event.preventDefault();
-                }
-                submit = undefined;
-            }),
-            ...(["saved", "closed"] as const).map((event) => this.container.on(event, () => this.#release())),
-        );
-    }
-
-    /* The work in a form can be unsaved for longer than that is bound, for example while the page shows a draft or another view. */
-    #release(): void {
-        if (!active.has(this) && !this.#atRisk(false)) {
-            this.#endWarnings?.();
-            this.#endWarnings = undefined;
-        }
-    }
-
-    /* Without a store, nothing tells whether an edit of a page that ends will arrive. A submitted form has only just made its last. */
-    #atRisk(submitted: boolean): boolean {
+    /* The values can be unsaved for longer than their form is bound, for example while the page shows a draft or another view. */
+    #exist(): boolean {
         const { container } = this;
-        const returned = this.#returned.size > 0 && !this.#returnedStored;
         if (!active.has(this) && (container.disposed || container.connectionState === "closed")) {
-            // Hooks close a document soon after its view has ended. Its values return when this tab opens it again.
-            return returned && this.#device?.exists() === true;
+            // They move to the next container of the document.
+            return this.#returned.size > 0 && this.#device?.exists() === true;
         }
-        if (isDraft(container)) {
-            return !container.disposed && (container.dirty || this.#typed.size > 0 || returned);
-        }
-        return returned || this.#waiting.size > 0 || (hasStore(container) ? [...this.#typed].some((field) => !field.ready)
-            : this.#typed.size > 0 || container.dirty && !(submitted && container.connectionState === "connected"));
+        return !(isDraft(container) && container.disposed) && this.#typed.size + this.#waiting.size + this.#returned.size > 0;
+    }
+
+    #atRisk(): boolean {
+        return this.#exist() && (this.#returned.size > 0 && !this.#returnedStored || this.#waiting.size > 0
+            || [...this.#typed].some((field) => !hasStore(this.container) || !field.ready));
     }
 
     #load(): void {
@@ -168,6 +148,7 @@ export class Unsaved {
             markEdited(this.container);
         }
         typedValuesOf(this.container).set(unsaved, this.#list);
+        workOf(this.container).changed();
     }
 
     /** Call it when the state of a field may have changed. */
@@ -273,7 +254,6 @@ export class Unsaved {
     #dismiss(value: Kept): void {
         if (this.#returned.delete(value)) {
             this.#returnedChanged();
-            this.#release();
         }
     }
 

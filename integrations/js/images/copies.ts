@@ -3,7 +3,7 @@
 // The clipboard must be written at once, but images further down a page may not have loaded. These are downloaded then. A paste in
 // this page waits for them, and for all others the clipboard is written again.
 
-import { waitingImagesOf } from "../stores/uploads.js";
+import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import { handleOf, isAttachment } from "./display.js";
 import { toDataUrl } from "./files.js";
@@ -81,9 +81,9 @@ export function completeCopy({ type, clipboardData }: ClipboardEvent, page: Docu
     // Browsers permit this only during the event, and only in secure origins.
     const written = page.defaultView?.navigator.clipboard?.write?.([new ClipboardItem({ "text/html": html, "text/plain": text })]);
     // Until then, the images of a cut are neither in the text nor on the clipboard.
-    waitingImagesOf(container).set(template, type === "cut");
+    workOf(container).set(template, type === "cut" ? { kind: "images" } : undefined);
     void Promise.allSettled([html, written]).then(() => {
         superseded.abort();
-        waitingImagesOf(container).set(template, false);
+        workOf(container).set(template, undefined);
     });
 }

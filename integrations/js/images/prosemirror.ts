@@ -10,12 +10,13 @@ import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { uploadsOf, type Uploads } from "../internal/uploads.js";
 import { key as collaborationKey } from "../prosemirror/connection.js";
 import { isRemote } from "../prosemirror/index.js";
-import { waitingImagesOf } from "../stores/uploads.js";
 import { fullQuota } from "../stores/quota.js";
+import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import { completeCopy, contentOf, embedImages, lateFile, PATH } from "./copies.js";
 import { Display, handleOf, isAttachment } from "./display.js";
 import { fromDataUrl, imageType, UNKNOWN_FORMAT } from "./files.js";
+import { continueUnseen } from "./unseen.js";
 
 export interface ImageOptions {
     /** The document of the text. */
@@ -43,6 +44,12 @@ interface Upload {
     readonly attrs: Attrs;
     readonly marks?: Node["marks"];
     readonly action: Action;
+    /** The plugin that inserts it. Another one takes over when its editor is destroyed. */
+    handler?: object;
+    /** The path of its attachment, once the upload has begun. */
+    path?: Promise<string>;
+    /** Whether it was inserted or reported. */
+    done?: boolean;
 }
 
 interface Waiting {
@@ -155,9 +162,14 @@ function placeholder({ dom }: EditorView): HTMLElement {
 
 /**
  * Returns a plugin that stores pasted and dropped images as attachments of a document, and shows such images. The schema needs
- * a node `image` with the attribute `src`.
+ * a node `image` with the attribute `src`. Uploads continue when the editor is destroyed, as long as the document is open.
  */
 export function attachedImages(options: ImageOptions): Plugin {
+    return imagePlugin(options, true);
+}
+
+/** @param seen false in the editor that continues for a destroyed one */
+function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     const { container, maxBytes = 10_000_000, prepare, onError = console.error } = options;
     if (typeof container?.uploadBlob !== "function") {
         throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
@@ -168,6 +180,8 @@ export function attachedImages(options: ImageOptions): Plugin {
     const pasted = new Map<string, Blob>();
     /* The connection on which each attachment was last copied. */
     const copied = new Map<string, Container["clientId"]>();
+    const handler = {};
+    /* An unseen editor never takes an upload back from one that the user sees. */
     const started = new WeakSet<Upload>();
     const undone = new WeakSet<Action>();
     /* The number of images in the HTML that is being pasted whose bytes it lacks. */
@@ -202,8 +216,14 @@ export function attachedImages(options: ImageOptions): Plugin {
 
     async function complete(ended: Upload): Promise<void> {
         try {
+            if (!isDue(ended)) {
+                return end(ended);
+            }
             placeOf(ended);
-            const src = await upload(ended.file);
+            const src = await (ended.path ??= upload(ended.file));
+            if (!isDue(ended)) {
+                return end(ended);
+            }
             const { view, position } = placeOf(ended);
             const { tr, schema } = view.state;
             const behind = insert(tr, imageNode(schema).create({ ...ended.attrs, src }, null, ended.marks), position);
@@ -212,11 +232,32 @@ export function attachedImages(options: ImageOptions): Plugin {
             if (!tr.docChanged || key.getState(view.state)?.some((each) => each.upload === ended)) {
                 throw new Error("the editor does not accept it at this place");
             }
+            ended.done = true;
         } catch (error) {
-            if (!undone.has(ended.action)) {
-                end(ended);
-                report(ended.file, error as Error);
+            if (isDue(ended) && !undone.has(ended.action)) {
+                ended.done = true;
+                giveBack(ended, error as Error);
             }
+            end(ended);
+        }
+    }
+
+    const isDue = (each: Upload) => each.handler === handler && !each.done;
+
+    /* The status offers the file if the application may no longer show errors, or never does. A full quota has its own notice. */
+    function giveBack(failed: Upload, error: Error): void {
+        const isInvalid = error instanceof RangeError || error instanceof TypeError;
+        if (!seen || !current || !options.onError && !isInvalid && !fullQuota(error)) {
+            workOf(container).set(failed, { kind: "file", file: failed.file });
+        }
+        report(failed.file, error);
+    }
+
+    function continueWithout(last: EditorState): void {
+        const waiting = key.getState(last)?.filter((each) => isDue(each.upload)) ?? [];
+        if (waiting.length > 0 && !container.disposed) {
+            continueUnseen(last, imagePlugin(options, false), (tr) => waiting.reduce((next, each) => add(next, each.upload, each.position), tr),
+                (state) => key.getState(state)!.length === 0);
         }
     }
 
@@ -345,20 +386,17 @@ export function attachedImages(options: ImageOptions): Plugin {
         view(view) {
             imageNode(view.state.schema);
             const own = current = current?.view === view ? { ...current } : { view, display: new Display(view.dom, container, (path) => known.add(path)) };
-            const page = view.dom.ownerDocument.defaultView;
-            const warn = (event: Event) => key.getState(view.state)?.length && event.preventDefault();
+            const work = workOf(container);
+            const hide = seen ? work.show() : undefined;
+            let last = view.state;
             return {
                 update() {
-                    // A permanent listener would keep the page out of the cache for going back.
-                    if (key.getState(view.state)?.length) {
-                        page?.addEventListener("beforeunload", warn);
-                    } else {
-                        page?.removeEventListener("beforeunload", warn);
-                    }
-                    waitingImagesOf(container).set(own.display, Boolean(key.getState(view.state)?.length));
+                    last = view.state;
+                    work.set(own.display, key.getState(last)?.length ? { kind: "images" } : undefined);
                     own.display.update();
                     for (const each of key.getState(view.state) ?? []) {
-                        if (!started.has(each.upload)) {
+                        if (each.upload.handler !== handler && (seen || !started.has(each.upload))) {
+                            each.upload.handler = handler;
                             started.add(each.upload);
                             // The binding may write the action's edit after this update.
                             queueMicrotask(() => endUndoStep(view.state));
@@ -368,13 +406,14 @@ export function attachedImages(options: ImageOptions): Plugin {
                 },
                 // If only the list of plugins changes, a new plugin view takes over at once.
                 destroy: () => queueMicrotask(() => {
-                    page?.removeEventListener("beforeunload", warn);
+                    hide?.();
                     if (current === own) {
                         current = undefined;
                     }
                     if (current?.display !== own.display) {
-                        waitingImagesOf(container).set(own.display, false);
+                        work.set(own.display, undefined);
                         own.display.destroy();
+                        continueWithout(last);
                     }
                 }),
             };

@@ -45,6 +45,8 @@ export function collaboration(options: CollaborationOptions): Plugin {
     const props = suggester && { ...clipboardProps(suggester, () => connection), ...inputProps(suggester, () => connection) };
     return new Plugin<PluginState>({
         key,
+        // For images/unseen.ts.
+        thalwegOptions: options,
         state: {
             init: () => ({ base: undefined, steps: [], undoable: true, cursors: DecorationSet.empty, connection: () => connection }),
             apply(tr, value, before) {

@@ -1,7 +1,9 @@
 import {
-    createContext, createElement, Fragment, Suspense, useCallback, useContext, useSyncExternalStore, type ReactElement, type ReactNode,
+    createContext, createElement, Fragment, Suspense, useCallback, useContext, useEffect, useMemo, useSyncExternalStore,
+    type ReactElement, type ReactNode,
 } from "react";
-import { documentRequest, textRequest, type DocumentOptions, type OpenText, type Request } from "../stores/documents.js";
+import { documentRequest, openingStore, textRequest, type DocumentOptions, type OpenText, type Request } from "../stores/documents.js";
+import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { Container, ContainerSchema, ThalwegClient } from "../thalweg.js";
 
@@ -12,6 +14,7 @@ const ClientContext = createContext<ThalwegClient | undefined>(undefined);
  * again. It may be undefined during server rendering.
  */
 export function ThalwegProvider(props: { readonly client: ThalwegClient | undefined; readonly children?: ReactNode }): ReactElement {
+    useEffect(() => props.client && provideClient(props.client), [props.client]);
     return createElement(ClientContext.Provider, { value: props.client }, props.children);
 }
 
@@ -37,7 +40,11 @@ export function ClientSuspense(props: { readonly fallback?: ReactNode; readonly 
         : createElement(Fragment, null, props.fallback);
 }
 
-function useCached<T>({ cache, key, opener }: Request<T>): T {
+/* By the documents and errors that they have led to. */
+const requests = new WeakMap<object, Request<unknown>>();
+
+function useCached<T>(request: Request<T>): T {
+    const { cache, key, opener } = request;
     if (!useIsClient()) {
         // A server would keep a connection for each request, and could share a document between users.
         throw new Error("Thalweg opens documents only in the client: put this component inside <ClientSuspense>");
@@ -46,6 +53,8 @@ function useCached<T>({ cache, key, opener }: Request<T>): T {
     // The entry is a dependency because a document that was closed gets a new one, which must be retained.
     const subscribe = useCallback((render: () => void) => cache.retain(key, render), [cache, key, entry]);
     useSyncExternalStore(subscribe, () => cache.state(key));
+    const result: unknown = "value" in entry.state ? entry.state.value : "error" in entry.state ? entry.state.error : undefined;
+    requests.set(Object(result) as object, request as Request<unknown>);
     return entry.read();
 }
 
@@ -53,10 +62,10 @@ const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <T
 
 /**
  * Opens or creates a service document, and suspends until it is open. Components that pass the same id and store share it,
- * with the schema and options of the first. It is closed when none of them is left and its edits are sent.
+ * with the schema and options of the first. It is closed when none of them is left and its work is saved.
  *
  * If the document must be loaded again, the component renders with the new container: see `Status.replaced`. If it
- * cannot be opened, the error goes to the nearest error boundary.
+ * cannot be opened, the error goes to the nearest error boundary: see {@link useRetry}.
  */
 export function useDocument<S extends ContainerSchema>(id: string, schema: S, options: DocumentOptions<S> = {}): Container<S> {
     return useCached(documentRequest(useContext(ClientContext) ?? NO_CLIENT, id, schema, options)) as Container<S>;
@@ -69,4 +78,26 @@ export function useDocument<S extends ContainerSchema>(id: string, schema: S, op
  */
 export function useText(name: string, options: Omit<TextOptions, "signal">): OpenText {
     return useCached(textRequest(name, options));
+}
+
+/**
+ * Returns a function that opens a document again, for example after a new login. In the fallback of an error boundary, this hook
+ * also repeats an opening that has failed for a temporary cause, and lets `thalweg-status` explain the failure.
+ *
+ * @param failed the error that {@link useDocument} or {@link useText} has thrown, or their document, which an error may close.
+ *     With other errors, the function does nothing
+ * @param onOpened is called when the document of an error is open. It should reset the boundary
+ */
+export function useRetry(failed: unknown, onOpened?: () => void): () => void {
+    const store = useMemo(() => {
+        const request = requests.get(Object(failed) as object);
+        return request && openingStore(request);
+    }, [failed]);
+    const opened = useSyncExternalStore(store?.subscribe ?? constant, () => store?.get().document, () => undefined);
+    useEffect(() => {
+        if (opened !== undefined && opened !== failed) {
+            onOpened?.();
+        }
+    }, [opened, failed]);
+    return useCallback(() => store?.retry(), [store]);
 }

@@ -1,56 +1,153 @@
+import type { Unsubscribe } from "./store.js";
+import { CLEARED, closingOf, page, pageChanged, type DocumentWork } from "./work.js";
+
 /** How long a document stays open without components, so that the next page of an application can take it over. */
 const UNUSED_MILLIS = 1_000;
 /** How long it waits for its first component. React does not report that it has abandoned a suspended render. */
 const UNMOUNTED_MILLIS = 30_000;
-
-/** What the cache needs of a container or a session. */
-export interface Connection {
-    readonly dirty: boolean;
-    synced(): Promise<void>;
-    close(): Promise<void>;
-}
+/** The delay before an opening is repeated begins with the first of these, and doubles up to the second. */
+const [RETRY_MILLIS, MAX_RETRY_MILLIS] = [1_000, 16_000];
+const UNAUTHORIZED = 401;
 
 export interface Opener<T> {
-    /** @param replace continues with another value */
-    open(replace: (next: T) => void): Promise<T>;
-    connection(value: T): Connection;
-    isClosed(value: T): boolean;
+    /**
+     * @param replace continues with another value
+     * @param wanted whether a component has asked for the document
+     */
+    open(replace: (next: T) => void, wanted: boolean): Promise<T>;
+    work(value: T): DocumentWork;
 }
 
 export type State<T> = { readonly opening: Promise<void> } | { readonly value: T } | { readonly error: unknown };
 
+/** A document that a component wants. */
+export interface Wanted {
+    readonly state: State<unknown>;
+    /** Undefined until it is open. */
+    readonly work: DocumentWork | undefined;
+    retry(): void;
+}
+
 /** The openings that have not ended, with the time at which a render last waited for each. */
 const awaited = new Map<Promise<void>, number>();
+const wanted = new Set<Wanted>();
 
-/** A document that is shared by all components that use it, and closed after the last one. */
-class Entry<T> {
+/** Returns the documents that components show or wait for, the latest last. Listeners of `watchPage` learn of changes. */
+export const wantedDocuments = (): Wanted[] => [...wanted];
+
+export const isTemporary = (error: unknown): boolean => (error as { retryable?: unknown } | undefined)?.retryable === true;
+
+/** What an entry needs of its cache. */
+interface Owner {
+    /** @param work that of a closed document whose edits wait in its store for the next login */
+    remove(work?: DocumentWork): void;
+    connected(): void;
+}
+
+/** A document that is shared by all components that use it. It is closed after the last one, when its work is saved or dismissed. */
+class Entry<T> implements Wanted {
     state: State<T>;
     readonly #opener: Opener<T>;
-    readonly #remove: () => void;
+    readonly #owner: Owner;
     readonly #components = new Set<() => void>();
     #timer: ReturnType<typeof setTimeout> | undefined;
     #reported = false;
     #settledAt = 0;
+    #opening = false;
+    #failures = 0;
+    /* Whether it is open only because of its work, and whether it had some at the last check. */
+    #left: boolean;
+    #busy = false;
+    /* Ends the showing of the document, or the wait for the next attempt to open it. */
+    #endUse: Unsubscribe | undefined;
 
-    constructor(opener: Opener<T>, remove: () => void) {
+    constructor(opener: Opener<T>, owner: Owner, left: boolean) {
         this.#opener = opener;
-        this.#remove = remove;
-        const settle = (state: State<T>) => {
-            if ("opening" in this.state) {
-                awaited.delete(this.state.opening);
-            }
-            this.state = state;
-            this.#settledAt = performance.now();
-            this.#expireIn(UNMOUNTED_MILLIS);
-            [...this.#components].forEach((render) => render());
-        };
-        this.state = { opening: opener.open((value) => settle({ value })).then((value) => settle({ value }), (error) => settle({ error })) };
+        this.#owner = owner;
+        this.#left = left;
+        this.state = { opening: this.#open() };
     }
+
+    get work(): DocumentWork | undefined {
+        return "value" in this.state ? this.#opener.work(this.state.value) : undefined;
+    }
+
+    /** Whether it has closed since its last component has left, so that the next one needs another entry. */
+    get ended(): boolean {
+        return this.#left && this.work?.closed === true;
+    }
+
+    async #open(after?: Promise<unknown>): Promise<void> {
+        this.#opening = true;
+        const open = () => this.#opener.open((value) => this.#settle({ value }), !this.#left);
+        this.#settle(await (after ? after.then(open, open) : open()).then((value) => ({ value }), (error: unknown) => ({ error })));
+    }
+
+    #settle(state: State<T>): void {
+        if ("opening" in this.state) {
+            awaited.delete(this.state.opening);
+        }
+        this.state = state;
+        this.#opening = false;
+        this.#failures = "error" in state ? this.#failures + 1 : 0;
+        this.#settledAt = performance.now();
+        const link = this.work?.link;
+        if (link) {
+            const tell = () => link.connectionState === "connected" && this.#owner.connected();
+            (link as { on(event: "connectionStateChanged", listener: () => void): unknown }).on("connectionStateChanged", tell);
+            queueMicrotask(tell);
+        }
+        this.#expireIn(this.#left ? UNUSED_MILLIS : UNMOUNTED_MILLIS);
+        this.#changed();
+    }
+
+    #changed(): void {
+        this.#use();
+        [...this.#components].forEach((render) => render());
+    }
+
+    #use(): void {
+        const { state, work } = this;
+        const used = this.#components.size > 0;
+        const end = this.#endUse;
+        this.#endUse = used ? work?.show() ?? ("error" in state ? this.#repeatLater(state.error) : undefined) : undefined;
+        end?.();
+        wanted[used ? "add" : "delete"](this);
+        pageChanged();
+    }
+
+    #repeatLater(error: unknown): Unsubscribe | undefined {
+        if (!isTemporary(error)) {
+            return undefined;
+        }
+        // After an outage, the pages of all users would otherwise return at the same moment.
+        const delay = Math.min(MAX_RETRY_MILLIS, RETRY_MILLIS * 2 ** (this.#failures - 1)) * (0.5 + Math.random() / 2);
+        const timer = setTimeout(this.retry, Math.max(delay, (error as { retryAfterMillis?: number }).retryAfterMillis || 0));
+        globalThis.addEventListener?.("online", this.retry);
+        return () => {
+            clearTimeout(timer);
+            globalThis.removeEventListener?.("online", this.retry);
+        };
+    }
+
+    /** Opens the document again if that has failed, or if an error has closed it. A failure stays until there is a result. */
+    readonly retry = (): void => {
+        const { work } = this;
+        if ("error" in this.state && !this.#opening) {
+            void this.#open();
+        } else if (work?.closed && closingOf(work.link)?.reason !== CLEARED) {
+            // Closing waits until the store has passed on the edits.
+            this.state = { opening: this.#open(work.link.close()) };
+            this.#changed();
+        }
+    };
 
     /** Returns the value, or suspends, or throws the failure. */
     read(): T {
         if ("opening" in this.state) {
             awaited.set(this.state.opening, performance.now());
+            wanted.add(this);
+            pageChanged();
             throw this.state.opening;
         }
         if ("value" in this.state) {
@@ -67,10 +164,17 @@ class Entry<T> {
 
     retain(render: () => void): () => void {
         this.#components.add(render);
+        this.#left = false;
         clearTimeout(this.#timer);
+        if (this.#components.size === 1) {
+            this.#use();
+        }
         return () => {
-            this.#components.delete(render);
-            this.#expireIn("value" in this.state && this.#opener.isClosed(this.state.value) ? 0 : UNUSED_MILLIS);
+            if (this.#components.delete(render) && this.#components.size === 0) {
+                page.hasNavigated = true;
+                this.#use();
+            }
+            this.#expireIn(this.work?.closed ? 0 : UNUSED_MILLIS);
         };
     }
 
@@ -95,33 +199,68 @@ class Entry<T> {
             }
             return;
         }
-        const connection = "value" in this.state ? this.#opener.connection(this.state.value) : undefined;
-        if (connection?.dirty) {
-            // Closing would lose offline edits, or leave them in the store. This fails only if they cannot be sent.
-            await connection.synced().catch(() => {});
+        const { work } = this;
+        const wasBusy = this.#busy;
+        this.#left = true;
+        this.#busy = work?.needsDocument === true;
+        // A rejected edit is returned a moment after it has stopped being pending.
+        if (this.#busy || wasBusy && !work?.closed) {
+            this.#expireIn(UNUSED_MILLIS);
+        } else {
+            await this.close();
         }
-        if (this.#timer === timer && this.#components.size === 0) {
-            this.#remove();
-            await connection?.close().catch((error: unknown) => console.error(error));
-        }
+    }
+
+    async close(): Promise<void> {
+        const { work } = this;
+        clearTimeout(this.#timer);
+        this.#owner.remove(work?.stranded && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined);
+        await work?.link.close().catch((error: unknown) => console.error(error));
     }
 }
 
-/** Open documents by key. */
+/** The open documents of one user, by key. */
 export class Cache<T> {
     readonly #entries = new Map<string, Entry<T>>();
+    /* The left documents whose edits wait in their store, because the login has expired. */
+    readonly #signedOut = new Map<string, { readonly opener: Opener<T>; readonly work: DocumentWork }>();
 
     state(key: string): State<T> | undefined {
         return this.#entries.get(key)?.state;
     }
 
-    entry(key: string, opener: Opener<T>): Entry<T> {
+    /** @param left whether no component is going to use it */
+    entry(key: string, opener: Opener<T>, left = false): Entry<T> {
+        if (this.#entries.get(key)?.ended) {
+            void this.#entries.get(key)!.close();
+        }
         let entry = this.#entries.get(key);
         if (!entry) {
-            const made = new Entry(opener, () => this.#entries.get(key) === made && this.#entries.delete(key));
-            this.#entries.set(key, entry = made);
+            const remove = (work?: DocumentWork) => {
+                if (this.#entries.get(key) === entry && this.#entries.delete(key) && work) {
+                    this.#signedOut.set(key, { opener, work });
+                }
+            };
+            this.#entries.set(key, entry = new Entry(opener, { remove, connected: () => this.#resume(key) }, left));
         }
         return entry;
+    }
+
+    /* A document has connected, so the user is logged in. */
+    #resume(connected: string): void {
+        for (const [key, { opener, work }] of this.#signedOut) {
+            if (key === connected || !work.unsaved) {
+                this.#signedOut.delete(key);
+                // A session does not find out by itself that another one has its edits.
+                work.settle();
+            } else {
+                this.entry(key, opener, true);
+            }
+        }
+    }
+
+    retry(key: string): void {
+        this.#entries.get(key)?.retry();
     }
 
     /** Keeps a document open until the returned function is called. */

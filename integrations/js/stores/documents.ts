@@ -1,8 +1,9 @@
 import type { Edit, Session, TextDocument, TextOptions } from "../thalweg-local.js";
 import type { Container, ContainerSchema, OpenOptions, ThalwegClient } from "../thalweg.js";
 import { Cache, type Opener } from "./cache.js";
-import { recordClosing, recordReplacement } from "./status.js";
+import { recordReplacement } from "./status.js";
 import { storeOf, type Store } from "./store.js";
+import { provideClient, recordClosing, takeOver, workOf } from "./work.js";
 
 export type DocumentOptions<S extends ContainerSchema> = Omit<OpenOptions<S>, "signal">;
 
@@ -16,6 +17,12 @@ export interface OpenText {
 export interface Opening<T> {
     readonly document?: T;
     readonly error?: unknown;
+}
+
+/** The store of a document that is being opened. An opening that fails for a temporary cause is repeated while the store has a listener. */
+export interface OpeningStore<T> extends Store<Opening<T>> {
+    /** Opens the document again if that has failed, or if an error has closed it, for example after a new login. */
+    readonly retry: () => void;
 }
 
 /** Where a document is kept, and how it is opened if it is not there. */
@@ -39,9 +46,14 @@ export function documentRequest<S extends ContainerSchema>(
     client: Pick<ThalwegClient, "open">, id: string, schema: S, options: DocumentOptions<S>,
 ): Request<Container> {
     return { cache: cacheOf(containers, client), key: JSON.stringify([id, options.store]), opener: {
-        async open(replace) {
+        async open(replace, wanted) {
+            if (wanted) {
+                provideClient(client);
+            }
             const follow = (document: Container): Container => {
                 recordClosing(document);
+                takeOver(document);
+                workOf(document).client = client;
                 document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
                     recordReplacement(container, { previous: document, cause, unsentEdits });
                     replace(follow(container));
@@ -50,8 +62,7 @@ export function documentRequest<S extends ContainerSchema>(
             };
             return follow(await client.open(id, schema, options));
         },
-        connection: (document) => document,
-        isClosed: (document) => document.disposed,
+        work: workOf,
     } };
 }
 
@@ -60,29 +71,30 @@ export function textRequest(name: string, options: Omit<TextOptions, "signal">):
         async open() {
             const opened = await (await import("../thalweg-local.js")).openText(name, options);
             recordClosing(opened.session);
+            Object.assign(workOf(opened), { id: name, tokenProvider: options.tokenProvider, hasStore: options.store !== undefined });
             return opened;
         },
-        connection: ({ session }) => session,
-        isClosed: ({ session }) => session.state === "closed",
+        work: workOf,
     } };
 }
 
-function openingStore<T>({ cache, key, opener }: Request<T>): Store<Opening<T>> {
-    return storeOf((listener) => cache.entry(key, opener).retain(() => listener()), (): Opening<T> => {
+export function openingStore<T>({ cache, key, opener }: Request<T>): OpeningStore<T> {
+    const store = storeOf((listener) => cache.entry(key, opener).retain(() => listener()), (): Opening<T> => {
         const state = cache.state(key);
         return !state || "opening" in state ? {} : "value" in state ? { document: state.value } : { error: state.error };
     }, (one, other) => one.document === other.document && one.error === other.error);
+    return { ...store, retry: () => cache.retry(key) };
 }
 
 /**
  * Returns the store of a service document, which is opened or created for the first listener. Stores with the same client, id
  * and option `store` share it, with the schema and options of the first. It is closed when none of them has a listener and its
- * edits are sent. If the document must be loaded again, the store has the new container.
+ * work is saved. If the document must be loaded again, the store has the new container.
  */
 export function documentStore<S extends ContainerSchema>(
     client: ThalwegClient, id: string, schema: S, options: DocumentOptions<S> = {},
-): Store<Opening<Container<S>>> {
-    return openingStore(documentRequest(client, id, schema, options)) as Store<Opening<Container<S>>>;
+): OpeningStore<Container<S>> {
+    return openingStore(documentRequest(client, id, schema, options)) as OpeningStore<Container<S>>;
 }
 
 /**
@@ -90,6 +102,6 @@ export function documentStore<S extends ContainerSchema>(
  *
  * @param options those of `openText`. Texts are shared only if they have the same `tokenProvider`
  */
-export function textStore(name: string, options: Omit<TextOptions, "signal">): Store<Opening<OpenText>> {
+export function textStore(name: string, options: Omit<TextOptions, "signal">): OpeningStore<OpenText> {
     return openingStore(textRequest(name, options));
 }

@@ -2,6 +2,7 @@ import type { SharedTree, TreeNode } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, ReturnedWork } from "../thalweg.js";
 import { storeOf, type Store } from "./store.js";
 import { isNode, TreeEdits } from "./tree-edits.js";
+import { workOf } from "./work.js";
 
 /** What the edits of returned work have changed. */
 export interface Affected {
@@ -22,10 +23,13 @@ const NONE: readonly never[] = Object.freeze([]);
 /** Returns the store of the returned work that is not dismissed, oldest first. See `Container.watchReturnedWork`. */
 export function returnedWorkStore<S extends ContainerSchema>(container: Container<S>): Store<readonly ReturnedWork<S>[]> {
     let all: readonly ReturnedWork<S>[] = NONE;
-    return storeOf((changed) => container.watchReturnedWork((work) => {
-        all = work.length > 0 ? work : NONE;
-        changed();
-    }), () => all, Object.is);
+    return storeOf((changed) => {
+        workOf(container).watchReturned();
+        return container.watchReturnedWork((work) => {
+            all = work.length > 0 ? work : NONE;
+            changed();
+        });
+    }, () => all, Object.is);
 }
 
 /** The members of the operations of strings, maps, directories, cells and matrices. */

@@ -3,8 +3,8 @@ import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit
 import { fullQuotaOf, waitingUploadsOf, type FullQuota } from "./quota.js";
 import { all, storeOf, type Store } from "./store.js";
 import { typedValuesOf, type ReturnedValue } from "./typed.js";
-import { waitingImagesOf } from "./uploads.js";
 import { watch, type ValueSource } from "./values.js";
+import { closingOf, recordClosing, watchPage, workOf, type Link } from "./work.js";
 
 /** The state of a document's connection and edits. */
 export interface Status {
@@ -44,27 +44,24 @@ export interface Status {
     } | undefined;
 }
 
-type Link = Container | Session<unknown>;
 /** The result of `useText`, `openText`, `openTables` or `openList`. */
 export type LocalFirst = { readonly session: Session<unknown> }
     & ({ readonly text: ValueSource } | { readonly tables: ValueSource } | { readonly list: ValueSource });
 
 // Documents report these only as events, which may come before a component asks.
-const closings = new WeakMap<Link, NonNullable<Status["closed"]>>();
 const replacements = new WeakMap<Link, NonNullable<Status["replaced"]>>();
 const rejections = new WeakMap<Link, RejectedEdit>();
-
-export function recordClosing(link: Link): () => void {
-    return "state" in link
-        ? link.on("failed", ({ status, message, retryable }) => retryable || closings.set(link, { status, reason: message }))
-        : link.on("closed", ({ status, reason }) => closings.set(link, { status, reason }));
-}
 
 export function recordReplacement(container: Container, replaced: NonNullable<Status["replaced"]>): void {
     const earlier = replacements.get(replaced.previous)?.unsentEdits ?? [];
     // Otherwise the latest container would keep all earlier ones in memory.
     replacements.delete(replaced.previous);
     replacements.set(container, { ...replaced, unsentEdits: [...earlier, ...replaced.unsentEdits] });
+    const previous = workOf(replaced.previous);
+    if (replaced.unsentEdits.length + previous.items("replaced").length > 0) {
+        workOf(container).set(replaced, { kind: "replaced" });
+    }
+    previous.dismiss("replaced");
 }
 
 /** Returns the connection of a document, and the object that emits `changed` after its edits. */
@@ -81,8 +78,8 @@ export function linkAndContents(document: Container | LocalFirst): readonly [Lin
 export function statusStore(document: Container | LocalFirst): Store<Status> {
     const [link, contents] = linkAndContents(document);
     const typed = typedValuesOf(link);
-    const images = waitingImagesOf(link);
-    const lacksInput = () => typed.unsaved || images.any || "uploading" in link && link.uploading;
+    const work = workOf(document);
+    const lacksInput = () => typed.unsaved || work.uploading;
     let edits = 0;
     let storedEdits = -1;
     let deferred: DeferredEdit | undefined;
@@ -134,7 +131,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             changed();
         }) : undefined;
         const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, images.subscribe(changed),
+        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, watchPage(changed),
             waitingUploadsOf(link).subscribe(changed), typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
@@ -147,7 +144,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
         deferred,
         full: fullQuotaOf(link, deferred?.reason, refusal),
         returnedValues: typed.returned,
-        closed: link.connectionState === "closed" ? closings.get(link) : undefined,
+        closed: closingOf(link),
         replaced: replacements.get(link),
     }));
 }

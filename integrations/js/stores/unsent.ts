@@ -3,6 +3,7 @@
 import { storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, ThalwegClient } from "../thalweg.js";
+import { takeOver, trackedWork } from "./work.js";
 
 /** A document whose store has work that the service lacks. */
 export interface UnsentDocument {
@@ -23,6 +24,7 @@ export interface UnsentOptions {
 }
 
 const PATIENCE_MILLIS = 30_000;
+const POLL_MILLIS = 100;
 const CONCURRENT_DOCUMENTS = 4;
 const OPENERS = { text: "openText", tables: "openTables", list: "openList" } as const;
 
@@ -65,13 +67,13 @@ class UnsentWork {
         if (!stores || typeof indexedDB === "undefined") {
             throw new TypeError("only the stores of browsers can be listed, with a client of a service");
         }
-        const [options, tenant, listStreams] = stores;
+        const [options, tenant, listStreams, userIdOf] = stores;
         const store = given ?? options.store;
         if (typeof store !== "string") {
             throw new TypeError(`store must be a string unless the client has one, was ${String(store)}`);
         }
         this.#client = client;
-        this.#options = { ...options, store };
+        this.#options = { ...options, store, userId: userIdOf?.(store) };
         this.#tenant = tenant;
         this.#listStreams = listStreams;
     }
@@ -121,12 +123,27 @@ class UnsentWork {
                 before = rejections;
                 await container.synced({ signal }).catch((error: unknown) => (rejections > before ? undefined : Promise.reject(error)));
             }
+            takeOver(container);
         } finally {
             // Closing would wait for edits that cannot be sent now.
             container.disconnect();
             await container.close();
         }
     }
+}
+
+/* Waits for the uploads and edits of this page's connected documents, whose streams nobody else can send. */
+async function sendOpen(client: ThalwegClient, signal: AbortSignal): Promise<void> {
+    await Promise.allSettled(trackedWork().filter((work) => work.client === client && work.sending && !work.isDraft).map(async (work) => {
+        const isConnected = () => !work.closed && work.link.connectionState !== "disconnected";
+        while (work.uploading && isConnected() && !signal.aborted) {
+            await new Promise((resolve) => setTimeout(resolve, POLL_MILLIS));
+        }
+        if (isConnected()) {
+            await work.link.synced({ signal });
+            await work.link.stored({ signal });
+        }
+    }));
 }
 
 /**
@@ -139,7 +156,8 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
 
 /**
  * Sends the unsent edits of all documents in a browser's store. Nothing is deleted: what the service rejects becomes returned
- * work. A document that is open sends its own edits, and signed documents need to be opened.
+ * work. It waits for the documents that this page has open. Other pages send their own edits, and signed
+ * documents need to be opened.
  *
  * @param client from the module, such as `thalweg/app`, with which the documents were edited
  * @param options `signal` ends the attempt, by default after 30 seconds, and the promise then resolves
@@ -150,6 +168,7 @@ export async function sendUnsent(
 ): Promise<UnsentDocument[]> {
     const work = new UnsentWork(client, options.store);
     const signal = options.signal ?? AbortSignal.timeout(PATIENCE_MILLIS);
+    await sendOpen(client, signal);
     const errors = new Map<string, unknown>();
     // One opening may leave the streams of other tabs, so a document is opened again while it gets fewer of them.
     const streams = new Map<string, number>();

@@ -41,6 +41,8 @@ export const page = {
     hasStatus: false,
     /** Whether it has provided a client to the hooks. */
     hasHooks: false,
+    /** Whether it has left a document of the hooks. */
+    hasNavigated: false,
 };
 
 export const closingOf = (link: Link): Status["closed"] => (link.connectionState === "closed" ? closings.get(link) : undefined);
@@ -109,15 +111,25 @@ export class DocumentWork implements Author {
         return this.container?.uploading === true || this.items("images").length > 0;
     }
 
-    /** Whether the document must stay open for work that can still be saved. */
+    /** Whether it has work that can still be saved. */
     get sending(): boolean {
         return !this.closed && (this.link.dirty || this.uploading);
     }
 
-    /** Whether an error has closed it with edits. A container that closes with 410 has passed them on to its replacement. */
+    /** Whether it must stay open: to save work, or to show returned work that the page would otherwise lose sight of. */
+    get needsDocument(): boolean {
+        return this.sending || !this.closed && (page.hasStatus || !this.hasStore)
+            && (this.#hasReturnedEdits || this.items("values").some(({ exist }) => exist()));
+    }
+
+    /** Whether an error has closed it with edits. */
     get stranded(): boolean {
-        const status = closingOf(this.link)?.status ?? 0;
-        return status >= 400 && (status !== GONE || !this.container) && this.link.dirty && !this.#settled;
+        return (closingOf(this.link)?.status ?? 0) >= 400 && !this.#outdated && this.link.dirty && !this.#settled;
+    }
+
+    /* Such a container has passed its work on to its replacement. */
+    get #outdated(): boolean {
+        return this.container !== undefined && closingOf(this.link)?.status === GONE;
     }
 
     /** Whether it has work that will not be saved, and that the user has yet to dismiss. */
@@ -128,7 +140,7 @@ export class DocumentWork implements Author {
     /* A closed container cannot delete anything from its store, which returns the work to the next one. */
     get #hasReturnedEdits(): boolean {
         const listed = (this.#returned?.length ?? 0) > 0 || this.unsendable !== undefined;
-        return listed && !(this.closed && this.hasStore) || page.hasStatus && this.items("replaced").length > 0;
+        return listed && !(this.closed && this.hasStore) && !this.#outdated || page.hasStatus && this.items("replaced").length > 0;
     }
 
     /** Whether it has any work that the service lacks. */
@@ -275,7 +287,7 @@ export function takeOver(link: Link): void {
     }
 }
 
-/** Notes the client that a page provides to its hooks. A server has no page. */
+/** Notes the client with which the hooks of a page open documents. A server has no page. */
 export function provideClient(client: object): void {
     if (globalThis.document) {
         page.hasHooks = true;

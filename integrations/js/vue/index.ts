@@ -3,14 +3,16 @@
 import { computed, inject, shallowRef, toValue, watch, watchPostEffect, type App, type ComputedRef, type MaybeRefOrGetter } from "vue";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
 import { stableOptions } from "../forms/stable.js";
+import { bindOrDisable } from "../forms/waiting.js";
 import {
     blobUrlStore, documentStore, presenceStore, statusStore, structureStore, textStore, treeStore,
-    type BlobUrl, type DocumentOptions, type Opening, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
+    type BlobUrl, type DocumentOptions, type OpeningStore, type OpenText, type OtherValue, type Status, type Store, type ValueSource,
 } from "../stores/index.js";
 import { OwnPresence } from "../stores/presence.js";
 import { returnedWorkStore } from "../stores/returned.js";
 import type { LocalFirst } from "../stores/status.js";
 import { selectionStore, type Equal, type Select } from "../stores/values.js";
+import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
@@ -25,6 +27,7 @@ const CLIENT = Symbol("thalweg");
 export const ThalwegProvider = {
     install(app: App, options: { readonly client: ThalwegClient }): void {
         app.provide(CLIENT, options.client);
+        provideClient(options.client);
     },
 };
 
@@ -43,25 +46,35 @@ export interface DocumentRefs<T> {
     readonly error: ComputedRef<unknown>;
 }
 
-function useOpening<T>(id: MaybeRefOrGetter<string | undefined>, storeFor: (id: string) => Store<Opening<T>>): DocumentRefs<T> {
+/** An opening that fails for a temporary cause is repeated, and keeps its `error` until then. */
+export interface OpeningRefs<T> extends DocumentRefs<T> {
+    /** Opens the document again if that has failed, or if an error has closed it, for example after a new login. */
+    readonly retry: () => void;
+}
+
+function useOpening<T>(id: MaybeRefOrGetter<string | undefined>, storeFor: (id: string) => OpeningStore<T>): OpeningRefs<T> {
     const opening = useStore(id, storeFor);
-    return { document: computed(() => opening.value?.document), error: computed(() => opening.value?.error) };
+    const retry = () => {
+        const present = toValue(id);
+        return present == null ? undefined : storeFor(present).retry();
+    };
+    return { document: computed(() => opening.value?.document), error: computed(() => opening.value?.error), retry };
 }
 
 /**
  * Opens or creates a service document, but not on a server. Components that pass the same id and store share it, with the schema
- * and options of the first. It is closed when none of them is left and its edits are sent. If it must be loaded again,
+ * and options of the first. It is closed when none of them is left and its work is saved. If it must be loaded again,
  * `document` gets the new container.
  */
 export function useDocument<S extends ContainerSchema>(
     id: MaybeRefOrGetter<string | undefined>, schema: S, options: DocumentOptions<S> = {},
-): DocumentRefs<Container<S>> {
+): OpeningRefs<Container<S>> {
     const client = useClient();
     return useOpening(id, (each) => documentStore(client, each, schema, options));
 }
 
 /** Like {@link useDocument}, for a local-first text. It needs no provider. The options are those of `openText`. */
-export function useText(name: MaybeRefOrGetter<string | undefined>, options: Omit<TextOptions, "signal">): DocumentRefs<OpenText> {
+export function useText(name: MaybeRefOrGetter<string | undefined>, options: Omit<TextOptions, "signal">): OpeningRefs<OpenText> {
     return useOpening(name, (each) => textStore(each, options));
 }
 
@@ -145,18 +158,21 @@ export function useBlobUrl(
 
 type Maybe<T> = MaybeRefOrGetter<T | null | undefined>;
 
-function useBinding<E, O extends object>(bind: (element: E, options: O) => FormBinding, element: Maybe<E>, options: Maybe<O>): void {
+function useBinding<E extends HTMLElement, O extends object>(bind: (element: E, options: O) => FormBinding, element: Maybe<E>, options: Maybe<O>): void {
     const binding = shallowRef<FormBinding>();
     const stable = stableOptions<O>();
     watch([() => toValue(element), () => stable(toValue(options))], ([target, given], _, onCleanup) => {
-        const unbind = binding.value = target && given ? bind(target, given) : undefined;
+        const unbind = binding.value = target ? bindOrDisable(bind, target, given) : undefined;
         onCleanup(() => unbind?.());
     }, { immediate: true, flush: "post" });
     // The option `editable` may read reactive state.
     watchPostEffect(() => stable(toValue(options)) && binding.value?.refresh());
 }
 
-/** Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `v-model`. */
+/**
+ * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `v-model`. When the
+ * options become undefined, the controls are reset and disabled.
+ */
 export function useForm(element: Maybe<HTMLElement>, options: Maybe<FormOptions>): void {
     useBinding(bindForm, element, options);
 }

@@ -1,23 +1,27 @@
+import { isTemporary } from "../../stores/cache.js";
 import { displaysOf } from "../../stores/shown.js";
-import { linkAndContents, statusStore, type Status } from "../../stores/status.js";
-import { all, type Store, type Unsubscribe } from "../../stores/store.js";
-import { waitingImagesOf } from "../../stores/uploads.js";
+import type { Status } from "../../stores/status.js";
+import { all, type Unsubscribe } from "../../stores/store.js";
+import { page, workOf } from "../../stores/work.js";
 import type { Container } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
+import { Documents, type Covered } from "./documents.js";
+import { noticesOf, openingNotice } from "./left.js";
 import { Notices, WARNING } from "./notices.js";
-import { closedNotice, problemsOf, quotaNotice } from "./problems.js";
 import type { StatusProperties } from "./types.js";
 
 /* A client reconnects within this time after a new token or its first edit, which is not worth a message. */
 const OFFLINE_MILLIS = 1500;
 /* The text would otherwise change twice for each keystroke. */
 const SAVING_MILLIS = 500;
+const MAX_NAMES = 3;
 
 const CIRCLE = "M8 1.75a6.25 6.25 0 1 0 .01 0";
 const ARC = "M8 1.75A6.25 6.25 0 1 1 1.75 8";
 const ICONS = {
+    "idle": CIRCLE,
     "connecting": ARC,
     "saving": ARC,
     "saved": `${CIRCLE}M5.5 8.2l1.8 1.8 3.2-3.7`,
@@ -67,77 +71,99 @@ function limitOf(container: Container, texts: Messages): string {
     return editable.join() === "comments" ? texts.statusCommentsOnly : "";
 }
 
+/* Whether a document has work that can still be saved. */
+function waits({ work, status }: Covered): boolean {
+    return !work.closed && status.unsaved === true || work.stranded && work.hasStore && status.closed?.status === 401
+        || work.items("comment").length > 0 || displaysOf(work.link).hasUnsentComment;
+}
+
+const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.items("comment").every(({ stored }) => stored)
+    && !displaysOf(work.link).hasUnsentComment;
+
 /** The element `thalweg-status`. */
 export class StatusElement extends BaseElement implements StatusProperties {
-    static override readonly properties = ["container", "describe"];
+    static override readonly properties = ["container", "describe", "titleOf"];
 
     declare container: StatusProperties["container"];
     declare describe: StatusProperties["describe"];
+    declare titleOf: StatusProperties["titleOf"];
+    readonly #documents = new Documents(this.update);
     readonly #line = h("span", "state");
     readonly #text = h("span");
     readonly #limit = h("span", "tag");
+    readonly #names = h("span", "tag", { dir: "auto" });
     readonly #announcement = h("span", "visually-hidden", { role: "status" });
     readonly #notices = new Notices(this, this.update);
     readonly #offline = new Lasting(OFFLINE_MILLIS, this.update, false);
     readonly #idle = new Lasting(SAVING_MILLIS, this.update, true);
     readonly #unstored = new Lasting(OFFLINE_MILLIS, this.update, true);
     readonly #stored = new Lasting(SAVING_MILLIS, this.update, true);
-    #store: Store<Status> | undefined;
+    readonly #elsewhere = new Lasting(SAVING_MILLIS, this.update, false);
     #state: State | undefined;
-
-    /* A local-first document has no container. */
-    get #container(): Container | undefined {
-        return this.container && "initialObjects" in this.container ? this.container : undefined;
-    }
 
     protected subscribe(): Unsubscribe {
         // A page that htmx restores has copies of the earlier children.
         setChildren(this, [this.#line, this.#announcement]);
-        this.#store = this.container && statusStore(this.container);
-        // Only the first listener receives the earlier rejections.
-        return all(this.#container && problemsOf(this.#container).subscribe(this.update), this.#store?.subscribe(this.update), () => this.#notices.hide());
+        return all(this.#documents.subscribe(this.container && workOf(this.container)), () => this.#notices.hide());
     }
 
     protected override prepare(): void {
-        if (this.#container && this.#store) {
-            problemsOf(this.#container).update(this.#store.get());
-        }
+        this.#documents.update();
     }
 
     protected render(): void {
         const { texts } = this;
-        const container = this.#container;
-        const status = this.#store?.get();
-        const notices = status ? [
-            closedNotice(status, texts, container) || quotaNotice(status, texts),
-            ...container ? problemsOf(container).notices(status, texts, this.describe) : [],
-        ].filter((notice) => notice !== false) : [];
-        const unsent = container && displaysOf(container).hasUnsentComment ? { unsaved: true, stored: false } : {};
-        const [state, text] = status ? this.#stateOf({ ...status, ...unsent }, texts, notices.some(({ dismiss }) => dismiss))
-            : ["connecting", texts.statusConnecting] as const;
-        const limit = container ? limitOf(container, texts) : "";
+        const { main, others, opening } = this.#documents;
+        const notices = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...others].flatMap((each) =>
+            noticesOf(each, each === main, texts, this.describe).map((notice) =>
+                ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each) })))];
+        const [state, text] = this.#stateOf(texts, notices.some(({ dismiss }) => dismiss));
+        const limit = main?.work.container ? limitOf(main.work.container, texts) : "";
+        const names = [...new Set(others.filter((each) => waits(each) || each.work.unsaved).flatMap((each) => this.#nameOf(each) ?? []))];
+        const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
-        setChildren(this.#line, [state === this.#state ? this.#line.firstElementChild! : icon(ICONS[state]), this.#text, limit !== "" && this.#limit]);
+        setText(this.#names, texts.statusElsewhere([...names.slice(0, MAX_NAMES), ...names.length > MAX_NAMES ? ["…"] : []].join(", ")));
+        setChildren(this.#line, [state === this.#state ? this.#line.firstElementChild! : icon(ICONS[state]), this.#text, limit !== "" && this.#limit,
+            elsewhere && this.#names]);
         this.#state = state;
         setAttributes(this, { "data-thalweg-state": state });
         setText(this.#announcement, state === "offline" ? texts.statusOffline : "");
         this.#notices.show(notices, texts);
     }
 
-    #stateOf({ connectionState, dirty, unsaved, stored, readOnly, locked, deferred, full }: Status, texts: Messages, failed: boolean): [State, string] {
-        const [link] = linkAndContents(this.container!);
-        const uploading = this.#container?.uploading || waitingImagesOf(link).any;
-        const waits = deferred !== undefined || full?.waiting === true && full.quota === "storage";
+    #nameOf({ work: { id } }: Covered): string | undefined {
+        return id === undefined ? undefined : this.titleOf?.(id) || id;
+    }
+
+    /* The connection and the rights are those of the main document, but the work is that of all. */
+    #stateOf(texts: Messages, failed: boolean): [State, string] {
+        const { main, others, opening } = this.#documents;
+        const waiting = [...main ? [main] : [], ...others].filter(waits);
+        const failure = opening && "error" in opening.state ? opening.state : undefined;
+        const { connectionState, readOnly, locked, deferred, full }: Partial<Status> = main?.status
+            ?? { connectionState: failure ? "disconnected" : waiting.find(({ work }) => !work.closed)?.status.connectionState ?? "connected" };
+        const unsaved = waiting.length > 0;
+        const stored = waiting.every(isStored);
+        const sending = waiting.filter((each) => each === main || each.status.connectionState === "connected" && !each.status.readOnly && !each.status.full);
+        const dirty = sending.some(({ status }) => status.dirty);
+        const uploading = sending.some(({ work }) => work.uploading);
+        const deferring = deferred !== undefined || full?.waiting === true && full.quota === "storage";
         // Each attempt to send a deferred edit ends the connection.
-        const offline = this.#offline.check(!waits && (connectionState === "disconnected" || connectionState === "connecting"));
+        const offline = this.#offline.check(!deferring && (connectionState === "disconnected" || connectionState === "connecting"));
         const idle = this.#idle.check(!dirty);
         const unstored = this.#unstored.check(!stored);
         const kept = this.#stored.check(stored);
+        if (failure && !isTemporary(failure.error)) {
+            return ["closed", texts.statusNotOpened];
+        }
+        if (!main && !offline && (opening || !unsaved && !failed)) {
+            return opening || !page.hasHooks ? ["connecting", texts.statusConnecting] : ["idle", ""];
+        }
         if (connectionState === "closed") {
             return ["closed", texts.statusClosed];
         }
-        if ("merge" in link) {
+        if (main?.work.isDraft) {
             return unsaved ? ["unsaved", texts.statusUnsaved] : ["saved", texts.statusSaved];
         }
         if (offline) {
@@ -147,7 +173,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (readOnly) {
             return locked ? ["locked", texts.statusLocked] : ["read-only", texts.statusReadOnly];
         }
-        if (waits || unsaved && !dirty && !uploading) {
+        if (deferring || unsaved && !dirty && !uploading) {
             return ["unsaved", texts.statusUnsaved];
         }
         if (unsaved || !idle) {

@@ -11,20 +11,31 @@ export interface Notice {
     /** Identifies it while its content changes. */
     readonly key: string;
     readonly title: string;
+    /** The name of its document, unless that is the element's. */
+    readonly document?: string | undefined;
     readonly text: string;
     readonly words: readonly Words[];
     readonly dismiss?: () => unknown;
     /** Gives up edits that could still be saved, so it needs a confirmation. */
     readonly discard?: (() => unknown) | undefined;
     readonly reload?: boolean;
+    readonly retry?: () => unknown;
+}
+
+function download(file: Blob, name: string): void {
+    // Without a type, the browser never runs the file in the page's origin.
+    const href = URL.createObjectURL(new Blob([file], { type: "application/octet-stream" }));
+    h("a", "", { href, download: name }).click();
+    setTimeout(() => URL.revokeObjectURL(href), 10_000);
 }
 
 class Card {
     readonly element = h("div", "card notice");
     readonly #icon = icon(WARNING);
     readonly #title = h("div", "name");
+    readonly #document = h("div", "muted", { dir: "auto" });
     readonly #text = h("div", "", { dir: "auto" });
-    readonly #message = h("div", "", { role: "alert" }, this.#title, this.#text);
+    readonly #message = h("div", "", { role: "alert" });
     readonly #words = h("div", "work", { role: "group", tabindex: "0" });
     readonly #actions = h("div", "actions");
     readonly #question = h("span", "", { role: "alert" });
@@ -42,24 +53,26 @@ class Card {
     constructor(public notice: Notice, private readonly changed: () => void) {}
 
     render(texts: Messages): void {
-        const { title, text, words, dismiss, discard, reload } = this.notice;
+        const { title, document: name, text, words, dismiss, discard, reload, retry } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
-            setChildren(this.#words, words.map((each) =>
-                h("div", "", {}, !!each.label && h("div", "muted", { dir: "auto" }, each.label), h("div", "", { dir: "auto" }, each.text))));
+            setChildren(this.#words, words.map(({ label = "", text: entered, file }) => h("div", "", {}, label !== "" && h("div", "muted", { dir: "auto" }, label),
+                file ? button(texts.noticeDownload, () => download(file, label)) : h("div", "", { dir: "auto" }, entered))));
         }
         const asking = this.#state === "asking";
         setText(this.#title, title);
+        setText(this.#document, name === undefined ? "" : texts.noticeDocument(name));
         setText(this.#text, text);
+        setChildren(this.#message, [this.#title, name !== undefined && this.#document, this.#text]);
         setText(this.#question, asking ? texts.noticeDiscardQuestion : texts.reasonFailed);
         setText(this.#copy, this.#state === "copied" ? texts.noticeCopied : texts.noticeCopy);
         setText(this.#cancel, texts.cancel);
-        setText(this.#main, dismiss ? texts.noticeDismiss : discard ? texts.noticeDiscard : texts.noticeReload);
+        setText(this.#main, dismiss ? texts.noticeDismiss : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload);
         this.#main.classList.toggle("thalweg-danger", asking);
         setAttributes(this.#words, { "aria-label": texts.noticeWork });
         // Cancel takes the place of Discard, so that a double click discards nothing.
         setChildren(this.#actions, [(asking || this.#state === "failed") && this.#question, !asking && words.some((each) => each.text) && this.#copy,
-            (dismiss ?? discard ?? reload) && this.#main, asking && this.#cancel]);
+            (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
         const open = !this.#text.hidden;
         setAttributes(this.#fold, { "aria-label": texts.noticeDetails, "aria-expanded": String(open) });
         setChildren(this.element, [this.#icon, this.#message, !dismiss && this.#fold,
@@ -73,13 +86,13 @@ class Card {
     }
 
     async #act(): Promise<void> {
-        const { dismiss, discard } = this.notice;
+        const { dismiss, discard, retry } = this.notice;
         if (discard && this.#state !== "asking") {
             return this.#ask(true);
         }
         this.#state = "idle";
         try {
-            await (dismiss ?? discard ?? (() => location.reload()))();
+            await (dismiss ?? discard ?? retry ?? (() => location.reload()))();
         } catch (error) {
             console.warn("Thalweg:", error);
             this.#state = "failed";

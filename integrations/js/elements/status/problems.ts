@@ -5,6 +5,7 @@ import type { Problem } from "../../forms/options.js";
 import { displaysOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
+import { workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason, reasonKeyOf } from "../reasons.js";
@@ -18,28 +19,33 @@ const REPORTED_ATTEMPTS = 3;
 
 /* These outlast an element, and work also outlasts a container. */
 const inControls = new WeakMap<ReturnedWork, { readonly marks: readonly (Shown | undefined)[]; readonly rest: Work }>();
-const dismissedReplacements = new WeakSet<object>();
 const problems = new WeakMap<Container, Problems>();
 
 export function problemsOf(container: Container): Problems {
     return problems.get(container) ?? problems.set(container, new Problems(container)).get(container)!;
 }
 
+/** Returns why a document was closed or cannot be opened, if the user's login or access is the cause. */
+export function closingText({ status, reason }: NonNullable<Status["closed"]>, texts: Messages): string | undefined {
+    // Deleting a document also revokes its tokens, so the status does not tell which has happened.
+    return status === 403 || status === 404 ? texts.reasonNoAccess
+        : status !== 401 ? undefined : reasonKeyOf({ reason }) === "reasonOtherUser" ? texts.reasonOtherUser : texts.reasonSignedOut;
+}
+
 /** Returns the notice for a document that an error has closed. A local-first one has no container. */
-export function closedNotice({ closed, dirty, connectionState }: Status, texts: Messages, container?: Container): Notice | false {
+export function closedNotice({ closed, dirty, connectionState }: Status, texts: Messages, container?: Container): Notice & { readonly kept: boolean } | false {
     const status = closed?.status ?? 0;
     if (connectionState !== "closed" || status < 400 && !dirty) {
         return false;
     }
-    // Deleting a document also revokes its tokens, so the status does not tell which has happened.
-    const final = status === 403 || status === 404;
     const kept = dirty && status === 401 && container !== undefined && hasStore(container);
     return {
         key: "closed",
         title: texts.noticeClosed,
-        text: final ? texts.reasonNoAccess : (status === 401 ? texts.reasonSignedOut : texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
+        text: ((closed && closingText(closed, texts)) ?? texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
         words: container && !kept ? wordsOf([{ document: container, edits: container.unsentEdits }]) : [],
-        reload: !final,
+        reload: status !== 403 && status !== 404,
+        kept,
     };
 }
 
@@ -130,13 +136,7 @@ class Problems {
         return [
             this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
             this.#waiting(status, texts),
-            replaced !== undefined && replaced.unsentEdits.length > 0 && !dismissedReplacements.has(replaced) && {
-                key: "replaced",
-                title: texts.noticeCheck,
-                text: texts.reasonOutdated,
-                words: wordsOf([{ document: replaced.previous, edits: replaced.unsentEdits }]),
-                dismiss: () => dismissedReplacements.add(replaced),
-            },
+            this.#unsendable(replaced, texts),
             full?.waiting === false && !this.#uploadDismissed && {
                 key: "upload",
                 title: texts.noticeNotUploaded,
@@ -153,6 +153,20 @@ class Problems {
                 dismiss: () => returnedValues.forEach((value) => value.dismiss()),
             },
         ];
+    }
+
+    /* A store has the edits that a replacement has left out, too, and also those of closed tabs. */
+    #unsendable(replaced: Status["replaced"], texts: Messages): Notice | false {
+        const work = workOf(this.container);
+        const stored = work.closed ? undefined : work.unsendable;
+        const shown = stored ?? (replaced && work.items("replaced").length > 0 ? { document: replaced.previous, edits: replaced.unsentEdits } : undefined);
+        return shown !== undefined && {
+            key: "replaced",
+            title: texts.noticeCheck,
+            text: replaced ? texts.reasonOutdated : texts.reasonUnsendable,
+            words: wordsOf([shown]),
+            dismiss: () => (stored?.dismiss(), work.dismiss("replaced")),
+        };
     }
 
     #waiting({ deferred, full, locked }: Status, texts: Messages): Notice | false {

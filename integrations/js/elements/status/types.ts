@@ -5,10 +5,12 @@ import type { CommonProperties } from "../types.js";
 
 /** The properties of `thalweg-status`. */
 export interface StatusProperties {
-    /** A service document, or the result of `openText`, `openTables` or `openList`. */
+    /** A service document, or the result of `openText`, `openTables` or `openList`. By default, the last that a hook has shown. */
     container?: Container | LocalFirst | undefined;
     /** Returns the text for the reason of a rejection, for example a translation. Forms have the same option. */
     describe?: ((problem: Problem) => string | undefined) | undefined;
+    /** Returns the name by which the user knows another document that has unsaved work. By default, its id is shown. */
+    titleOf?: ((id: string) => string | undefined) | undefined;
 }
 
 /** The properties of `thalweg-people`. */

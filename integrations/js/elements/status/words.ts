@@ -14,6 +14,8 @@ export interface Work {
 export interface Words {
     readonly label?: string | undefined;
     readonly text: string;
+    /** Something to download instead. */
+    readonly file?: Blob;
 }
 
 const found = new WeakMap<Work, readonly Words[]>();

@@ -262,13 +262,31 @@ class ImagesIT {
         await("No|One|Two", bob);
         press(bob, "A", "Enter");
         await("A|" + all, ada);
+    }
 
-        ada.evaluate("() => holdUploads()");
-        press(ada, "ControlOrMeta+v");
-        ada.locator("progress").waitFor();
-        ada.evaluate("() => (editor.view.destroy(), release())");
-        ada.waitForFunction("errors.length > 0");
-        assertThat(errors(ada)).containsExactly("image.png was not added: the editor was closed");
+    @Test
+    void anImageReachesItsPlaceAfterItsEditorIsDestroyed() throws IOException {
+        Page ada = visit();
+        Page bob = visit();
+        open(ada, "left", "Ada", Map.of());
+        open(bob, "left", "Bob", Map.of());
+        press(ada, "O", "n", "e", "Enter", "T", "w", "o");
+        await("One|Two", bob);
+        ada.evaluate("""
+                async () => {
+                    holdUploads();
+                    editor.commands.insertImages([await picture(31), await picture(32)], 5);
+                    editor.destroy();
+                }""");
+        bob.evaluate("editor.commands.insertContentAt(0, '<p>Zero</p>')");
+        ada.waitForFunction("container.initialObjects.body.getText().includes('Zero')");
+        assertThat(ada.evaluate("saved")).isEqualTo(false);
+
+        ada.evaluate("release()");
+
+        await("Zero|One|[31]|[32]|Two", bob);
+        ada.waitForFunction("saved");
+        assertThat(errors(ada)).isEmpty();
     }
 
     @Test

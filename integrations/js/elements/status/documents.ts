@@ -1,0 +1,80 @@
+// Decides which documents a thalweg-status covers, and follows them.
+
+import { belongsTo } from "../../stores/authors.js";
+import { wantedDocuments, type Wanted } from "../../stores/cache.js";
+import { statusStore, type Status } from "../../stores/status.js";
+import { all, type Store, type Unsubscribe } from "../../stores/store.js";
+import { page, pageChanged, trackedWork, watchPage, type DocumentWork } from "../../stores/work.js";
+import { problemsOf } from "./problems.js";
+
+/** A document with its present status. */
+export interface Covered {
+    readonly work: DocumentWork;
+    readonly status: Status;
+    /** Tells its notices from those of other documents. */
+    readonly key: number;
+}
+
+const active = new Set<Documents>();
+let keys = 0;
+
+/** The documents of one element. Each document is covered by its own element, or else by the first one of its author. */
+export class Documents {
+    /** The element's container, or without one the document that the hooks have shown last. */
+    main: Covered | undefined;
+    others: readonly Covered[] = [];
+    /** Without a container: the opening for which the page waits. */
+    opening: Wanted | undefined;
+    readonly #followed = new Map<DocumentWork, { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }>();
+    #own: DocumentWork | undefined;
+
+    constructor(private readonly changed: () => void) {}
+
+    /** @param own that of the element's container */
+    subscribe(own: DocumentWork | undefined): Unsubscribe {
+        this.#own = own;
+        page.hasStatus = true;
+        active.add(this);
+        pageChanged();
+        return all(watchPage(this.changed), own?.show(), () => {
+            active.delete(this);
+            this.#follow([]);
+            pageChanged();
+        });
+    }
+
+    /** Finds the documents, and reads their statuses. */
+    update(): void {
+        const elements = [...active];
+        // A draft is unsaved on purpose.
+        const covered = trackedWork().filter((work) => !work.isDraft && !elements.some((each) => each.#own === work)
+            && elements.find((each) => belongsTo(work, each.#own)) === this);
+        const wanted = this.#own ? [] : wantedDocuments();
+        this.opening = wanted.findLast(({ state }) => "error" in state) ?? wanted.findLast(({ work }) => !work);
+        const main = this.#own ?? (this.opening ? undefined : wanted.findLast(({ work }) => covered.includes(work!))?.work);
+        const others = covered.filter((work) => work !== main);
+        this.#follow(main ? [main, ...others] : others);
+        this.main = main && this.#read(main);
+        this.others = others.map((work) => this.#read(work));
+    }
+
+    #read(work: DocumentWork): Covered {
+        const { store, key } = this.#followed.get(work)!;
+        if (work.container) {
+            problemsOf(work.container).update(store.get());
+        }
+        return { work, status: store.get(), key };
+    }
+
+    #follow(works: readonly DocumentWork[]): void {
+        this.#followed.forEach(({ stop }, work) => works.includes(work) || (stop(), this.#followed.delete(work)));
+        for (const work of works.filter((each) => !this.#followed.has(each))) {
+            const store = statusStore(work.document);
+            // Only the first listener receives the earlier rejections.
+            const stop = all(work.container && problemsOf(work.container).subscribe(this.changed), store.subscribe(this.changed));
+            this.#followed.set(work, { store, key: keys++, stop });
+            work.watchReturned();
+            work.watchUnsendable();
+        }
+    }
+}
