@@ -35,12 +35,10 @@ import java.util.function.UnaryOperator;
 final class BucketService implements AutoCloseable {
     static final DocumentType<SharedMap> MAP = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
     static final int SIZE = 200_000;
-    static final String CLAIM_PERIOD = "thalweg.internal.claimPeriodMillis";
     private static final String KEY = "attachments-in-a-bucket-0123456789";
 
     static {
-        // After a restore or a failover, deletions wait for three of these periods.
-        System.setProperty(CLAIM_PERIOD, "1000");
+        claimPeriod(1);
     }
 
     final PostgresSettings database;
@@ -58,6 +56,11 @@ final class BucketService implements AutoCloseable {
                 .postgres(database.url(), database.user(), null)).start();
         ada = ThalwegClient.at(service.address(), new InsecureTokenProvider(KEY, "Ada"));
         backend = service.client("backend");
+    }
+
+    /** Sets the period of services and commands that start later. After a restore, deletions wait for three. */
+    static void claimPeriod(int seconds) {
+        System.setProperty("thalweg.internal.claimPeriodMillis", "" + seconds * 1000);
     }
 
     static byte[] photo(int number) {

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whether a new node encrypts its connections, depending on the nodes that it finds in the database. */
+/** Which cluster a node joins, and with which key, depending on the nodes that it finds in the database. */
 @Tag("processes")
 class MembershipTest implements Membership.Node {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -26,6 +26,7 @@ class MembershipTest implements Membership.Node {
     private final CompletableFuture<Optional<Encryption>> started = new CompletableFuture<>();
     private final CompletableFuture<String> restarted = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> reloaded = new CompletableFuture<>();
     private PostgresDatabase database;
     private NodeTable other;
     private Membership membership;
@@ -61,8 +62,13 @@ class MembershipTest implements Membership.Node {
     }
 
     @Override
+    public void reload() {
+        reloaded.complete(true);
+    }
+
+    @Override
     public Set<String> members() {
-        return Set.of();
+        return Set.of("10.0.0.2:7072", "10.0.0.3:7072");
     }
 
     @Test
@@ -104,6 +110,36 @@ class MembershipTest implements Membership.Node {
         Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).orElseThrow();
         assertThat(other.othersOrAdd(false, null)).extracting(NodeTable.Row::credentials)
                 .containsExactly(encryption.credentials());
+    }
+
+    @Test
+    @Tag("deep")
+    void aCopyCreatesItsClusterDespiteReplicatedRowsAndRowsFromTheFuture() throws Exception {
+        Credentials production = Credentials.generate();
+        other.renew(production);
+        new NodeTable(database.pool(), "10.0.0.3:7072").renew(production);
+        TestDatabase.query(database.pool(), "UPDATE cluster_node SET seen = now() + interval '1 hour', instance = NULL");
+        membership.start();
+        await().atMost(LIMIT).until(() -> {
+            TestDatabase.query(database.pool(),
+                    "UPDATE cluster_node SET seen = now(), instance = 'production' WHERE address = '10.0.0.1:7072'");
+            return other.all().stream().map(NodeTable.Row::address).toList().equals(List.of("10.0.0.2:7072"));
+        });
+        assertThat(other.all().getFirst().credentials()).isNotNull().isNotEqualTo(production);
+    }
+
+    @Test
+    void theLargerClusterLoadsItsDocumentsAgainWhenTheOtherOneHasLeft() throws Exception {
+        Credentials foreign = Credentials.generate();
+        membership.joined();
+        membership.start();
+        await().atMost(LIMIT).until(() -> {
+            other.renew(foreign);
+            return membership.status().disagreeing().contains("10.0.0.1:7072");
+        });
+        assertThat(reloaded).isNotDone();
+        other.remove();
+        assertThat(reloaded.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).isTrue();
     }
 
     @Test

@@ -19,6 +19,11 @@ final class DocumentEntity extends AbstractActor {
         STOP
     }
 
+    /** Tells all entities of a node to close their documents, whose clients then reconnect. It is an event of Pekko. */
+    enum Reload {
+        RELOAD
+    }
+
     private enum Closed {
         CLOSED
     }
@@ -48,6 +53,7 @@ final class DocumentEntity extends AbstractActor {
     public void preStart() {
         counts.owned().incrementAndGet();
         getContext().setReceiveTimeout(CHECK);
+        getContext().getSystem().getEventStream().subscribe(getSelf(), Reload.class);
     }
 
     @Override
@@ -69,6 +75,10 @@ final class DocumentEntity extends AbstractActor {
         }).match(ReceiveTimeout.class, idle -> {
             if (document == null || !owned.isOpen(document)) {
                 getContext().getParent().tell(new ShardRegion.Passivate(Stop.STOP), getSelf());
+            }
+        }).match(Reload.class, reload -> {
+            if (document != null && !stopping) {
+                owned.lost(document);
             }
         }).match(Stop.class, stop -> {
             stopping = true;

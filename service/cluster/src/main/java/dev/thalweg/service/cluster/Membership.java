@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
  * Listed nodes are only asked to accept this one. Whether it creates a cluster depends on the database in any case, because
  * nodes that cannot reach each other would otherwise create several.
  *
+ * A copy of the database has the addresses and the key of the original's cluster. So a node asks to join only when it has
+ * seen that a member renews its row in the very database that this node uses. Members are not checked again, so that they
+ * stay together while the database fails.
+ *
  * Pekko's connections are all encrypted or all plain, and cannot change later. So Pekko starts when the table has shown
  * which ones the cluster has.
  */
@@ -50,6 +54,9 @@ final class Membership implements AutoCloseable {
         /** Called if another running node has the address of this one. */
         void addressTaken(String reason);
 
+        /** Called if another cluster may have changed the documents that this node has loaded. */
+        void reload();
+
         /** Returns the names of the members. */
         Set<String> members();
     }
@@ -60,6 +67,8 @@ final class Membership implements AutoCloseable {
     private static final int PATIENCE = 5;
     /* The number of steps in which every running node renews its row. */
     private static final int RENEWAL = 3;
+    /* The number of steps after which a row that was not renewed in this database belongs to no running node. */
+    private static final int ABANDONED = 8;
 
     /* The least time for which a member can be without the database, while this node is not, before it is removed. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
@@ -84,6 +93,11 @@ final class Membership implements AutoCloseable {
     private @Nullable CompletableFuture<Cluster> started;
     private @Nullable Encryption encryption;
     private List<NodeTable.Row> rows = List.of();
+    /* Those of the rows that this node has seen being renewed. */
+    private List<NodeTable.Row> running = List.of();
+    private boolean registered;
+    /* Whether another cluster may have stored edits since this node has loaded its documents. */
+    private boolean outdated;
     private List<String> asked = List.of();
     private int attempts;
     private int searches;
@@ -114,7 +128,7 @@ final class Membership implements AutoCloseable {
     /** Called when this node has become a member. */
     void joined() {
         member = true;
-        thread.execute(() -> run(() -> nodes.renew(credentials())));
+        thread.execute(() -> run(this::renewRow));
     }
 
     /** Returns whether this node has joined and reaches the database, and what that says about the others. */
@@ -139,6 +153,7 @@ final class Membership implements AutoCloseable {
         } catch (SQLException | RuntimeException e) {
             failures = Math.min(2, failures + 1);
             comparison.interrupted();
+            searches = 0;
             // Long outages are reported by the store.
             LOG.log(System.Logger.Level.DEBUG, "The nodes of the cluster cannot be read", e);
         }
@@ -166,10 +181,23 @@ final class Membership implements AutoCloseable {
             return;
         }
         // First, because a node that can only read the database must not remove others.
-        nodes.renew(credentials());
+        renewRow();
+        // The database rejects the writes of a former owner, but one whose clients only read would never find out.
+        if (comparison.isContested()) {
+            outdated = true;
+        } else if (outdated) {
+            outdated = false;
+            node.reload();
+        }
         if (started != null && started.state() == Future.State.SUCCESS) {
             remove(started.resultNow(), result.silent());
         }
+    }
+
+    /* A node that creates another cluster deletes this row first. That cluster may have ended already. */
+    private void renewRow() throws SQLException {
+        outdated |= !nodes.renew(credentials()) && registered;
+        registered = true;
     }
 
     /* Such a member would keep documents that it cannot store. Unreachable ones are left to the split brain resolver. */
@@ -211,14 +239,21 @@ final class Membership implements AutoCloseable {
             return;
         }
         Credentials own = started != null && encryption == null ? null : fresh;
-        List<NodeTable.Row> before = rows;
-        rows = nodes.othersOrAdd(searches >= RENEWAL, own);
-        searches++;
-        Credentials credentials = rows.isEmpty() ? own
-                : rows.stream().max(Comparator.comparing(NodeTable.Row::seen)).orElseThrow().credentials();
+        if (searches >= ABANDONED) {
+            nodes.removeCopied();
+        }
+        List<NodeTable.Row> found = nodes.othersOrAdd(searches >= RENEWAL, own);
+        running = found.stream().filter(this::isRunning).toList();
+        rows = found;
+        if (++searches == RENEWAL && running.isEmpty() && !rows.isEmpty()) {
+            LOG.log(System.Logger.Level.INFO, "{0} does not join {1}, because none of them renews its row in this"
+                    + " database. They were killed, or the database is a copy", self, String.join(", ", names(rows)));
+        }
+        Credentials credentials = rows.isEmpty() ? own : (running.isEmpty() ? rows : running).stream()
+                .max(Comparator.comparing(NodeTable.Row::seen)).orElseThrow().credentials();
         if (started == null) {
             // The rows of killed nodes must not keep the next cluster unencrypted.
-            if (credentials != null || !before.isEmpty() && !before.containsAll(rows)) {
+            if (credentials != null || !running.isEmpty()) {
                 encryption = credentials == null ? null : new Encryption(credentials);
                 started = node.start(encryption);
                 var unused = started.thenAcceptAsync(cluster -> run(() -> ask(cluster)), thread);
@@ -238,8 +273,20 @@ final class Membership implements AutoCloseable {
         }
     }
 
+    private boolean isRunning(NodeTable.Row row) {
+        return !row.copied() && (running.contains(row) || rows.stream()
+                .anyMatch(before -> before.address().equals(row.address()) && !before.seen().equals(row.seen())));
+    }
+
+    private static List<String> names(List<NodeTable.Row> some) {
+        return some.stream().map(NodeTable.Row::address).toList();
+    }
+
     private void ask(Cluster cluster) {
-        List<String> members = rows.stream().map(NodeTable.Row::address).toList();
+        if (running.isEmpty() && !rows.isEmpty()) {
+            return;
+        }
+        List<String> members = names(running);
         List<String> others = members.isEmpty() || listed.isEmpty() ? members : listed.others(self);
         if (others.equals(asked) && attempts++ % PATIENCE != 0) {
             return;

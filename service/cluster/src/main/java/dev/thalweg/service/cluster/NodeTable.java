@@ -28,8 +28,10 @@ final class NodeTable {
      *
      * @param seen when it last renewed its row
      * @param credentials null if its connections are not encrypted
+     * @param copied whether it was last renewed in another database, or before a restart, failover or restore of this one.
+     *               Always false for a node of an earlier release
      */
-    record Row(String address, Instant seen, @Nullable Credentials credentials) {}
+    record Row(String address, Instant seen, @Nullable Credentials credentials, boolean copied) {}
 
     /** A node from the time when it joins until it is removed. It gets another number when it joins again. */
     record Incarnation(String address, long number) {
@@ -74,15 +76,24 @@ final class NodeTable {
         }
     }
 
+    /** Removes the rows of a copy that never look old: its clock is behind, or replication renews them. */
+    void removeCopied() throws SQLException {
+        try (Connection connection = database.getConnection();
+                PreparedStatement delete = connection.prepareStatement("DELETE FROM cluster_node WHERE"
+                        + " instance <> database_instance() OR seen > clock_timestamp() + interval '5 seconds'")) {
+            delete.executeUpdate();
+        }
+    }
+
     private static List<Row> rows(Connection connection) throws SQLException {
         List<Row> all = new ArrayList<>();
-        try (PreparedStatement select = connection
-                .prepareStatement("SELECT address, seen, credentials FROM cluster_node ORDER BY address")) {
+        try (PreparedStatement select = connection.prepareStatement("SELECT address, seen, credentials,"
+                + " instance <> database_instance() FROM cluster_node ORDER BY address")) {
             try (ResultSet rows = select.executeQuery()) {
                 while (rows.next()) {
                     String credentials = rows.getString(3);
                     all.add(new Row(rows.getString(1), rows.getTimestamp(2).toInstant(),
-                            credentials == null ? null : new Credentials(credentials)));
+                            credentials == null ? null : new Credentials(credentials), rows.getBoolean(4)));
                 }
             }
         }
@@ -96,26 +107,29 @@ final class NodeTable {
         }
     }
 
-    /** Keeps this node in the table. */
-    void renew(@Nullable Credentials credentials) throws SQLException {
+    /** Keeps this node in the table. Returns false if its row had to be added or replaced. */
+    boolean renew(@Nullable Credentials credentials) throws SQLException {
         // Without the key, because the server can log the parameters of slow statements.
         try (Connection connection = database.getConnection();
                 PreparedStatement update = connection.prepareStatement("UPDATE cluster_node SET seen ="
-                        + " clock_timestamp() WHERE address = ? AND sha256(convert_to(credentials, 'UTF8'))"
-                        + " IS NOT DISTINCT FROM ?")) {
+                        + " clock_timestamp(), instance = database_instance() WHERE address = ?"
+                        + " AND sha256(convert_to(credentials, 'UTF8')) IS NOT DISTINCT FROM ?")) {
             update.setString(1, self);
             update.setBytes(2, credentials == null ? null : credentials.digest());
-            if (update.executeUpdate() == 0) {
+            boolean found = update.executeUpdate() > 0;
+            if (!found) {
                 add(connection, credentials);
             }
+            return found;
         }
     }
 
     private void add(Connection connection, @Nullable Credentials credentials) throws SQLException {
         try (PreparedStatement insert = connection.prepareStatement("INSERT INTO cluster_node (address, seen,"
-                + " credentials, compression, attachments) VALUES (?, clock_timestamp(), ?, true, true)"
+                + " credentials, compression, attachments, instance)"
+                + " VALUES (?, clock_timestamp(), ?, true, true, database_instance())"
                 + " ON CONFLICT (address) DO UPDATE SET seen = excluded.seen, credentials = excluded.credentials,"
-                + " compression = true, attachments = true")) {
+                + " compression = true, attachments = true, instance = excluded.instance")) {
             insert.setString(1, self);
             insert.setString(2, credentials == null ? null : credentials.encoded());
             insert.executeUpdate();

@@ -14,6 +14,6 @@ interface OwnedDocuments {
     /** Closes a document so that another node can continue it. */
     CompletableFuture<Void> handOver(DocumentKey document);
 
-    /** Closes a document that this node no longer owns, and that was not handed over. */
+    /** Closes a document that another node may have continued without a handover. */
     void lost(DocumentKey document);
 }

@@ -160,6 +160,13 @@ public final class ServiceCluster implements AutoCloseable {
         }
 
         @Override
+        public void reload() {
+            LOG.log(System.Logger.Level.INFO, "{0} loads its documents again, because another cluster may have changed"
+                    + " them, or the database was restored", self);
+            var unused = started.thenAccept(system -> system.getEventStream().publish(DocumentEntity.Reload.RELOAD));
+        }
+
+        @Override
         public Set<String> members() {
             return members;
         }

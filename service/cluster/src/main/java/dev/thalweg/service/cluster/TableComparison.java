@@ -39,6 +39,7 @@ final class TableComparison {
     /* For each node that renews its row, the readings in which it was no member. */
     private Map<String, Integer> outside = Map.of();
     private int split;
+    private boolean contested;
 
     /** @param silentReadings after how many readings without a renewal a member counts as silent */
     TableComparison(String self, int silentReadings) {
@@ -49,6 +50,11 @@ final class TableComparison {
     /** Starts again after this node could not use the database, since the others may not have been able to either. */
     void interrupted() {
         absent = Map.of();
+    }
+
+    /** Returns whether the last reading had a node of another cluster that may be running. */
+    boolean isContested() {
+        return contested;
     }
 
     /** @param credentials those of this node's cluster */
@@ -78,6 +84,8 @@ final class TableComparison {
                 missing.put(member, absent.getOrDefault(member, 0) + 1);
             }
         }
+        contested = rows.stream().anyMatch(
+                row -> strangers.containsKey(row.address()) && !Objects.equals(row.credentials(), credentials));
         previous = current;
         unchanged = ages;
         outside = strangers;

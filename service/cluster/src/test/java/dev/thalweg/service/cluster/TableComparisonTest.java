@@ -18,7 +18,7 @@ class TableComparisonTest {
     private final TableComparison comparison = new TableComparison("a:1", 5);
 
     private static Row row(String address, int second, Credentials credentials) {
-        return new Row(address, Instant.ofEpochSecond(second), credentials);
+        return new Row(address, Instant.ofEpochSecond(second), credentials, false);
     }
 
     private List<Result> read(int readings, Set<String> members, Credentials own, IntFunction<List<Row>> table) {
@@ -64,6 +64,16 @@ class TableComparisonTest {
         List<Result> results = read(20, Set.of("a:1"), HIGH, i -> List.of(row("a:1", i, HIGH), row("b:1", i, LOW)));
         assertThat(firstLeaving(results)).isEqualTo(9);
         assertThat(results.get(5).disagreeing()).containsExactly("b:1");
+    }
+
+    @Test
+    void anotherClusterCountsUntilItsRowsAreRemovedOrNoLongerRenewed() {
+        read(2, Set.of("a:1"), HIGH, i -> List.of(row("a:1", i, HIGH), row("joining:1", i, HIGH)));
+        assertThat(comparison.isContested()).isFalse();
+        read(3, Set.of("a:1"), HIGH, i -> List.of(row("a:1", i, HIGH), row("b:1", 0, LOW)));
+        assertThat(comparison.isContested()).isTrue();
+        read(1, Set.of("a:1"), HIGH, i -> List.of(row("a:1", i, HIGH), row("b:1", 0, LOW)));
+        assertThat(comparison.isContested()).isFalse();
     }
 
     @Test
