@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -38,6 +39,11 @@ class PrefixOwnerTest {
                     .until(() -> app.sql("SELECT claim_state FROM thalweg.attachment_bucket").equals("owner"));
         }
         copy = TestDatabase.create("TEMPLATE " + original.url().replaceFirst(".*/", ""));
+    }
+
+    @AfterEach
+    void restorePeriod() {
+        BucketService.claimPeriod(1);
     }
 
     private static BucketService start(PostgresSettings database, MemoryBucket store) throws Exception {
@@ -95,6 +101,19 @@ class PrefixOwnerTest {
     }
 
     @Test
+    void aServiceThatOutlastsARestartOfItsDatabaseDoesNotWait() throws Exception {
+        BucketService.claimPeriod(3600);
+        try (BucketService production = start(original, bucket)) {
+            erase(production, 1);
+            String claim = bucket.objects.lastKey();
+            production.sql("UPDATE thalweg.attachment_bucket SET claim_instance = 'before the restart'");
+            erase(production, 2);
+            assertThat(bucket.attachments()).isEmpty();
+            assertThat(bucket.objects).hasSize(2).doesNotContainKey(claim);
+        }
+    }
+
+    @Test
     @Tag("slow")
     void theOwnerOnlyReadsUnlessItsClaimIsLost() throws Exception {
         List<String> steps = new CopyOnWriteArrayList<>();
@@ -123,8 +142,6 @@ class PrefixOwnerTest {
             bucket.fault = (step, key) -> checks.addAndGet(step.equals("open") && key.startsWith("owner-") ? 1 : 0);
             await().atMost(LIMIT).pollInterval(Duration.ofMillis(20)).until(() -> checks.get() >= 2);
             assertThat(staging.sql(state)).isEqualTo("waiting");
-        } finally {
-            BucketService.claimPeriod(1);
         }
     }
 }

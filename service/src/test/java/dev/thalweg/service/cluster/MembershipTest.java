@@ -118,7 +118,8 @@ class MembershipTest implements Membership.Node {
         Credentials production = Credentials.generate();
         other.renew(production);
         new NodeTable(database.pool(), "10.0.0.3:7072").renew(production);
-        TestDatabase.query(database.pool(), "UPDATE cluster_node SET seen = now() + interval '1 hour', instance = NULL");
+        TestDatabase.query(database.pool(),
+                "UPDATE cluster_node SET seen = now() + interval '1 hour', instance = NULL");
         membership.start();
         await().atMost(LIMIT).until(() -> {
             TestDatabase.query(database.pool(),

@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * claims but its own once a period. A claim that lasts for three periods makes its database the owner, and one that
  * disappears blocks it. While nothing changes, the bucket is only read, so it collects no versions.
  *
+ * A service that keeps running through a restart or failover is the owner that others would wait for. So it need not wait
+ * while its previous claim exists.
+ *
  * The services and commands of one database share the claim. It is recorded before it is written, and the database is read
  * after the bucket has been listed, so none of them takes the claim of another for a foreign one.
  */
@@ -54,6 +57,8 @@ final class PrefixOwner {
     /* The owner may have had the same outage, and needs its time after that. */
     private volatile long failedNanos = System.nanoTime() - patience.toNanos();
     private volatile State reported = State.OWNER;
+    /* The last claim with which this process has been the owner. */
+    private volatile String owned = "";
 
     PrefixOwner(DataSource pool, AttachmentKeys keys, Bucket bucket) {
         this.pool = pool;
@@ -121,7 +126,7 @@ final class PrefixOwner {
                 claim = read();
             }
             others.remove(claim.key());
-            State state = next(claim, !others.isEmpty());
+            State state = next(claim, others);
             if (state != claim.state() && !update("claim_state = ?, claim_since = clock_timestamp()"
                     + " WHERE claim = ? AND claim_state = ? AND claim_instance = database_instance()", text(state),
                     claim.key(), text(claim.state()))) {
@@ -129,6 +134,9 @@ final class PrefixOwner {
                 return step();
             }
             report(state);
+            if (state == State.OWNER) {
+                owned = claim.key();
+            }
             for (String other : state == State.OWNER ? others : List.<String>of()) {
                 var unused = bucket.call(ACTION, store -> {
                     store.delete(other);
@@ -142,20 +150,22 @@ final class PrefixOwner {
         }
     }
 
-    private State next(Claim claim, boolean contested) throws StoreException {
+    private State next(Claim claim, List<String> others) throws StoreException {
         if (claim.state() == State.BLOCKED) {
             return State.BLOCKED;
         }
         if (!claim.current()) {
             return State.NEW;
         }
+        // An owner always has a claim, so a prefix without any has no owner.
+        boolean contested = !others.isEmpty() && !others.contains(owned);
         if (claim.state() != State.NEW && exists(claim.key())) {
-            return claim.due() && System.nanoTime() - failedNanos >= patience.toNanos() ? State.OWNER : claim.state();
+            boolean waited = claim.due() && System.nanoTime() - failedNanos >= patience.toNanos();
+            return waited || others.contains(owned) ? State.OWNER : claim.state();
         }
         if (claim.state() != State.NEW && contested) {
             return State.BLOCKED;
         }
-        // An owner always has a claim, so a prefix without any has no owner.
         return bucket.call(ACTION, store -> {
             store.put(claim.key(), new byte[0]);
             return contested ? State.WAITING : State.OWNER;
