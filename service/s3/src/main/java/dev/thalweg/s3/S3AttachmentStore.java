@@ -9,8 +9,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +45,7 @@ public final class S3AttachmentStore implements AttachmentStore {
     private final String bucket;
     private final String prefix;
     /* The service reserves no memory for the bytes of a copy, so only one at a time passes through this process. */
-    private final Lock transfer = new ReentrantLock(true);
+    private final Semaphore transfers = new Semaphore(1, true);
 
     /**
      * Creates a store. This sends no request.
@@ -139,7 +138,7 @@ public final class S3AttachmentStore implements AttachmentStore {
 
     private boolean transfer(String source, String target) throws IOException {
         try {
-            transfer.lockInterruptibly();
+            transfers.acquire();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("a copy was interrupted", e);
@@ -150,7 +149,7 @@ public final class S3AttachmentStore implements AttachmentStore {
             }
             return input != null;
         } finally {
-            transfer.unlock();
+            transfers.release();
         }
     }
 

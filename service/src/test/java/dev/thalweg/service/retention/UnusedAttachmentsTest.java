@@ -15,9 +15,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.embedded.Tenant;
 import dev.thalweg.embedded.TenantQuota;
 import dev.thalweg.embedded.internal.Place;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.FullQuota;
 import dev.thalweg.jvm.NamedVersion;
@@ -25,6 +27,7 @@ import dev.thalweg.jvm.RemovedAttachments;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreWrite;
@@ -185,6 +188,47 @@ class UnusedAttachmentsTest {
 
             assertThat(get(rejected).reason()).contains("removed for good");
             assertHas(plan.backend.open("plan", MAP), "new");
+        }
+    }
+
+    @Test
+    void allOtherContentAndOfflineEditsSurviveAlsoInALockedDocument() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            SharedDocument<Dossier> ada = Dossier.open(plan.ada);
+            JsonValue inText = get(ada.uploadBlob(GitBlob.of("in a text").body())).toJson();
+            JsonValue inCard = get(ada.uploadBlob(GitBlob.of("in a card").body())).toJson();
+            var unusedPoint = Dossier.edit(ada, dossier -> {
+                dossier.text().annotateRange(0, 4, JsonObject.of("picture", inText));
+                SharedMap card = dossier.objects().create(SharedMap.TYPE);
+                card.set("picture", inCard);
+                dossier.values().set("kept", dossier.objects().handle(card).toJson());
+            });
+            SharedDocument<Dossier> offline = Dossier.open(plan.backend);
+            var unused = Dossier.addAndDeleteSecrets(ada, () -> {
+                until(() -> offline.read(dossier -> dossier.values().has("card")));
+                offline.disconnect();
+            });
+            offline.edit(dossier -> {
+                dossier.text().insertText(dossier.text().getText().length(), "4711");
+                dossier.list().root().add(TreeContent.of("offline"));
+            });
+            get(plan.backend.lock("plan"));
+
+            assertThat(remove(plan, Duration.ZERO).count()).isEqualTo(1);
+
+            assertThat(plan.hasAttachment("secret-attachment ".repeat(50))).isFalse();
+            assertFails(get(plan.ada.open("plan", Dossier.TYPE)).uploadBlob(new byte[1]), 403, "");
+            get(plan.backend.unlock("plan"));
+            offline.connect();
+            get(offline.synced());
+            int merged = offline.sequenceNumber();
+            get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
+            assertThat(Version.latest(plan.store, PLAN).sequenceNumber()).isGreaterThanOrEqualTo(merged);
+            SharedDocument<Dossier> later = Dossier.open(plan.ada);
+            assertThat(later.<String>read(dossier -> dossier.text().getText())).isEqualTo("Gate code: 4711");
+            assertThat(later.<Integer>read(dossier -> dossier.list().root().size())).isEqualTo(2);
+            assertThat(get(later.readBlob(Handle.read(inText)))).isNotEmpty();
+            assertThat(get(later.readBlob(Handle.read(inCard)))).isNotEmpty();
         }
     }
 

@@ -219,7 +219,14 @@ public final class StorageMeter {
     /** Measures the store now. */
     public ManagedStore.Usage measure() throws StoreException {
         measuring.lock();
-        long start = nanos.getAsLong();
+        try {
+            return measureFrom(nanos.getAsLong());
+        } finally {
+            measuring.unlock();
+        }
+    }
+
+    private ManagedStore.Usage measureFrom(long start) throws StoreException {
         try {
             synchronized (this) {
                 bytes.beginMeasurement();
@@ -233,7 +240,6 @@ public final class StorageMeter {
             return usage;
         } finally {
             attempted(start);
-            measuring.unlock();
         }
     }
 
