@@ -54,7 +54,8 @@ public final class Cleanup {
         if (unusedFor.isNegative()) {
             throw new IllegalArgumentException("unusedFor must not be negative, was " + unusedFor);
         }
-        return JsonObject.of("unusedSeconds", JsonValue.of((double) unusedFor.toSeconds() + unusedFor.toNanosPart() / 1e9));
+        return JsonObject.of("unusedSeconds",
+                JsonValue.of((double) unusedFor.toSeconds() + unusedFor.toNanosPart() / 1e9));
     }
 
     /**

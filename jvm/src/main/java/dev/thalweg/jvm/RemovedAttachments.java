@@ -25,7 +25,8 @@ public final class RemovedAttachments {
     RemovedAttachments plus(JsonObject response) throws ProtocolException {
         return new RemovedAttachments(count + (long) response.number("attachments"),
                 bytes + (long) response.number("bytes"),
-                Stream.concat(skippedDocuments.stream(), response.optionalArray("skipped").strings().stream()).toList());
+                Stream.concat(skippedDocuments.stream(), response.optionalArray("skipped").strings().stream())
+                        .toList());
     }
 
     /** Returns the number of removed attachments. */
@@ -45,6 +46,7 @@ public final class RemovedAttachments {
 
     @Override
     public String toString() {
-        return "RemovedAttachments[count=" + count + ", bytes=" + bytes + ", skippedDocuments=" + skippedDocuments + "]";
+        return "RemovedAttachments[count=" + count + ", bytes=" + bytes + ", skippedDocuments=" + skippedDocuments
+                + "]";
     }
 }

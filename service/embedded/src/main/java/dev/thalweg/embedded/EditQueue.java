@@ -100,7 +100,8 @@ final class EditQueue {
     /** Waits until all edits are handled, at most until a time of {@link System#nanoTime}. */
     synchronized void catchUp(long end) throws InterruptedException {
         // A listener that closes the service would wait for itself.
-        while ((!calling.isEmpty() || !waiting.isEmpty()) && !stopped && end - System.nanoTime() > 0 && !isOwnThread()) {
+        while ((!calling.isEmpty() || !waiting.isEmpty()) && !stopped && end - System.nanoTime() > 0
+                && !isOwnThread()) {
             TimeUnit.NANOSECONDS.timedWait(this, end - System.nanoTime());
         }
     }

@@ -180,7 +180,8 @@ class TenantsTest {
                     name -> ("Müller/export/" + name).replace('/', '\\'));
             for (UnaryOperator<String> layout : layouts) {
                 Tenant tenant = service.tenants().create("north-" + layouts.indexOf(layout));
-                tenant.importFrom(repack(zip, List.of(layout, name -> "__MACOSX/" + name.replaceAll("[^/]+$", "._$0"))));
+                tenant.importFrom(
+                        repack(zip, List.of(layout, name -> "__MACOSX/" + name.replaceAll("[^/]+$", "._$0"))));
                 assertThat(get(tenant.client().read("thalweg-tenant", SharedMap::keys))).containsExactly("kept");
                 assertThat(text(get(tenant.client().openText("notes")))).isEqualTo("tide");
             }

@@ -79,7 +79,7 @@ class UnusedAttachmentsTest {
         Place place = kind.equals("memory") ? null
                 : kind.equals("sqlite") ? new Place.Folder(folder) : new Place.Database(TestDatabase.create());
         try (VersionedPlan plan = new VersionedPlan(at(place).multiTenant());
-                ThalwegClient manager = VersionedPlan.remote(plan.service.address(), 
+                ThalwegClient manager = VersionedPlan.remote(plan.service.address(),
                         List.of(Scopes.READ, Scopes.MANAGE))) {
             Tenant other = plan.service.tenants().create("acme-2");
             write(get(other.client().open("plan", MAP)), "old");

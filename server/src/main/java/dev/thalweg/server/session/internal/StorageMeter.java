@@ -316,6 +316,7 @@ public final class StorageMeter {
     }
 
     private String noSpaceFor(long size) {
-        return Reasons.storageFull(tenantId, bytes.usedBeside(size, maxBytes(0)), limits.get(Limit.TENANT_BYTES, tenantId), size);
+        return Reasons.storageFull(tenantId, bytes.usedBeside(size, maxBytes(0)),
+                limits.get(Limit.TENANT_BYTES, tenantId), size);
     }
 }

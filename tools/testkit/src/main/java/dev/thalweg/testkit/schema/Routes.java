@@ -122,7 +122,8 @@ public final class Routes {
         add("POST", "/documents/{tenant}/{document}/erase",
                 "Deletes the documents if they exist, and their attachments from the bucket at once.", null, 200,
                 ref("ErasedDocument"));
-        post("/documents/{tenant}/{document}/remove-attachments", "Removes the attachments that only its history holds.",
+        post("/documents/{tenant}/{document}/remove-attachments",
+                "Removes the attachments that only its history holds.",
                 "AttachmentRemoval", 200, "RemovedAttachments");
         post("/deltas/{tenant}/attachments/remove", "Removes such attachments from a page of documents.",
                 "AttachmentRemoval", 200, "RemovedAttachments");

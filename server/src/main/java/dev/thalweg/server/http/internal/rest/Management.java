@@ -71,7 +71,8 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
                 case DELETE -> delete(key);
                 case ERASE -> erase(key);
                 case REMOVE_ATTACHMENTS -> removal().ofDocument(key, arguments);
-                case REMOVE_TENANT_ATTACHMENTS -> removal().ofTenant(new DocumentKey(tenant, after(arguments)), arguments);
+                case REMOVE_TENANT_ATTACHMENTS ->
+                        removal().ofTenant(new DocumentKey(tenant, after(arguments)), arguments);
                 case LIST -> list(tenant, after(arguments),
                         arguments.optionalInteger("limit", 1, MAX_LIMIT, DEFAULT_LIMIT));
                 case EDITS -> edits(key, arguments.has("created") ? arguments.number("created") : 0,
