@@ -374,6 +374,8 @@ export interface ErasureResult {
      * set, by the key of the part or else by the path of the data structure. Missing with an earlier release of the service.
      */
     readonly retainedEntries?: Readonly<Record<string, number>>;
+    /** The number of erased attachments of which a bucket keeps versions that the service may not delete. Missing if there are none. */
+    readonly retainedAttachments?: number;
 }
 
 /** An earlier version of a document. */
