@@ -18,7 +18,7 @@ export interface Replacement extends TextRange {
     readonly at: number;
 }
 
-/** Returns the replacements of some edits in ascending order. No two are adjacent. The start of a block becomes a line feed. */
+/** Returns the replacements of some edits in ascending order. No two are adjacent. The start of a block becomes a line feed, unless it is a picture. */
 export function replacementsOf(edits: readonly Edit[]): Replacement[] {
     const all: { from: number; to: number; inserted: string; at: number }[] = [];
     let [passed, position] = [0, 0];
@@ -33,7 +33,8 @@ export function replacementsOf(edits: readonly Edit[]): Replacement[] {
         }
         const last = all.at(-1)!;
         if ("insert" in edit) {
-            last.inserted += edit.attributes?.$block === undefined ? edit.insert : edit.insert.replaceAll(MARKER, "\n");
+            const block = edit.attributes?.$block;
+            last.inserted += block === undefined || block === "image" ? edit.insert : edit.insert.replaceAll(MARKER, "\n");
             position += edit.insert.length;
         } else {
             last.to = passed += edit.delete;

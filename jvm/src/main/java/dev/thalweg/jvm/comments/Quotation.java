@@ -3,6 +3,7 @@ package dev.thalweg.jvm.comments;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.Segment;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
@@ -31,16 +32,23 @@ record Quotation(Handle text, String quote, @Nullable Surroundings around) {
                 quote.length() == range.to - range.from ? Surroundings.at(characters, range) : null);
     }
 
-    /** Returns one character for each position: a newline for the start of a block, and U+FFFC for another marker. */
+    /**
+     * Returns one character for each position: a newline for the start of a block that is no picture, and U+FFFC for
+     * another marker.
+     */
     static String characters(SharedString text, int from, int to) {
         StringBuilder characters = new StringBuilder(to - from);
         for (Segment segment : text.getSegments(from, to)) {
             characters.append(switch (segment) {
                 case Segment.Text each -> each.text();
-                case Segment.Marker each -> each.properties().has("$block") ? "\n" : CollaborativeText.MARKER;
+                case Segment.Marker each -> isLimit(each) ? "\n" : CollaborativeText.MARKER;
             });
         }
         return characters.toString();
+    }
+
+    private static boolean isLimit(Segment.Marker marker) {
+        return marker.properties().has("$block") && !JsonValue.of("image").equals(marker.properties().get("$block"));
     }
 
     /**

@@ -4,6 +4,7 @@ import static dev.thalweg.jvm.comments.Page.ADA;
 import static dev.thalweg.jvm.comments.Page.BOB;
 import static dev.thalweg.jvm.comments.Page.get;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.thalweg.dds.map.SharedMap;
@@ -56,6 +57,22 @@ class CommentsTest {
         assertThat(shown()).containsExactly("pie: [Ada Which?]");
         assertThat(ada.<Integer>read(page -> page.anchors().intervals().size())).isOne();
         assertThat(ada.<Boolean>read(page -> page.comments().thread(tent.id()).isPresent())).isFalse();
+    }
+
+    @Test
+    void aPictureHasThreadsButAnEmptyParagraphHasNone() {
+        ada.edit(page -> {
+            page.write("");
+            page.body().insertText(0, "\n");
+            page.body().insertMarker(0, 1, JsonObject.builder().put("$block", "image").build());
+            page.comments().add(page.body(), 0, 2, ADA, "Old");
+        });
+        assertThat(first()).extracting(CommentThread::quote, CommentThread::from, CommentThread::to)
+                .containsExactly("\uFFFC", 0, 1);
+        assertThatThrownBy(() -> ada.edit(page -> page.comments().add(page.body(), page.body().getLength() - 2,
+                page.body().getLength(), ADA, "Empty"))).isInstanceOf(IllegalArgumentException.class);
+        bob.edit(page -> page.body().removeText(0, 2));
+        assertThat(first().orphaned()).isTrue();
     }
 
     @Test
