@@ -208,7 +208,8 @@ export class Anchors {
         for (const anchor of this.#all ??= [...this.#byId.values()]) {
             const isTouched = anchor.from <= end && anchor.to >= start;
             if (isTouched) {
-                const words = this.#suggested.size > 0 && !anchor.gone ? characters.slice(anchor.from, anchor.to) : "";
+                // The thread of a suggestion, whose id has a dot, must not move to another suggestion with the same words.
+                const words = this.#suggested.size > 0 && !anchor.gone && !anchor.id.includes(".") ? characters.slice(anchor.from, anchor.to) : "";
                 const outcome = anchor.follow(characters, replacements);
                 if (words !== "" && anchor.from === anchor.to) {
                     deleted.set(anchor, words.trim());

@@ -3,7 +3,7 @@
 import { randomId } from "../internal/hash.js";
 import { hideFromEditors } from "../internal/hooks.js";
 import { keepRaw } from "../internal/proxies.js";
-import type { SharedMap } from "../thalweg.js";
+import type { JsonValue, SharedMap } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
@@ -233,7 +233,7 @@ export class Comments {
         return id;
     }
 
-    #addToWords(anchors: Anchors, range: TextRange, body: string, prefix: string, options: CommentOptions): string {
+    #addToWords(anchors: Anchors, range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion?: JsonValue): string {
         const { characters, container, url } = anchors;
         const { from, to } = range;
         if (!Number.isInteger(from) || !Number.isInteger(to) || from < 0 || from > to || to > characters.length) {
@@ -251,7 +251,7 @@ export class Comments {
         storedMentions(requireBody(body), options.mentions);
         container.edit(() => {
             anchors.add(id, quotation, words);
-            this.#addComment(id, quotation, 0, body, options);
+            this.#addComment(id, { ...quotation, ...(suggestion && { suggestion }) }, 0, body, options);
         });
         return id;
     }

@@ -23,6 +23,7 @@ interface Highlights {
 
 const key = new PluginKey<Highlights>("thalweg-comments");
 const STYLE = "background-color: var(--thalweg-comment, rgb(255 204 0 / 0.3))";
+const PICTURE_STYLE = "box-shadow: 0 0 0 4px var(--thalweg-comment, rgb(255 204 0 / 0.6))";
 
 const threadOf = (decoration: Decoration) => (decoration.spec as { thread: string }).thread;
 
@@ -42,6 +43,8 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
             const [from, to] = [Math.max(range.from, position + 1), Math.min(range.to, position + node.nodeSize - 1)];
             if (node.inlineContent && from < to) {
                 decorations.push(Decoration.inline(from, to, attributes, { thread }));
+            } else if (node.type.name === "image") {
+                decorations.push(Decoration.node(position, position + node.nodeSize, { ...attributes, nodeName: undefined, style: PICTURE_STYLE }, { thread }));
             }
             return !node.inlineContent;
         });
@@ -70,7 +73,7 @@ function corrected(state: EditorState, { comments, decorations }: Highlights, th
  * Returns a plugin that highlights the words of open threads. The editor also needs the plugin `collaboration`.
  *
  * A highlight is a `span` with the class `thalweg-comment` and the id in `data-thread`. The CSS variable `--thalweg-comment`
- * sets its colour.
+ * sets its colour. A picture between paragraphs gets the class and the id itself.
  */
 export function commentHighlights({ comments, onSelect }: HighlightOptions): Plugin {
     const anchors = anchorsOf.get(comments);
@@ -131,7 +134,7 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
             });
             suspectAll();
             schedule();
-            const unregister = registerAdapter(view, { text: anchors.text, ids: () => threadsAt(view.state) });
+            const unregister = registerAdapter(view, { source: comments, text: anchors.text, ids: () => threadsAt(view.state) });
             return {
                 update() {
                     schedule();

@@ -1,3 +1,4 @@
+import type { JsonValue } from "../thalweg.js";
 import type { Anchors } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Author, CommentOptions } from "./index.js";
@@ -15,7 +16,7 @@ export const anchorsOf = new WeakMap<object, Anchors>();
 export const internalsOf = new WeakMap<object, { readonly anchors: Anchors | Targets; user(): Author | undefined }>();
 
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
-export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions) => string>();
+export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion: JsonValue) => string>();
 
 /**
  * Returns who writes comments and suggestions now. The service checks the name against the token, in which it can change.

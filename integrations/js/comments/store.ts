@@ -26,6 +26,8 @@ export interface StoredComment extends Quotation {
     readonly order: number;
     /** Not checked yet. */
     readonly mentions?: JsonValue;
+    /** What the suggestion was that the comment has started a thread on. Not checked yet. */
+    readonly suggestion?: JsonValue;
 }
 
 export interface StoredResolution {

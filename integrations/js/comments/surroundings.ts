@@ -33,7 +33,7 @@ export function contextOf(characters: Characters, { from, to }: TextRange): Cont
 const around = (characters: Characters, { from, to }: TextRange, left: number, right: number): Context =>
     ({ before: characters.slice(from - left, from), after: characters.slice(to, to + right) });
 
-const checksum = (side: string) => side.split("").reduce((sum, unit) => (sum * 257 + unit.charCodeAt(0)) % 65_521, 0);
+export const checksum = (side: string) => side.split("").reduce((sum, unit) => (sum * 257 + unit.charCodeAt(0)) % 65_521, 0);
 const checksums = ({ before, after }: Context): Surroundings => [before.length, checksum(before), after.length, checksum(after)];
 
 /** Returns whether a context tells its place from all others, whatever words these have. That of a whole cell does not. */

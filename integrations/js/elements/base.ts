@@ -86,6 +86,12 @@ export abstract class BaseElement extends Parent {
         }
     };
 
+    /** Subscribes anew, and renders. */
+    protected resubscribe(): void {
+        this.#stale = true;
+        this.update();
+    }
+
     /** Dispatches an event that bubbles. */
     protected emit(type: string, detail: unknown): void {
         this.dispatchEvent(new CustomEvent(type, { detail, bubbles: true, composed: true }));

@@ -48,7 +48,8 @@ export class KeptValues {
     #ended = false;
     #release: (() => void) | undefined;
 
-    constructor(private readonly container: Container) {
+    /** @param folder continues the keys of records that are not those of forms, and ends with a slash */
+    constructor(private readonly container: Container, private readonly folder = "") {
         if (hasStore(container) && !container.disposed) {
             container.on("closed", ({ reason }) => {
                 if (reason === CLEARED) {
@@ -79,7 +80,7 @@ export class KeptValues {
         this.#prefix ??= stored ? storagePrefixOf(container) : user && tabPrefix(user, container.id, tenantOf(container));
         try {
             const storage = globalThis.document?.defaultView?.[stored ? "localStorage" : "sessionStorage"];
-            return storage && this.#prefix ? action(storage, this.#prefix) : undefined;
+            return storage && this.#prefix ? action(storage, this.#prefix + this.folder) : undefined;
         } catch {
             // The storage is full, or the browser refuses it.
             return undefined;
@@ -130,8 +131,8 @@ export class KeptValues {
         return this.#use((storage, prefix) => {
             // Earlier releases did not record the tenant in the storage of a tab, so their values may belong to another one.
             const earlier = tabPrefix(this.#user(), this.container.id);
-            const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant()
-                || key.startsWith(prefix) && key !== prefix + this.#id;
+            const isOther = (key: string) => key.startsWith(earlier) && !isMultiTenant() && this.folder === ""
+                || key.startsWith(prefix) && !key.includes("/", prefix.length) && key !== prefix + this.#id;
             for (const key of Object.keys(storage).filter(isOther)) {
                 const take = () => {
                     if (inUse()?.every((each) => !each || key !== prefix + each.#id)) {

@@ -5,14 +5,20 @@ import type { SharedString } from "../thalweg-string.js";
 
 /** One plugin of an editor. Its ranges have the positions of the text. */
 export interface EditorAdapter {
-    /** Present if the plugin is that of comments. */
-    readonly text: SharedString | undefined;
+    /** The `Comments` or `Suggestions` that the plugin highlights. */
+    readonly source: object;
+    /** Their `SharedString`. */
+    readonly text: object;
     /** Returns the ids of the threads or suggestions at the selection. */
     ids(): readonly string[];
+    /** Returns an empty range for a caret. */
     selection(): TextRange | undefined;
+    /** Returns the range of the outermost blocks that reach between two heights in the window. */
+    between(top: number, bottom: number): TextRange | undefined;
     /** Returns undefined while the editor is behind the text. */
     domRange(range: TextRange): Range | undefined;
-    focus(): void;
+    /** @param words the caret moves to their end */
+    focus(words?: TextRange): void;
 }
 
 /** What a bound control or a row edits. */

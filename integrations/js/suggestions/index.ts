@@ -304,7 +304,7 @@ export class Suggestions {
         if (!range) {
             throw refused(`the text has no suggestion ${id}`);
         }
-        return startThread(comments, id, range, body, options);
+        return startThread(comments, this.list().find((each) => each.id === id)!, range, body, options);
     }
 
     /** Returns the thread that {@link comment} has started. If two users have done so at the same time, it is one of both. */

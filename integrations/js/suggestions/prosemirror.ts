@@ -6,6 +6,7 @@ import { DecorationSet, type Decoration, type EditorView } from "prosemirror-vie
 import type { TextRange } from "../comments/characters.js";
 import { announce } from "../internal/adapters.js";
 import { growthOf, transformPosition } from "../internal/edits.js";
+import { suggesters } from "../internal/suggested.js";
 import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
@@ -155,7 +156,7 @@ export function suggestionHighlights({ suggestions, onSelect, colorOf }: Highlig
             const composed = () => void setTimeout(refresh, COMPOSITION_END_MILLIS);
             view.dom.addEventListener("compositionend", composed);
             schedule();
-            const unregister = registerAdapter(view, { text: undefined, ids: () => suggestionsAt(view.state) });
+            const unregister = registerAdapter(view, { source: suggestions, text: suggesters.get(suggestions)!.string, ids: () => suggestionsAt(view.state) });
             return {
                 update() {
                     schedule();

@@ -5,6 +5,8 @@ import type { TextRange } from "../comments/characters.js";
 import type { CommentOptions, Comments, Thread } from "../comments/index.js";
 import { addersOf, anchorsOf } from "../comments/shared.js";
 import type { SharedString } from "../thalweg-string.js";
+import type { Suggestion } from "./listing.js";
+import { outcomesOf } from "./outcomes.js";
 
 /* How far the words beside a suggestion without any may reach. */
 const NEAR = 40;
@@ -27,8 +29,8 @@ export function threadOf(comments: Comments, text: SharedString, id: string): Th
 }
 
 /** Adds the thread of a suggestion. If that changes only blocks, the thread is on the next word, or else on the previous one. */
-export function startThread(comments: Comments, id: string, range: TextRange, body: string, options: CommentOptions): string {
-    const { characters } = anchorsOf.get(comments)!;
+export function startThread(comments: Comments, suggestion: Suggestion, range: TextRange, body: string, options: CommentOptions): string {
+    const { characters, text } = anchorsOf.get(comments)!;
     let words = characters.trim(range);
     if (words.from === words.to) {
         const after = characters.trim({ from: range.to, to: characters.length });
@@ -38,5 +40,5 @@ export function startThread(comments: Comments, id: string, range: TextRange, bo
         const previous = /[^\s\p{Surrogate}]*\s*$/u.exec(characters.slice(Math.max(0, before.to - NEAR), before.to))![0];
         words = after.from < after.to ? { from: after.from, to: after.from + next.length } : { from: before.to - previous.length, to: before.to };
     }
-    return addersOf.get(comments)!(words, body, prefixOf(id), options);
+    return addersOf.get(comments)!(words, body, prefixOf(suggestion.id), options, outcomesOf(suggestion, text.collaborative().contents(words.from, words.to)));
 }

@@ -1,8 +1,9 @@
 // One item of the list. Its parts are kept while they are unchanged, so that the focus and selections in them stay.
 
 import type { Comment } from "../../comments/index.js";
-import { internalsOf, MAX_QUOTE } from "../../comments/shared.js";
-import type { Suggestions } from "../../suggestions/index.js";
+import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
+import { MARKER } from "../../internal/blocks.js";
+import { outcomeOf, type Outcome } from "../../suggestions/outcomes.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, type Child } from "../dom.js";
 import type { Messages } from "../messages/index.js";
@@ -15,7 +16,7 @@ import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
 import type { Subject } from "./subjects.js";
 import type { FindUsers } from "./types.js";
-import { bodyOf, changeOf, shortened } from "./wording.js";
+import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
 
 /* A longer thread shows its first comment and its last two. */
 const MAX_UNFOLDED = 4;
@@ -26,10 +27,13 @@ export interface Context extends CommonProperties {
     readonly texts: Messages;
     readonly language: string;
     readonly moderator: boolean;
-    readonly suggestions: Suggestions | undefined;
+    /** Differs from before if the user has other rights. Asking the document for each card would slow down typing. */
+    readonly rights: string;
     readonly users: FindUsers;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
+    /** Runs a change after which the item needs no more attention, and goes on to the next one. */
+    finish(card: Card, change: () => unknown): void;
     /** Opens a draft of a reply, or of a new body for a comment. */
     write(item: Item, comment?: Comment): void;
     send(item: Item, draft: Draft): void;
@@ -39,7 +43,12 @@ export interface Context extends CommonProperties {
 export class Card {
     readonly element = h("article", "card thread", { tabindex: "0" });
     item!: Item;
+    /** Another object whenever the card has other contents. */
+    contents = {};
+    /** Whether the user is writing in it. */
+    isInUse = false;
     #context!: Context;
+    #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
     /* The comments that are folded. Those that the user has seen stay when replies arrive. */
@@ -49,16 +58,36 @@ export class Card {
 
     show(item: Item, drafts: readonly Draft[], context: Context): void {
         [this.item, this.#context] = [item, context];
-        const { thread, suggestion, comments } = item;
-        const { suggestions, avatarOf } = context;
+        const { thread, suggestion, comments, decided } = item;
+        const { avatarOf } = context;
+        const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
         this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
         this.#whole.keep(this, [
-            thread, suggestion, comments?.canComment, context.language, context.moderator, this.#folded, this.#deleting,
-            ...suggestion ? [suggestions!.canEdit, suggestions!.canDecline(suggestion.id), avatarOf?.(suggestion.author)] : [],
+            thread, suggestion, comments, context.rights, context.language, context.moderator, this.#folded, this.#deleting, decided, outcome?.decision,
+            suggestion && avatarOf?.(suggestion.author),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject]),
-        ], () => this.#render(drafts));
+        ], () => this.#render(drafts, outcome));
+    }
+
+    /** Sets what the card shows before its contents. */
+    setHeader(header: HTMLElement | undefined): void {
+        this.#header?.remove();
+        this.#header = header;
+        this.element.prepend(...header ? [header] : []);
+    }
+
+    /** Shows all replies from the next update on. */
+    unfold(): void {
+        this.#folded = [];
+    }
+
+    /** Presses the button that has a shortcut. Returns whether there is one. */
+    press(shortcut: string): boolean {
+        const found = this.element.querySelector<HTMLElement>(`[aria-keyshortcuts="${shortcut}"]`);
+        found?.click();
+        return found !== null;
     }
 
     composerOf(draft: Draft): Composer {
@@ -76,36 +105,59 @@ export class Card {
         return group;
     }
 
-    #button(label: string, change: (item: Item) => unknown, classes = "quiet", strokes?: string): HTMLElement {
+    #button(label: string, change: (item: Item) => unknown, classes = "quiet", shortcut?: string): HTMLElement {
         return this.#keep(`button ${label}`, [], () => {
-            const element = button(strokes && icon(strokes), () => this.#context.act(() => change(this.item)), classes);
-            element.append(label);
+            const element = button(label, () => this.#context.act(() => change(this.item)), classes);
+            setAttributes(element, { "aria-keyshortcuts": shortcut });
             return element;
         });
     }
 
-    #render(drafts: readonly Draft[]): void {
-        const { thread, suggestion, subject, resolved, key } = this.item;
+    /* A button that ends the work on the item. */
+    #decision(label: string, key: string, change: (item: Item) => unknown, classes = "quiet", strokes?: string): HTMLElement {
+        return this.#keep(`button ${label}`, [], () => {
+            const element = h("button", `button ${classes}`.trim(), {
+                "type": "button", "aria-keyshortcuts": `Control+${key}`, "title": `${label} (${this.#context.texts.controlKey}+${key})`,
+            }, strokes && icon(strokes), label);
+            element.addEventListener("click", (event) => {
+                // The click must not select this card again.
+                event.preventDefault();
+                // The second click of a double click would hit the next card.
+                if (event.detail < 2) {
+                    this.#context.finish(this, () => change(this.item));
+                }
+            });
+            return element;
+        });
+    }
+
+    #render(drafts: readonly Draft[], outcome: Outcome | undefined): void {
+        const { thread, suggestion, subject, resolved, decided, key } = this.item;
         const { texts, avatarOf } = this.#context;
         const comments = thread?.comments ?? [];
         const edits = new Map(comments.map((comment) => [comment, drafts.find(({ commentId }) => commentId === comment.id)]));
         const replies = drafts.filter((draft) => ![...edits.values()].includes(draft));
         const fresh = drafts.find(({ choices }) => choices);
         const folded = comments.filter((comment) => this.#folded!.includes(comment.id) && !edits.get(comment));
+        const decision = !suggestion && (decided || !thread && isOfSuggestion(key))
+            && { accepted: texts.suggestionAccepted, declined: texts.suggestionDeclined, unknown: texts.suggestionDecided }[outcome?.decision ?? "unknown"];
         const note = suggestion || fresh ? "" : thread?.resolved ? texts.resolvedBy(thread.resolved.author.name)
-            : isOfSuggestion(key) && (resolved || !thread) ? texts.suggestionDecided : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned : "";
+            : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned : "";
         const action = subject && !fresh ? texts.startNewThread : resolved && thread?.resolved ? texts.replyAndReopen : texts.sendComment;
+        [this.contents, this.isInUse] = [{}, drafts.length > 0 || this.#deleting !== undefined];
         this.#parts.begin();
         setAttributes(this.element, {
             "aria-label": suggestion ? texts.suggestionBy(suggestion.author.name) : thread ? texts.threadBy(comments[0]!.author.name) : texts.newComment,
         });
         setChildren(this.element, [
+            this.#header,
             suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author)],
                 () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts)))
-                : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#quote(thread ?? subject!),
+                : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
+            decision !== false && this.#keep("decision", [decision], () => h("div", "muted", {}, decision)),
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),
             ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
-                : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => (this.#folded = [])))),
+                : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()))),
             ...replies.map((draft) => this.composerOf(draft).show(texts, fresh ? texts.newComment : texts.reply, action)),
             replies.length === 0 && this.#actions(),
         ]);
@@ -113,18 +165,25 @@ export class Card {
 
     #labelOf({ quote, target }: Pick<Subject, "quote" | "target">): string {
         const { texts } = this.#context;
-        return quote || target?.field || (target?.node ? texts.thisRow : target ? texts.wholeDocument : "¶");
+        return quote.replaceAll(MARKER, quote.trim() === MARKER ? texts.picture : " ") || target?.field || (target?.node ? texts.thisRow : target ? texts.wholeDocument : "¶");
     }
 
-    #quote(about: Pick<Subject, "quote" | "target">): HTMLElement {
-        const label = shortened(this.#labelOf(about), MAX_QUOTE);
+    #subject(outcome: Outcome | undefined): HTMLElement {
+        const { thread, subject, comments, decided, range } = this.item;
+        const { deleted = "", inserted = "" } = outcome ?? {};
+        if ((deleted + inserted).trim() !== "") {
+            return this.#keep("outcome", [deleted, inserted], () => h("div", "body outcome", {}, replacementOf(deleted, inserted, this.#context.texts)));
+        }
+        // The quotation of a suggestion has both its old and its new words.
+        const words = decided ? range() : undefined;
+        const label = shortened(this.#labelOf(words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!), MAX_QUOTE);
         return this.#keep("quote", [label], () => h("div", "quote", {}, h("bdi", "", {}, label)));
     }
 
     #choices(draft: Draft): HTMLElement {
         const select = h("select", "input", { "aria-label": this.#context.texts.commentOn }, ...draft.choices!.map((subject) => {
             const label = shortened(this.#labelOf(subject), MAX_OPTION);
-            return h("option", "", { selected: subject === draft.subject }, subject.target ? label : `“${label}”`);
+            return h("option", "", { selected: subject === draft.subject }, subject.target || subject.quote === MARKER ? label : `“${label}”`);
         }));
         select.addEventListener("change", () => this.#context.act(() => Object.assign(draft, { subject: draft.choices![select.selectedIndex], error: undefined })));
         return select;
@@ -164,16 +223,16 @@ export class Card {
     }
 
     #actions(): HTMLElement {
-        const { thread, suggestion, comments, resolved } = this.item;
-        const { texts, suggestions, write } = this.#context;
+        const { thread, suggestion, suggestions, comments, resolved } = this.item;
+        const { texts, write } = this.#context;
         const may = comments?.canComment;
         return this.#group("actions", "actions", [
-            may && !resolved && this.#button(texts.reply, (item) => write(item), "quiet reply"),
+            may && !resolved && this.#button(texts.reply, (item) => write(item), "quiet reply", "Enter"),
             ...suggestion ? [
-                suggestions!.canDecline(suggestion.id) && this.#button(texts.declineSuggestion, () => this.#context.suggestions!.decline(suggestion.id)),
-                suggestions!.canEdit && this.#button(texts.acceptSuggestion, () => this.#context.suggestions!.accept(suggestion.id), "", CHECK),
+                suggestions!.canDecline(suggestion.id) && this.#decision(texts.declineSuggestion, "Backspace", (item) => item.suggestions!.decline(item.suggestion!.id)),
+                suggestions!.canEdit && this.#decision(texts.acceptSuggestion, "Enter", (item) => item.suggestions!.accept(item.suggestion!.id), "", CHECK),
             ] : [
-                may && !resolved && this.#button(texts.resolveThread, (item) => item.comments!.resolve(item.thread!.id), "quiet", CHECK),
+                may && !resolved && this.#decision(texts.resolveThread, "Enter", (item) => item.comments!.resolve(item.thread!.id), "quiet", CHECK),
                 may && thread?.resolved && this.#button(texts.reopenThread, (item) => item.comments!.reopen(item.thread!.id)),
             ],
         ]);

@@ -35,6 +35,7 @@ export class Composer {
         this.#picker = new Picker(input, { users: this.#find, avatarOf: options.avatarOf, rect: () => undefined, pick: (user) => this.#mention(user) });
         // With a default value, the reset of a form around the element keeps the words.
         input.value = input.defaultValue = draft.body;
+        input.setSelectionRange(input.value.length, input.value.length);
         input.addEventListener("blur", () => (input.defaultValue = input.value));
         input.addEventListener("input", (event) => this.#typed(event as InputEvent));
         input.addEventListener("keydown", (event) => this.#pressed(event));

@@ -2,14 +2,15 @@
 
 import type { Comments } from "../../comments/index.js";
 import { MAX_BODY } from "../../comments/shared.js";
-import { displaysOf, markShown } from "../../stores/shown.js";
-import type { Unsubscribe } from "../../stores/store.js";
-import type { Suggestions } from "../../suggestions/index.js";
+import { markShown } from "../../stores/shown.js";
+import { all, type Unsubscribe } from "../../stores/store.js";
+import { workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason } from "../reasons.js";
 import type { Person } from "../types.js";
 import type { Item } from "./items.js";
+import { Keeper } from "./keeping.js";
 import { containerOf, identityOf, transferred, type Subject } from "./subjects.js";
 
 const MAX_SENT = 100;
@@ -28,12 +29,35 @@ export interface Draft {
     error?: string | undefined;
     /** Whether the user has sent or cancelled it. */
     ended?: boolean;
+    /** Whether an earlier page has left it, and no element has shown it yet. */
+    isRestored?: boolean;
 }
 
 export const hasWords = ({ body }: Draft): boolean => body.trim() !== "";
 
 /* The drafts whose element has left the page or shows another document. The next element with their comments takes them. */
 const waiting = new Map<Draft, string>();
+/* What keeps each draft that has words. */
+const keptBy = new WeakMap<Draft, Keeper>();
+
+/** Stores the present state of a draft. `discarded` is called if the user discards it elsewhere. */
+function keep(draft: Draft, discarded: () => void): void {
+    const [previous, keeper] = [keptBy.get(draft), hasWords(draft) && !draft.ended ? Keeper.of(draft.subject.comments) : undefined];
+    keeper?.put(draft, () => {
+        draft.ended = true;
+        waiting.delete(draft);
+        keep(draft, discarded);
+        discarded();
+    });
+    if (previous !== keeper) {
+        previous?.remove(draft);
+    }
+    if (keeper) {
+        keptBy.set(draft, keeper);
+    } else {
+        keptBy.delete(draft);
+    }
+}
 
 export class Drafts {
     /* With the identities of their comments. */
@@ -41,9 +65,8 @@ export class Drafts {
     /* By their keys in the map of comments. */
     readonly #sent = new Map<string, Draft>();
     readonly #rejections = new Map<Container, Unsubscribe>();
-    #unsent: readonly Container[] = [];
 
-    constructor(private readonly host: { readonly texts: Messages; update(): void }) {}
+    constructor(private readonly host: { readonly texts: Messages; readonly update: () => void }) {}
 
     get all(): Draft[] {
         return [...this.#open.keys()];
@@ -57,21 +80,33 @@ export class Drafts {
     end(draft: Draft): void {
         draft.ended = true;
         this.#open.delete(draft);
+        keep(draft, this.host.update);
     }
 
-    /** Tells `thalweg-status` which documents have a draft with words. */
-    readonly report = (): void => {
-        const unsent = this.all.filter(hasWords).map(({ subject }) => containerOf(subject.comments));
-        [...this.#unsent, ...unsent].forEach((container) => displaysOf(container).setUnsentComment(this, unsent.includes(container)));
-        this.#unsent = unsent;
-    };
+    /** Stores the drafts that have words, and counts them as unsaved work. */
+    readonly report = (): void => this.all.forEach((draft) => keep(draft, this.host.update));
+
+    /** Counts the documents of some comments as shown, and takes the drafts that earlier pages have left for them. */
+    watch(sources: readonly Comments[]): Unsubscribe {
+        const load = () => sources.forEach((comments) => Keeper.of(comments).load((draft) => {
+            waiting.set(Object.assign(draft, { isRestored: true }), identityOf(comments));
+            keep(draft, this.host.update);
+            this.host.update();
+        }));
+        load();
+        return all(...[...new Set(sources.map(containerOf))].flatMap((container) =>
+            [workOf(container).show(), ...container.disposed ? [] : [container.on("connected", load), container.audience.on("*", load)]]));
+    }
 
     /** Keeps the drafts of these comments, and lets all others wait. */
     follow(sources: readonly Comments[]): void {
         const byIdentity = new Map(sources.map((comments) => [identityOf(comments), comments]));
         for (const [draft, identity] of [...this.#open, ...waiting]) {
             const comments = sources.find((each) => each === draft.subject.comments) ?? byIdentity.get(identity);
-            if (comments) {
+            if (draft.ended || keptBy.get(draft)?.isCleared) {
+                waiting.delete(draft);
+                this.end(draft);
+            } else if (comments) {
                 if (comments !== draft.subject.comments) {
                     draft.subject = transferred(draft.subject, comments);
                     draft.choices &&= [draft.subject];
@@ -91,7 +126,7 @@ export class Drafts {
     }
 
     /** Writes a draft and returns the id of its thread, or else sets its error. */
-    send(draft: Draft, { thread, suggestion }: Item, suggestions: Suggestions | undefined): string | undefined {
+    send(draft: Draft, { thread, suggestion, suggestions }: Item): string | undefined {
         const { texts } = this.host;
         const { subject: { comments, target, range, quote }, mentions } = draft;
         const [body, place] = [draft.body.trim(), target ?? range?.()];

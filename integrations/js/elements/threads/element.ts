@@ -2,9 +2,8 @@
 
 import type { Comment, Comments } from "../../comments/index.js";
 import { internalsOf } from "../../comments/shared.js";
-import { activeElement } from "../../internal/focus.js";
+import { activeElement, refocus } from "../../internal/focus.js";
 import { randomId } from "../../internal/hash.js";
-import { suggesters } from "../../internal/suggested.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren } from "../dom.js";
@@ -14,9 +13,10 @@ import { Card, type Context } from "./card.js";
 import { Drafts, hasWords, type Draft } from "./drafts.js";
 import { BUBBLE } from "./icons.js";
 import { hasId, idOf, inPageOrder, itemsOf, type Item } from "./items.js";
+import { Layout } from "./layout.js";
 import { PageLink } from "./link.js";
 import { Parts } from "./parts.js";
-import { Places } from "./places.js";
+import { adaptersOf, Places } from "./places.js";
 import { containerOf, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
@@ -33,12 +33,13 @@ function knownUsers(sources: readonly Comments[], query: string): Person[] {
 }
 
 export class ThreadsElement extends BaseElement implements ThreadsProperties {
-    static override readonly properties = ["comments", "suggestions", "editor", "form", "target", "users", "moderator", "layout", "selected"];
+    static override readonly properties = ["comments", "suggestions", "editor", "editors", "form", "target", "users", "moderator", "layout", "selected"];
     static override readonly observedAttributes = ["moderator", "layout", "selected"];
 
     declare comments: ThreadsProperties["comments"];
     declare suggestions: ThreadsProperties["suggestions"];
     declare editor: ThreadsProperties["editor"];
+    declare editors: ThreadsProperties["editors"];
     declare form: ThreadsProperties["form"];
     declare target: ThreadsProperties["target"];
     declare users: ThreadsProperties["users"];
@@ -53,16 +54,29 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         open: () => this.#items.filter(({ resolved }) => !resolved),
         select: (item) => this.#select(item),
         start: () => this.#act(() => this.#start()),
+        step: (by) => this.#step(by, true),
+        edited: () => this.#layout.placeLater(),
+        reconfigured: () => this.resubscribe(),
     });
-    readonly #toolbar = new Toolbar({
-        filter: (resolved) => this.#act(() => (this.#showsResolved = resolved)),
+    readonly #toolbar: Toolbar = new Toolbar({
+        act: (change) => this.#act(change),
+        relist: (change) => this.#act(() => {
+            change();
+            if (this.#toolbar.filter.apply(this.#items.filter(({ key }) => key === this.#current)).length === 0) {
+                this.#select(undefined);
+            }
+        }),
         start: () => this.#act(() => this.#start()),
-        change: (change) => this.#act(() => change(this.suggestions!)),
+        step: (by) => this.#step(by, false),
+    });
+    readonly #layout: Layout = new Layout(this, this.#toolbar.element, this.#places, {
+        go: (card) => this.#go(card, true),
+        step: (by) => this.#step(by, false),
+        deselect: () => this.#deselect(),
     });
     #items: readonly Item[] = [];
     #cards: readonly Card[] = [];
     #isInvalid = false;
-    #showsResolved = false;
     #notice = "";
     /* The key of the selected item, which can also be a draft, and the value of `selected` that it stands for. */
     #current: string | undefined;
@@ -70,25 +84,21 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     /* What the next update does once the cards are in the page. */
     #afterRender: (() => void) | undefined;
     /* Where the user was when they started a thread. */
-    #origin: Pick<HTMLElement, "focus"> | undefined;
+    #origin: { focus(): void } | undefined;
 
     protected override subscribe(): Unsubscribe | undefined {
-        const { suggestions, update } = this;
-        const sources = [this.comments].flat().filter((each) => each != null);
-        this.#isInvalid = !sources.every((each) => internalsOf.has(each)) || suggestions !== undefined && !suggesters.has(suggestions);
+        const [places, { update }] = [this.#places, this];
+        this.#isInvalid = !places.read();
         if (this.#isInvalid) {
-            console.error("thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were", this.comments, suggestions);
-        }
-        this.#places.sources = this.#isInvalid ? [] : sources;
-        this.#places.forget();
-        if (this.#isInvalid) {
+            console.error("thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were", this.comments, this.suggestions);
             return undefined;
         }
-        const warn = (event: Event) => this.#drafts.all.some(hasWords) && event.preventDefault();
-        addEventListener("beforeunload", warn);
+        const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
+        addEventListener("beforeprint", unfold);
         this.addEventListener("input", this.#drafts.report);
-        return all(...sources.map((each) => each.on("changed", () => (this.#places.forget(), update()))), suggestions?.on("changed", update),
-            this.#link.watch(), () => removeEventListener("beforeunload", warn));
+        this.addEventListener("keydown", this.#pressed);
+        return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => each.on("changed", update)),
+            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold));
     }
 
     override disconnectedCallback(): void {
@@ -98,9 +108,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     protected override render(): void {
         const { texts, target } = this;
-        const { sources, ofTargets, editor, form } = this.#places;
-        const suggestions = this.#isInvalid || target ? undefined : this.suggestions;
-        const { list, bubble } = this.#link;
+        const { sources, ofTargets, editors, form, roots } = this.#places;
+        const suggestions = target ? [] : this.#places.suggestions;
+        const { list, overflow } = this.#layout;
         const active = activeElement(this.ownerDocument) ?? null;
         const [hadFocus, focused] = [this.contains(active), this.#cards.findIndex(({ element }) => element.contains(active))];
         const previous = this.#cards[focused];
@@ -110,50 +120,62 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#applySelected();
         this.#drafts.follow(sources);
         this.#offerTarget();
+        this.#showRestored(items);
         this.#parts.begin();
-        const cards = this.#cards = this.#cardsOf(items, texts);
+        const matching = this.#toolbar.filter.apply(this.#items);
+        const cards = this.#cards = this.#cardsOf(items, new Set(matching), texts);
+        const current = this.#card;
 
-        const resolved = this.#items.filter((item) => item.resolved).length;
-        const canStart = !target && (editor ?? form ?? ofTargets) !== undefined && sources.some(({ canComment }) => canComment);
-        const hasFilter = target ? resolved > 0 || this.#showsResolved : sources.length > 0;
+        const canStart = !target && (roots.length > 0 || ofTargets !== undefined) && sources.some(({ canComment }) => canComment);
         const toolbar = this.#toolbar.show({
-            counts: hasFilter ? [this.#items.length - resolved, resolved] : undefined,
-            showsResolved: this.#showsResolved, canStart, hasEditor: editor !== undefined, hasForm: form !== undefined, suggestions, notice: this.#notice,
+            items: this.#items, matching, position: [cards.indexOf(current!), cards.length], hasComments: sources.length > 0, hasTarget: target !== undefined,
+            canStart, hasEditor: editors.length > 0, hasForm: form !== undefined, suggestions, notice: this.#notice,
         }, texts);
-        setAttributes(list, { "role": "group", "tabindex": "-1", "aria-label": suggestions && sources.length === 0 ? texts.suggestions : texts.comments });
-        setChildren(list, cards.length > 0 ? cards.map(({ element }) => element) : [this.#placeholder(texts, canStart)]);
-        setChildren(this, [toolbar, list, bubble]);
-        this.#link.show(cards, cards.find(({ item }) => item.key === this.#current), texts);
+        setAttributes(list, { "role": "group", "tabindex": "-1", "aria-label": suggestions.length > 0 && sources.length === 0 ? texts.suggestions : texts.comments });
+        setChildren(list, cards.length > 0 ? [...cards.map(({ element }) => element), this.layout === "margin" && overflow] : [this.#placeholder(texts, canStart)]);
+        setChildren(this, [toolbar, list, this.#link.bubble]);
+        this.#link.show(current?.item, texts);
+        this.#layout.show(cards, current, texts);
 
         const afterRender = this.#afterRender;
         this.#afterRender = undefined;
         afterRender?.();
         // The control with the focus is gone. A dialog takes the focus in that case.
         if (hadFocus && (activeElement(this.ownerDocument)?.contains(this) ?? true)) {
-            ((cards.find((card) => card === previous) ?? cards[Math.min(focused, cards.length - 1)])?.element ?? list).focus({ preventScroll: true });
+            (cards.find((card) => card === previous) ?? cards[Math.min(focused, cards.length - 1)])?.element.focus({ preventScroll: true });
+            // The margin may not display that card.
+            refocus(list);
         }
     }
 
-    #cardsOf(items: Map<string, Item>, texts: Messages): Card[] {
+    get #card(): Card | undefined {
+        return this.#cards.find(({ item }) => item.key === this.#current);
+    }
+
+    #cardsOf(items: Map<string, Item>, matching: ReadonlySet<Item>, texts: Messages): Card[] {
         const drafts = this.#drafts.all;
         // A draft keeps its item in the list, even if that was resolved or deleted, or is on another target.
         for (const { key, subject } of drafts.filter((draft) => !items.has(draft.key))) {
             const { comments } = subject;
-            const elsewhere = this.target && itemsOf([comments], undefined, undefined).get(key);
+            const elsewhere = this.target && itemsOf([comments], [], undefined).get(key);
             items.set(key, elsewhere ?? { key, comments, subject, range: () => subject.range?.() });
         }
         const draftsOf = (item: Item) => drafts.filter(({ key }) => key === item.key);
         const context: Context = {
-            texts, language: this.language, suggestions: this.suggestions, avatarOf: this.avatarOf,
+            texts, language: this.language, avatarOf: this.avatarOf,
             // A template writes the attribute with an empty value, or with that of a boolean.
             moderator: String(this.moderator ?? false) !== "false",
+            rights: String([this.#places.sources.map(({ canComment }) => canComment), this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
             users: (query, signal) => (this.users ? this.users(query, signal) : knownUsers(this.#places.sources, query)),
             act: (change) => this.#act(change),
+            finish: (card, change) => this.#act(() => this.#finish(card, change)),
             write: (item, comment) => this.#write(item, comment),
             send: (item, draft) => this.#act(() => this.#send(item, draft)),
             cancel: (draft) => this.#act(() => this.#end(draft)),
         };
-        const shown = [...items.values()].filter((item) => (item.resolved === true) === this.#showsResolved || draftsOf(item).length > 0);
+        // The filter does not hide what the user has selected in the text, or has just written.
+        const shown = [...items.values()].filter((item) => draftsOf(item).length > 0
+            || (item.resolved === true) === this.#toolbar.showsResolved && (matching.has(item) || item.key === this.#current));
         return inPageOrder(shown, (item) => this.#places.elementOf(item)).map((item) => {
             const card = this.#parts.keep(item.key, [], () => this.#createCard());
             card.show(item, draftsOf(item), context);
@@ -163,9 +185,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     #placeholder(texts: Messages, canStart: boolean): HTMLElement {
-        const title = this.#isInvalid ? texts.threadsUnavailable : this.#places.sources.length === 0 ? this.suggestions ? texts.noSuggestions : texts.loading
-            : this.#showsResolved ? texts.noResolvedThreads : texts.noThreads;
-        const hint = canStart && !this.#showsResolved && (this.#places.ofTargets ? texts.threadsHint : texts.selectWords);
+        const [{ sources, suggestions }, { showsResolved, filter }] = [this.#places, this.#toolbar];
+        const title = this.#isInvalid ? texts.threadsUnavailable : filter.size > 0 ? texts.noMatchingThreads
+            : sources.length === 0 ? suggestions.length > 0 ? texts.noSuggestions : texts.loading : showsResolved ? texts.noResolvedThreads : texts.noThreads;
+        const hint = canStart && !showsResolved && filter.size === 0 && (this.#places.ofTargets ? texts.threadsHint : texts.selectWords);
         return this.#parts.keep(this, [title, hint],
             () => h("div", "empty", {}, icon(BUBBLE), h("div", this.#isInvalid ? "error" : "name", {}, title), hint));
     }
@@ -173,22 +196,85 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #createCard(): Card {
         const card = new Card();
         const { element } = card;
-        const choose = () => {
-            if (element.isConnected && this.#current !== card.item.key) {
-                this.#select(card.item);
-                this.#afterRender ??= () => this.#link.reveal();
-            }
-        };
-        element.addEventListener("click", choose);
+        const choose = () => element.isConnected && (this.#current !== card.item.key || this.#layout.isDismissed) && this.#go(card, false);
+        element.addEventListener("click", (event) => event.defaultPrevented || choose());
         // Selecting moves cards, which must not happen between pressing and releasing a button of the mouse.
         element.addEventListener("focusin", ({ target }) => (target as Element).matches(":focus-visible:not(select)") && choose());
-        element.addEventListener("keydown", (event) => {
-            if (event.target === element && (event.key === "ArrowDown" || event.key === "ArrowUp")) {
-                event.preventDefault();
-                this.#cards[this.#cards.indexOf(card) + (event.key === "ArrowDown" ? 1 : -1)]?.element.focus({ preventScroll: true });
-            }
-        });
         return card;
+    }
+
+    /* The keys of a card also work on the buttons that go through the list. */
+    readonly #pressed = (event: KeyboardEvent): void => {
+        const [target, { key }] = [event.target as Element, event];
+        const card = this.#cards.find(({ element }) => element.contains(target)) ?? (target.closest(".thalweg-stepper") ? this.#card : undefined);
+        if (!card || event.defaultPrevented || event.altKey || event.shiftKey || target.closest("textarea, select")) {
+            return;
+        }
+        const isOnCard = target === card.element;
+        if (key === "ArrowDown" || key === "ArrowUp") {
+            this.#go(this.#cards[this.#cards.indexOf(card) + (key === "ArrowDown" ? 1 : -1)], true);
+        } else if (key === "Escape" ? !this.#return(card) : event.ctrlKey || event.metaKey
+            // A key that is held down must not decide on items that the user has not seen.
+            ? event.repeat || !card.press(`Control+${key === "Delete" ? "Backspace" : key}`) : !(isOnCard && key === "Enter" && card.press(key))) {
+            return;
+        }
+        event.preventDefault();
+    };
+
+    /** Selects a card, and scrolls to its words. */
+    #go(card: Card | undefined, takesFocus: boolean): void {
+        if (card) {
+            const next = this.#afterRender;
+            this.#select(card.item);
+            this.#afterRender = () => {
+                this.#layout.reveal();
+                if (takesFocus) {
+                    card.element.focus({ preventScroll: true });
+                }
+                next?.();
+            };
+            this.update();
+        }
+    }
+
+    /** Goes to the next or the previous card. After the last one comes the first. */
+    #step(by: number, takesFocus: boolean): void {
+        const cards = this.#cards;
+        const index = cards.indexOf(this.#card!);
+        this.#go(cards.at((index >= 0 ? index + by : this.#layout.startIndex() + Math.min(by, 0)) % cards.length), takesFocus);
+    }
+
+    #finish(card: Card, change: () => unknown): void {
+        const index = this.#cards.indexOf(card);
+        const next = this.#cards[index + 1] ?? this.#cards[index - 1];
+        change();
+        if (card.item.key === this.#current || this.#layout.inMargin) {
+            // Safari gives no focus to a button that is clicked.
+            this.#go(next, !this.#toolbar.element.contains(activeElement(this.ownerDocument) ?? null));
+        }
+    }
+
+    /** Moves the focus from a card back to its words, or else to where the user was before they wrote it. Returns whether it has. */
+    #return(card: Card): boolean {
+        const wasOpen = this.#layout.dismiss();
+        if (!this.#link.returnTo(card.item) && this.#origin) {
+            this.#origin.focus();
+        }
+        return wasOpen || !this.matches(":focus-within");
+    }
+
+    #deselect(): void {
+        const [card, active] = [this.#card, activeElement(this.ownerDocument)];
+        if (card && active && this.contains(active)) {
+            // After a tap, the focus in the text would open the keyboard.
+            if (active.matches(":focus-visible:not(textarea)")) {
+                this.#return(card);
+            } else {
+                active.blur();
+            }
+        }
+        this.#dropEmptyDrafts();
+        this.#select(undefined);
     }
 
     /* The thread that a link names may arrive later than the property. */
@@ -197,8 +283,19 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             const item = this.#items.find((each) => hasId(each, this.selected));
             [this.#current, this.#applied] = [item?.key, item && this.selected];
             if (item) {
-                this.#showsResolved = item.resolved === true;
-                this.#afterRender ??= () => this.#link.reveal();
+                this.#toolbar.showsResolved = item.resolved === true;
+                this.#afterRender ??= () => this.#layout.reveal();
+            }
+        }
+    }
+
+    /* In a long document, the user would not find the comment that they were writing before a reload. */
+    #showRestored(items: ReadonlyMap<string, Item>): void {
+        for (const draft of this.#drafts.all.filter(({ isRestored }) => isRestored)) {
+            draft.isRestored = false;
+            if (this.#current === undefined && this.selected === undefined) {
+                this.#select(items.get(draft.key), draft.key);
+                this.#afterRender ??= () => this.#layout.reveal();
             }
         }
     }
@@ -208,7 +305,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             const isOther = id !== this.selected;
             this.#current = key;
             this.selected = this.#applied = id;
-            this.#showsResolved &&= key === undefined || item?.resolved === true;
+            this.#toolbar.showsResolved &&= key === undefined || item?.resolved === true;
             this.update();
             if (isOther) {
                 this.emit("thalweg-select", { id });
@@ -241,7 +338,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const subject = target && comments?.canComment ? holdTarget(comments, target, target.quote ?? target.field ?? "") : undefined;
         const isOffered = ({ choices, subject: its }: Draft) => choices && same(its.target, subject?.target);
         const isOutdated = (draft: Draft) => !hasWords(draft) && !this.#items.some(({ key }) => key === draft.key)
-            && !(isOffered(draft) && draft.subject.quote === subject?.quote);
+            && !(isOffered(draft) && draft.subject.quote === subject?.quote && !this.#drafts.all.some((other) => isOffered(other) && hasWords(other)));
         if (target) {
             this.#drafts.all.filter(isOutdated).forEach((draft) => this.#drafts.end(draft));
         }
@@ -251,14 +348,14 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     #start(): void {
-        const { editor, adapters, sources } = this.#places;
+        const { sources } = this.#places;
         const choices = this.target ? [] : this.#link.choices(this.texts).filter(({ comments }) => comments.canComment);
         if (choices.length === 0) {
             this.#notice = this.target ? "" : sources.some(({ canComment }) => canComment) ? this.texts.selectWords : this.texts.commentNotAllowed;
             return;
         }
         const active = activeElement(this.ownerDocument);
-        this.#origin = active === editor ? adapters[0] : active;
+        this.#origin = adaptersOf(active)[0] ?? active;
         this.#dropEmptyDrafts();
         const lost = this.#drafts.all.find(({ key, subject }) => !subject.target && !subject.range?.() && !this.#items.some((item) => item.key === key));
         const draft = lost ? Object.assign(lost, { subject: choices[0], choices, error: undefined }) : this.#newThread(choices);
@@ -277,13 +374,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #focus(draft: Draft): void {
         this.#afterRender = () => {
             const composer = this.#cards.find(({ item }) => item.key === draft.key)?.composerOf(draft);
+            this.#layout.reveal(composer?.element);
             composer?.input.focus({ preventScroll: true });
-            composer?.element.scrollIntoView?.({ block: "nearest" });
         };
     }
 
     #send(item: Item, draft: Draft): void {
-        const id = this.#drafts.send(draft, item, this.suggestions);
+        const id = this.#drafts.send(draft, item);
         if (id !== undefined && item.subject) {
             this.#select(undefined, id, id);
             this.#afterRender = () => this.#cards.find((card) => card.item.key === id)?.element.focus({ preventScroll: true });

@@ -14,6 +14,10 @@ export interface Item {
     readonly comments: Comments | undefined;
     readonly thread?: Thread | undefined;
     readonly suggestion?: Suggestion;
+    /** Those that have the suggestion. */
+    readonly suggestions?: Suggestions;
+    /** For the thread of a suggestion, whether that is known to be no longer pending. */
+    readonly decided?: boolean;
     readonly subject?: Subject;
     readonly resolved?: boolean;
     range(): TextRange | undefined;
@@ -23,9 +27,11 @@ export const idOf = (item: Item | undefined): string | undefined => (item?.sugge
 export const hasId = (item: Item, id: string | undefined): boolean => id !== undefined && (item.thread?.id === id || item.suggestion?.id === id);
 export const isOfSuggestion = (key: string): boolean => key.endsWith(".");
 
-export function itemsOf(sources: readonly Comments[], suggestions: Suggestions | undefined, target: Target | undefined): Map<string, Item> {
+export function itemsOf(sources: readonly Comments[], suggested: readonly Suggestions[], target: Target | undefined): Map<string, Item> {
     const items = new Map<string, Item>();
+    const haveOneText = (comments: Comments, suggestions: Suggestions) => anchorsOf.get(comments)?.text === suggesters.get(suggestions)!.string;
     for (const comments of sources) {
+        const isKnown = suggested.some((each) => haveOneText(comments, each));
         const threads = !target ? comments.threads() : holdTarget(comments, target, "") ? comments.threads(target) : [];
         // Of two threads that were started on a suggestion at the same time, the one with the lower id belongs to it.
         for (const thread of threads.toSorted((one, other) => (one.id < other.id ? -1 : 1))) {
@@ -33,26 +39,31 @@ export function itemsOf(sources: readonly Comments[], suggestions: Suggestions |
             const key = prefix === "" || items.has(prefix) ? thread.id : prefix;
             // Declining an insertion leaves its thread open, but there is nothing left to discuss.
             const resolved = thread.resolved !== undefined || prefix !== "" && thread.orphaned;
-            items.set(key, { key, comments, thread, resolved, range: () => comments.range(thread.id) });
+            items.set(key, { key, comments, thread, resolved, decided: prefix !== "" && (isKnown || thread.orphaned), range: () => comments.range(thread.id) });
         }
     }
-    if (suggestions && !target) {
-        const comments = sources.find((each) => anchorsOf.get(each)?.text === suggesters.get(suggestions)!.string);
+    for (const suggestions of suggested) {
+        const comments = sources.find((each) => haveOneText(each, suggestions));
         for (const suggestion of suggestions.list()) {
             const key = prefixOf(suggestion.id);
-            items.set(key, { key, comments, suggestion, thread: items.get(key)?.thread, range: () => suggestions.range(suggestion.id) });
+            const discussed = items.get(key);
+            items.set(key, { key, comments: discussed?.comments ?? comments, suggestions, suggestion, thread: discussed?.thread, range: () => suggestions.range(suggestion.id) });
         }
     }
     return items;
 }
 
+/** Returns the position of an item in its text. One whose words are gone stays where they were. */
+export function positionOf({ range, thread, subject, comments }: Item): number | undefined {
+    return range()?.from ?? subject?.from ?? (thread && anchorsOf.get(comments!)?.get(thread.id)?.from);
+}
+
 /** Sorts the threads on the whole document first, then those with a place in the page by that place, and then the rest. */
 export function inPageOrder(items: readonly Item[], elementOf: (item: Item) => Element | undefined): Item[] {
     const places = items.map((item) => {
-        const { thread, subject, comments } = item;
+        const { thread, subject } = item;
         const [element, target] = [elementOf(item), (thread ?? subject)?.target];
-        // An orphaned thread stays where its words were.
-        const position = item.range()?.from ?? subject?.from ?? (thread && anchorsOf.get(comments!)?.get(thread.id)?.from) ?? 0;
+        const position = positionOf(item) ?? 0;
         const time = item.suggestion?.time ?? thread?.comments[0]!.created ?? Number.MAX_VALUE;
         return { item, element, position, time, group: element ? 1 : !target ? 2 : target.part === "" ? 0 : 3 };
     });

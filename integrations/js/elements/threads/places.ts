@@ -1,13 +1,17 @@
 // Finds the words, controls and rows of threads in the page, and what the user can start a thread on.
 
-import type { Comments } from "../../comments/index.js";
-import { anchorsOf } from "../../comments/shared.js";
+import type { Comments, TextRange } from "../../comments/index.js";
+import { anchorsOf, internalsOf } from "../../comments/shared.js";
 import { originOf } from "../../forms/origin.js";
 import { editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
+import { suggesters } from "../../internal/suggested.js";
+import { same } from "../../stores/store.js";
+import type { Suggestions } from "../../suggestions/index.js";
 import type { Messages } from "../messages/index.js";
-import type { Item } from "./items.js";
+import { positionOf, type Item } from "./items.js";
 import { holdTarget, holdWords, type Subject } from "./subjects.js";
 import type { ThreadsProperties } from "./types.js";
+import { extentOf, type Place } from "./viewport.js";
 import { shortened } from "./wording.js";
 
 const MAX_ROW_NAME = 40;
@@ -39,21 +43,49 @@ function labelOf(element: Element, texts: Messages): string {
     return field ? `${name} · ${field}` : name;
 }
 
+function domOf(editor: ThreadsProperties["editor"]): HTMLElement | undefined {
+    try {
+        return ((editor && "view" in editor ? editor.view : editor) as { dom: HTMLElement } | undefined)?.dom;
+    } catch {
+        // Tiptap throws while its editor is not mounted.
+        return undefined;
+    }
+}
+
+export const adaptersOf = (editor: Element | undefined): EditorAdapter[] => [...editorAdapters.get(editor!) ?? []];
+
 export class Places {
     sources: readonly Comments[] = [];
+    suggestions: readonly Suggestions[] = [];
+    editors: readonly HTMLElement[] = [];
+    /* By their strings. */
+    #editors = new Map<unknown, HTMLElement>();
     /* The controls and rows by the ids of their threads, and the controls of strings by these. */
     #elements: Map<unknown, Element> | undefined;
 
     constructor(private readonly host: ThreadsProperties) {}
 
-    get editor(): HTMLElement | undefined {
-        const { editor } = this.host;
-        try {
-            return ((editor && "view" in editor ? editor.view : editor) as { dom: HTMLElement } | undefined)?.dom;
-        } catch {
-            // Tiptap throws while its editor is not mounted.
-            return undefined;
-        }
+    /** Reads the properties of the element, and the plugins of its editors. Returns whether the properties are valid. */
+    read(): boolean {
+        const { comments, suggestions, editor, editors } = this.host;
+        const [given, several] = [[comments].flat().filter((each) => each != null), [editors].flat().map(domOf)];
+        const isValid = given.every((each) => internalsOf.has(each)) && (suggestions === undefined || suggesters.has(suggestions));
+        const all = isValid ? [...new Set([...given, suggestions, ...several.flatMap(adaptersOf).map(({ source }) => source)])] : [];
+        this.sources = all.filter((each): each is Comments => internalsOf.has(each!));
+        this.suggestions = all.filter((each): each is Suggestions => suggesters.has(each!));
+        this.editors = [...new Set([domOf(editor), ...several])].filter((each) => each !== undefined);
+        this.#editors = new Map(this.editors.toReversed().flatMap((each) => adaptersOf(each).map(({ text }) => [text, each] as const)));
+        this.forget();
+        return isValid;
+    }
+
+    /** Whether an element is that of one of the editors, which may have been mounted since {@link read}. */
+    isEditor(element: Element): boolean {
+        return this.editors.includes(element as HTMLElement) || [this.host.editor, this.host.editors].flat().some((each) => domOf(each) === element);
+    }
+
+    editorAround(node: Node | null | undefined): HTMLElement | undefined {
+        return this.editors.find((each) => each.contains(node ?? null));
     }
 
     get form(): Element | undefined {
@@ -61,8 +93,14 @@ export class Places {
         return typeof form === "function" ? formRoots.get(form) : form ?? undefined;
     }
 
-    get adapters(): EditorAdapter[] {
-        return [...editorAdapters.get(this.editor!) ?? []];
+    /** The editors and the form. */
+    get roots(): Element[] {
+        return [...this.editors, this.form].filter((each) => each !== undefined);
+    }
+
+    /** Returns where the last of them ends in the window. */
+    bottom(): number {
+        return Math.max(...this.roots.map((root) => extentOf(root.lastElementChild ?? root)?.bottom ?? -Infinity));
     }
 
     /** The comments on fields, rows and the document. */
@@ -70,12 +108,16 @@ export class Places {
         return this.sources.find((comments) => !anchorsOf.has(comments));
     }
 
-    get ofEditor(): Comments | undefined {
-        return this.#ofText(this.adapters.find(({ text }) => text)?.text);
-    }
-
     #ofText(text: object | undefined): Comments | undefined {
         return text && this.sources.find((comments) => anchorsOf.get(comments)?.text === text);
+    }
+
+    /** Returns the selected words or picture of an editor. */
+    selectionIn(editor: Element | undefined): { comments: Comments; words: TextRange } | undefined {
+        const [adapter] = adaptersOf(editor);
+        const [comments, selection] = [this.#ofText(adapter?.text), adapter?.selection()];
+        const words = comments && selection && anchorsOf.get(comments)!.characters.trim(selection);
+        return words && words.from < words.to ? { comments, words } : undefined;
     }
 
     /** Call it when threads or controls have changed. */
@@ -94,24 +136,63 @@ export class Places {
         return elements;
     }
 
+    /* A draft that an earlier page has left knows only its target. */
+    #elementOfTarget({ comments, target }: Subject): Element | undefined {
+        return boundIn(this.form).findLast((each) => same(holdTarget(comments, editedBy.get(each)!, "")?.target, target));
+    }
+
+    #editorOf({ suggestions, comments }: Item): HTMLElement | undefined {
+        return this.#editors.get(suggestions ? suggesters.get(suggestions)!.string : anchorsOf.get(comments!)?.text);
+    }
+
     /** Returns the editor, control or row of an item. */
-    elementOf({ suggestion, comments, thread, subject }: Item): Element | undefined {
-        if (suggestion || comments === this.ofEditor) {
-            return this.editor;
-        }
-        this.#elements ??= this.#findElements();
-        const element = subject?.element ?? this.#elements.get(anchorsOf.get(comments!)?.text ?? thread?.id);
+    elementOf(item: Item): Element | undefined {
+        const { comments, thread, subject } = item;
+        const element = this.#editorOf(item) ?? subject?.element ?? (subject?.target?.part && !this.host.target ? this.#elementOfTarget(subject)
+            : (this.#elements ??= this.#findElements()).get(anchorsOf.get(comments!)?.text ?? thread?.id));
         return element?.isConnected ? element : undefined;
     }
 
-    /** Returns the words of an item in the editor, or else its control or row. */
-    placeOf(item: Item): Range | Element | undefined {
+    /** Returns the words of an item in its editor, or else its control or row. */
+    placeOf(item: Item): Place | undefined {
+        const [adapter] = adaptersOf(this.#editorOf(item));
+        const range = adapter && item.range();
+        return adapter ? range && adapter.domRange(range) : this.elementOf(item);
+    }
+
+    /** Returns the same, or else where its words were. */
+    spotOf(item: Item): Place | undefined {
+        const place = this.placeOf(item);
+        const from = place ? undefined : positionOf(item);
+        const length = from !== undefined && anchorsOf.get(item.comments!)?.characters.length;
+        return length ? adaptersOf(this.#editorOf(item))[0]?.domRange({ from: Math.min(from, length), to: Math.min(from, length) }) : place;
+    }
+
+    /** Returns a test that fails for the items whose words are surely not between two heights in the window. It measures no words. */
+    near(top: number, bottom: number): (item: Item) => boolean {
+        const ranges = new Map(this.editors.map((editor) => [editor, adaptersOf(editor)[0]?.between(top, bottom)]));
+        return (item) => {
+            const blocks = ranges.get(this.#editorOf(item)!);
+            const words = blocks && item.range();
+            return !blocks || (words?.from ?? positionOf(item) ?? 0) <= blocks.to && (words?.to ?? positionOf(item) ?? 0) >= blocks.from;
+        };
+    }
+
+    /** Whether an editor does not show the present text, as while an input method delays changes. */
+    get isBehind(): boolean {
+        return this.editors.some((editor) => adaptersOf(editor).some((adapter) => !adapter.selection()));
+    }
+
+    /** Moves the focus to the words, control or row of an item. Returns whether it has one. */
+    focus(item: Item): boolean {
         const element = this.elementOf(item);
-        if (element !== this.editor) {
-            return element;
+        const [adapter] = adaptersOf(element);
+        if (adapter) {
+            adapter.focus(item.range());
+        } else if (element) {
+            (controlIn(element) as HTMLElement).focus();
         }
-        const range = item.range();
-        return range && this.adapters[0]?.domRange(range);
+        return element?.matches(":focus-within") === true;
     }
 
     /** Returns the first item of a control or row. In a string, that at the caret counts. */
@@ -128,16 +209,18 @@ export class Places {
     /**
      * Returns what a new thread can be about, the most likely subject first.
      *
+     * @param editor the one in which the user was last
      * @param visited the control or row in which the user was last
      * @param isChosen whether they have worked there, and not only passed it on their way from the editor
      */
-    choices(visited: Element | undefined, isChosen: boolean, texts: Messages): Subject[] {
-        const { ofTargets, ofEditor } = this;
+    choices(editor: Element | undefined, visited: Element | undefined, isChosen: boolean, texts: Messages): Subject[] {
+        const { ofTargets } = this;
         const bound = boundIn(this.form);
         const control = bound.find((each) => each === visited) as HTMLTextAreaElement | undefined;
         const target = (element: Element | undefined) => element && ofTargets && holdTarget(ofTargets, editedBy.get(element)!, labelOf(element, texts), element);
         const ofControl = this.#ofText(control && editedBy.get(control)!.text?.());
-        const words = ofEditor && holdWords(ofEditor, this.adapters[0]!.selection());
+        const selected = this.selectionIn(editor);
+        const words = selected && holdWords(selected.comments, selected.words);
         const near = [ofControl && holdWords(ofControl, { from: control!.selectionStart, to: control!.selectionEnd }), target(control), target(rowOf(control))];
         const others = bound.filter((each) => bound.length <= MAX_CHOICES || [undefined, each, rowOf(control)].includes(rowOf(each)));
         const known = new Set<string>();

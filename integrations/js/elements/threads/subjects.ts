@@ -2,6 +2,8 @@
 
 import type { Comments, Target, TextRange, ThreadTarget } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
+import type { Surroundings } from "../../comments/store.js";
+import { compare, surroundingsAt } from "../../comments/surroundings.js";
 import { tenantOf } from "../../internal/hooks.js";
 import type { Container } from "../../thalweg.js";
 import { shortened } from "./wording.js";
@@ -15,6 +17,8 @@ export interface Subject {
     readonly element?: Element | undefined;
     /** Where the words were at first. */
     readonly from?: number;
+    /** What was around them then, if that tells them from equal words. */
+    readonly around?: Surroundings | undefined;
     /** Returns where the words are now, unless they are gone. */
     readonly range?: () => TextRange | undefined;
 }
@@ -37,7 +41,7 @@ export function holdWords(comments: Comments, range: TextRange | undefined): Sub
     }
     const text = string.collaborative();
     const [start, end] = [text.cursor(words.from, "after"), text.cursor(words.to, "before")];
-    return { comments, from: words.from, quote: characters.slice(words.from, words.to), range() {
+    return { comments, from: words.from, quote: characters.slice(words.from, words.to), around: surroundingsAt(characters, words), range() {
         const [from, to] = containerOf(comments).disposed ? [] : [text.position(start), text.position(end)];
         const now = from === undefined || to === undefined ? undefined : characters.trim({ from, to });
         return now && now.from < now.to ? now : undefined;
@@ -54,12 +58,19 @@ export function holdTarget(comments: Comments, target: Target, label: string, el
     }
 }
 
+/** Holds the occurrence of some words whose surroundings agree best, and of these the nearest. */
+export function findWords(comments: Comments, { quote, from = 0, around }: Pick<Subject, "quote" | "from" | "around">): Subject | undefined {
+    const characters = anchorsOf.get(comments)?.characters;
+    const [best] = characters?.occurrences(quote).map((range) => ({ range, ...compare(characters, range, around), distance: Math.abs(range.from - from) }))
+        .sort((one, other) => other.sides - one.sides || one.distance - other.distance) ?? [];
+    return best && holdWords(comments, best.range);
+}
+
 /** Returns the subject in other comments with the same identity. The cursors of a replaced container mean nothing there. */
 export function transferred(subject: Subject, comments: Comments): Subject {
     const { quote, from } = subject;
     if (from === undefined || containerOf(comments) === containerOf(subject.comments)) {
         return { ...subject, comments };
     }
-    const [nearest] = anchorsOf.get(comments)!.characters.occurrences(quote).sort((one, other) => Math.abs(one.from - from) - Math.abs(other.from - from));
-    return holdWords(comments, nearest) ?? { comments, quote };
+    return findWords(comments, subject) ?? { comments, quote };
 }

@@ -3,58 +3,94 @@
 import type { Suggestions } from "../../suggestions/index.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
+import { Filter } from "./filter.js";
 import { ADD } from "./icons.js";
+import type { Item } from "./items.js";
+import { Stepper, type Position } from "./stepper.js";
+
+/* A shorter list needs neither a filter nor buttons to go through it. */
+const MIN_REVIEW = 4;
 
 interface Actions {
-    filter(resolved: boolean): void;
+    /** Runs a change, shows if it has failed, and updates the element. */
+    act(change: () => unknown): void;
+    /** Runs a change of what is listed. */
+    relist(change: () => unknown): void;
     start(): void;
-    change(change: (suggestions: Suggestions) => unknown): void;
+    step(by: number): void;
 }
 
 interface State {
-    /** The numbers of the open and of the resolved items, if there is a filter. */
-    readonly counts: readonly [number, number] | undefined;
-    readonly showsResolved: boolean;
+    readonly items: readonly Item[];
+    /** The items that pass the filter. */
+    readonly matching: readonly Item[];
+    readonly position: Position;
+    readonly hasComments: boolean;
+    readonly hasTarget: boolean;
     readonly canStart: boolean;
     readonly hasEditor: boolean;
     readonly hasForm: boolean;
-    readonly suggestions: Suggestions | undefined;
+    readonly suggestions: readonly Suggestions[];
     readonly notice: string;
 }
 
 export class Toolbar {
     readonly element = h("div", "thread-tools");
-    readonly #filters = [false, true].map((resolved) => button("", () => this.actions.filter(resolved), "quiet"));
-    readonly #filter = h("div", "filter", {}, ...this.#filters);
+    readonly filter = new Filter((change) => this.actions.relist(change));
+    showsResolved = false;
+    readonly #tabs = [false, true].map((resolved) => button("", () => this.actions.act(() => (this.showsResolved = resolved)), "quiet"));
+    readonly #tabBar = h("div", "filter", {}, ...this.#tabs);
     readonly #start = button(icon(ADD), () => this.actions.start(), "primary");
+    readonly #stepper = new Stepper((by) => this.actions.step(by));
+    readonly #review = h("div", "review", {}, this.filter.button, this.#stepper.element);
     readonly #suggesting = h("input", "", { type: "checkbox" });
     readonly #mode = h("label", "suggesting", {}, this.#suggesting, h("span"));
-    readonly #decline = button("", () => this.actions.change((suggestions) => suggestions.declineAll()), "quiet");
-    readonly #accept = button("", () => this.actions.change((suggestions) => suggestions.acceptAll()), "quiet");
+    readonly #decline = button("", () => this.#decideAll("decline"), "quiet");
+    readonly #accept = button("", () => this.#decideAll("accept"), "quiet");
     readonly #decisions = h("div", "decisions", {}, this.#decline, this.#accept);
     readonly #notice = h("div", "error", { role: "alert" });
+    /* Those in which the user can suggest, and the listed suggestions that they can decide on. */
+    #suggestable: readonly Suggestions[] = [];
+    #decidable: readonly Item[] = [];
 
     constructor(private readonly actions: Actions) {
         this.#start.append(h("span"));
         this.#start.setAttribute("aria-keyshortcuts", "Control+Alt+M Meta+Alt+M");
         // A read-only editor would lose its selection with the focus.
         this.#start.addEventListener("mousedown", (event) => event.preventDefault());
-        this.#suggesting.addEventListener("change", () => actions.change((suggestions) => (suggestions.suggesting = this.#suggesting.checked)));
+        this.#suggesting.addEventListener("change", () => actions.act(() => this.#suggestable.forEach((each) => (each.suggesting = this.#suggesting.checked))));
     }
 
-    show({ counts, showsResolved, canStart, hasEditor, hasForm, suggestions, notice }: State, texts: Messages): HTMLElement {
-        [texts.openThreads, texts.resolvedThreads].forEach((label, i) => {
-            setText(this.#filters[i]!, counts?.[i] ? `${label} ${counts[i]}` : label);
-            setAttributes(this.#filters[i]!, { "aria-pressed": String(showsResolved === (i === 1)) });
+    #decideAll(decision: "accept" | "decline"): void {
+        const items = this.#decidable;
+        this.actions.act(() => new Set(items.map(({ suggestions }) => suggestions!))
+            .forEach((each) => each[decision](items.filter(({ suggestions }) => suggestions === each).map(({ suggestion }) => suggestion!.id))));
+    }
+
+    show({ items, matching, position, hasComments, hasTarget, canStart, hasEditor, hasForm, suggestions, notice }: State, texts: Messages): HTMLElement {
+        const { filter, showsResolved } = this;
+        const resolved = matching.filter((item) => item.resolved).length;
+        [[texts.openThreads, matching.length - resolved], [texts.resolvedThreads, resolved]].forEach(([label, count], i) => {
+            setText(this.#tabs[i]!, `${label} ${count || ""}`.trim());
+            setAttributes(this.#tabs[i]!, { "aria-pressed": String(showsResolved === (i === 1)) });
         });
+        this.#suggestable = suggestions.filter(({ canSuggest }) => canSuggest);
+        const editable = suggestions.filter(({ canEdit }) => canEdit);
+        const { length } = this.#decidable = matching.filter((item) => editable.includes(item.suggestions!));
+        const isReview = filter.size > 0 || !hasTarget && items.length >= MIN_REVIEW;
+        filter.show(items, hasComments && suggestions.length > 0, texts);
+        this.#stepper.show(position, texts);
         setText(this.#start.lastElementChild!, texts.addComment);
         setText(this.#mode.lastElementChild!, hasForm ? texts.suggestTextChanges : texts.suggestChanges);
-        setText(this.#decline, texts.declineAllSuggestions);
-        setText(this.#accept, texts.acceptAllSuggestions);
+        setText(this.#decline, `${texts.declineAllSuggestions} (${length})`);
+        setText(this.#accept, `${texts.acceptAllSuggestions} (${length})`);
         setText(this.#notice, notice);
-        Object.assign(this.#suggesting, { checked: suggestions?.suggesting, disabled: !suggestions?.canEdit });
-        setChildren(this.element, [counts && this.#filter, canStart && this.#start, hasEditor && suggestions?.canSuggest && this.#mode,
-            !showsResolved && suggestions?.canEdit && suggestions.list().length > 1 && this.#decisions, notice !== "" && this.#notice]);
+        Object.assign(this.#suggesting, { checked: this.#suggestable.every((each) => each.suggesting), disabled: editable.length === 0 });
+        setChildren(this.element, [
+            (hasTarget ? resolved > 0 || showsResolved : hasComments) && this.#tabBar, canStart && this.#start,
+            isReview && this.#review, hasEditor && this.#suggestable.length > 0 && this.#mode, isReview && filter.isOpen && filter.panel,
+            !showsResolved && length > (filter.size > 0 ? 0 : 1) && this.#decisions, notice !== "" && this.#notice,
+        ]);
         return this.element;
     }
 }

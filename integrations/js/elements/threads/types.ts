@@ -13,6 +13,8 @@ export interface ThreadsProperties extends CommonProperties {
     suggestions?: Suggestions | undefined;
     /** A Tiptap editor or a ProseMirror view that has the plugin for comments or suggestions. */
     editor?: { readonly view: object } | { readonly dom: object } | null | undefined;
+    /** Several editors, such as one in each row. The element also lists the comments and suggestions that they highlight. */
+    editors?: readonly ThreadsProperties["editor"][] | undefined;
     /** The result of `bindForm`, or an element around bound controls. */
     form?: FormBinding | Element | null | undefined;
     /** Limits the element to the threads of one field or row, and starts new threads there. */
@@ -21,7 +23,7 @@ export interface ThreadsProperties extends CommonProperties {
     users?: FindUsers | undefined;
     /** Whether the user may delete the comments of other users. Also an attribute. */
     moderator?: boolean | undefined;
-    /** `margin` places threads beside their words while the element is beside the editor. Also an attribute. */
+    /** `margin` places threads beside their words while the element is beside the editor, and otherwise the selected one in a sheet. Also an attribute. */
     layout?: "list" | "margin" | undefined;
     /** The id of the selected thread or suggestion. Also an attribute. The event `thalweg-select` reports the user's choice. */
     selected?: string | undefined;

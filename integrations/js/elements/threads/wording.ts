@@ -80,13 +80,17 @@ function sentence(template: string, before: string, after: string, text = ""): H
     }));
 }
 
+/** Says which words replace which. Returns false if there are none. */
+export const replacementOf = (removed: string, added: string, texts: Messages): HTMLElement | false =>
+    removed + added !== "" && sentence(!removed ? texts.suggestedInsertion : added ? texts.suggestedReplacement : texts.suggestedDeletion, removed, added);
+
 export function changeOf({ insertedNodes, deletedNodes, formats }: Suggestion, texts: Messages): HTMLElement {
     const [removed, added] = [nodesInWords(deletedNodes, texts), nodesInWords(insertedNodes, texts)];
     // One sentence has all changes of the same words, such as "heading, level 2".
     const byText = new Map<string, SuggestedFormat[]>();
     formats.forEach((format) => byText.set(format.text, [...byText.get(format.text) ?? [], format]));
     return h("div", "body", {},
-        removed + added !== "" && sentence(!removed ? texts.suggestedInsertion : added ? texts.suggestedReplacement : texts.suggestedDeletion, removed, added),
+        replacementOf(removed, added, texts),
         ...Array.from(byText, ([text, changes]) => {
             const ordered = changes.toSorted((one, other) => Number(other.key === "$block") - Number(one.key === "$block"));
             const side = (name: "before" | "after") => [...new Set(ordered.map((each) => formatInWords(each.key, each[name], texts)))].filter(Boolean).join(", ");

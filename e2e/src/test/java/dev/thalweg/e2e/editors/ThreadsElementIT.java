@@ -237,7 +237,7 @@ class ThreadsElementIT {
         assertThat(cards().last()).containsText("from paragraph to heading, level 2");
         page.evaluate("select('Payment'), editor.commands.toggleBulletList()");
         assertThat(cards().first()).containsText("as bullet list");
-        button("Accept all").click();
+        button("Accept all (2)").click();
         await("String(me.suggestions.list().length)", "0");
     }
 
@@ -304,7 +304,8 @@ class ThreadsElementIT {
         page.waitForFunction("editor.getText().includes('Many') && isBeside(0)");
 
         page.setViewportSize(320, 600);
-        page.waitForFunction("box(0).top - threads.getBoundingClientRect().top < 130");
+        page.waitForFunction(
+                "Math.round(box(0).bottom) === 600 && box(1).top - threads.getBoundingClientRect().top < 130");
         page.evaluate("threads.selected = ids[2]");
         assertThat(selected()).isInViewport();
         button("Show 3 more replies").click();

@@ -365,9 +365,9 @@ class BoardSampleIT {
         assertThat(editor.locator(".thalweg-body > div")).containsText(new String[] {
             "Change Sign the checksums. from paragraph to heading, level 2", "Format Sign as bold",
             "Format the as link /keys"});
-        assertThat(button(guest, "Accept all")).hasCount(0);
+        assertThat(guest.getByText("Accept all")).hasCount(0);
         check(editor, "suggested-formats");
-        button(editor, "Accept all").click();
+        editor.getByText("Accept all").click();
         assertThat(threadsOf(guest).suggestions()).hasCount(0);
         assertThat(guest.getByLabel("Description").locator("h2 a")).hasAttribute("href", "/keys");
     }
