@@ -30,6 +30,7 @@ const sidebar = [
     section("Data structures", [
       page("SharedTree", "data/tree"),
       page("SharedTree in JavaScript", "data/tree-javascript"),
+      page("Hierarchies", "data/hierarchy"),
       page("SharedString", "data/string"),
       page("Maps", "data/maps"),
       page("SharedMatrix", "data/matrix"),

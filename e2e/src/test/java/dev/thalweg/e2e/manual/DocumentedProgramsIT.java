@@ -126,6 +126,12 @@ class DocumentedProgramsIT {
         }
     }
 
+    @Test
+    void theHierarchyOfTheManualKeepsAllPagesInRandomRuns() throws IOException {
+        installModule();
+        node(Path.of(System.getProperty("thalweg.root"), "e2e/module/hierarchy.mjs").toString()).run();
+    }
+
     /** Configuration files, and clients of services that do not exist here. */
     @Test
     void partsInJavaScriptAreValid() throws IOException {
