@@ -14,6 +14,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.ReplicaService.Writer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which operations the service refuses in every document, and which it stores without understanding them. */
 class MalformedOperationsTest {
@@ -92,7 +94,8 @@ class MalformedOperationsTest {
         return List.of("{\"type\":\"ofALaterVersion\",\"contents\":{}}",
                 "{\"type\":\"GC\",\"contents\":{\"type\":\"Sweep\",\"deletedNodeIds\":[]}}",
                 group(attach("https://example.org/ink"), edit("new", "\"a stroke\"")),
-                edit(TREE, "{\"version\":99}"), set("deep", "[".repeat(1000) + "]".repeat(1000)),
+                edit(TREE, "{\"version\":99}"), edit(TREE, "{\"version\":\"shared-branches|v0.1\"}"),
+                set("deep", "[".repeat(1000) + "]".repeat(1000)),
                 edit(DIRECTORY, "{\"type\":\"clear\",\"path\":\"" + "/a".repeat(300) + "\"}"),
                 edit(MAP, "{\"type\":\"set\",\"key\":\"k\",\"value\":{\"type\":\"Shared\",\"value\":\"x\"}}"),
                 "{\"type\":\"component\",\"contents\":{\"address\":\"A\",\"contents\":{\"type\":\"new\",\"content\":{}}}}");
@@ -106,6 +109,14 @@ class MalformedOperationsTest {
         assertThat(ada.refused(edit(COUNTER, "{}"))).startsWith("403");
         // The replica that is loaded after the refusal judges in the same way.
         assertThat(service.writer(id, "ada").refused(edit(TEXT, "{}"))).startsWith("403");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"part:write:map", "part:write:tree"})
+    void aLimitedTokenCannotWriteAnUnknownFormat(String scope) throws Exception {
+        assertThat(service.writer(id, "ada", List.of(Scopes.READ, scope)).refused(edit(TREE, "{\"version\":\"next\"}")))
+                .contains("403", "cannot be checked");
+        assertThat(service.operations(id)).isEmpty();
     }
 
     @Test

@@ -202,6 +202,8 @@ class RuleWaysTest {
                 way("a handle whose target is added later", "refers to nothing",
                         id -> send(id, set("A", "_C", handle("/A/later")))),
                 way("a structure of an unknown type", "cannot be read here", id -> send(id, store("B", "x", "ink"))),
+                way("a format that Fluid has not released", "cannot be checked",
+                        id -> send(id, operation("A", "_G", "{\"version\":\"next\",\"note\":\"" + WORD + "\"}"))),
                 way("an unknown operation", "cannot be checked", id -> send(id, "{\"type\":\"new\",\"contents\":{}}")),
                 way("Fluid's garbage collection", "cannot be checked", id -> send(id, """
                         {"type":"GC","contents":{"type":"Sweep","deletedNodeIds":["/A"]}}""")));

@@ -7,7 +7,6 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.json.internal.Fault;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
@@ -52,7 +51,7 @@ final class TreeSummary {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number != 3 && number != 4 && number != 6 && number != 7) {
-            throw new ProtocolException(number >= 1 ? Fault.UNSUPPORTED : Fault.MALFORMED,
+            throw new ProtocolException(Wire.faultOfUnknown(version),
                     what + " has version " + version.toJson() + "; known are 3, 4, 6 and 7");
         }
     }

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
@@ -39,10 +40,17 @@ final class Wire {
         JsonValue version = json.require("version");
         double number = version instanceof JsonNumber known ? known.value() : 0;
         if (number < 1 || number > newest || number != (int) number) {
-            throw new ProtocolException(number >= 1 ? Fault.UNSUPPORTED : Fault.MALFORMED,
+            throw new ProtocolException(faultOfUnknown(version),
                     what + " has version " + version.toJson() + "; known are 1 to " + newest);
         }
         return (int) number;
+    }
+
+    /** Returns whether another program may know a version. Fluid has strings for the formats that it has not released. */
+    static Fault faultOfUnknown(JsonValue version) {
+        return version instanceof JsonString || version instanceof JsonNumber number && number.value() >= 1
+                ? Fault.UNSUPPORTED
+                : Fault.MALFORMED;
     }
 
     static int localId(JsonValue json) throws ProtocolException {
