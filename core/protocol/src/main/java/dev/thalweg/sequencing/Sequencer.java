@@ -9,6 +9,7 @@ import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.sequencing.SequencerCheckpoint.WriterState;
 import java.util.ArrayList;
@@ -122,7 +123,7 @@ public final class Sequencer {
         if (writers.containsKey(clientId)) {
             throw new IllegalArgumentException("client " + clientId + " has joined already");
         }
-        add(new Writer(clientId, client.scopes(), 0, minimumSequenceNumber(), now));
+        add(Writer.joined(clientId, client, minimumSequenceNumber(), now));
         return service(MessageType.JOIN, null, MessageBody.nested(MessageBody.joinData(clientId, client)), now);
     }
 
@@ -252,7 +253,7 @@ public final class Sequencer {
         Writer sender = message.clientId() == null ? null : writers.get(message.clientId());
         if (message.type() == MessageType.JOIN && message.body() instanceof MessageBody.Join join) {
             if (!writers.containsKey(join.clientId())) {
-                add(new Writer(join.clientId(), join.client().scopes(), 0, message.minimumSequenceNumber(),
+                add(Writer.joined(join.clientId(), join.client(), message.minimumSequenceNumber(),
                         message.timestamp()));
             }
         } else if (message.type() == MessageType.LEAVE && message.body() instanceof MessageBody.Leave leave) {
@@ -285,7 +286,12 @@ public final class Sequencer {
             return Nack.invalidScope("Missing scope doc:write", message);
         }
         if (message.type() == MessageType.SUMMARIZE && !writer.maySummarize) {
-            return Nack.invalidScope("Missing scope summary:write", message);
+            // The service withholds the scope from interactive clients and from limited tokens, even if the token has it.
+            return Nack.invalidScope(writer.interactive
+                    ? "Only summarizers may summarize: an interactive client is never granted summary:write"
+                    : "Missing scope " + (Scopes.contain(writer.scopes, Scopes.WRITE) ? Scopes.SUMMARY_WRITE
+                            : Scopes.WRITE),
+                    message);
         }
         int size = size(message.contents()) + size(message.metadata());
         if (size > limits.maxMessageSize()) {

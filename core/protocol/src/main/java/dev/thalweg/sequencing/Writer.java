@@ -1,5 +1,6 @@
 package dev.thalweg.sequencing;
 
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.List;
@@ -10,6 +11,8 @@ final class Writer {
     final List<String> scopes;
     final boolean mayWrite;
     final boolean maySummarize;
+    /** Whether it is known to be no summarizer. Checkpoints lack this, because it only explains a refusal. */
+    boolean interactive;
     int clientSequenceNumber;
     int referenceSequenceNumber;
     double lastActive;
@@ -28,5 +31,11 @@ final class Writer {
         this.clientSequenceNumber = clientSequenceNumber;
         this.referenceSequenceNumber = referenceSequenceNumber;
         this.lastActive = lastActive;
+    }
+
+    static Writer joined(String clientId, Client client, int referenceSequenceNumber, double now) {
+        Writer writer = new Writer(clientId, client.scopes(), 0, referenceSequenceNumber, now);
+        writer.interactive = !client.summarizer();
+        return writer;
     }
 }

@@ -187,7 +187,11 @@ class SequencerTest {
         Nack summary = refused(sequencer.ticket("w", message(1, 0, MessageType.SUMMARIZE, "{}"), 0));
         assertThat(summary.code()).isEqualTo(403);
         assertThat(summary.type()).isEqualTo(Nack.Type.INVALID_SCOPE);
-        assertThat(summary.message()).contains("summary:write");
+        assertThat(summary.message()).startsWith("Only summarizers may summarize");
+        sequencer.join("s", new Client(ConnectionMode.WRITE, false, "summarizer", null, writer().user(),
+                List.of(Scopes.READ, Scopes.WRITE)), 0);
+        assertThat(refused(sequencer.ticket("s", message(1, 0, MessageType.SUMMARIZE, "{}"), 0)).message())
+                .isEqualTo("Missing scope summary:write");
         assertThat(op("w", 1, 0)).isInstanceOf(Ticket.Sequenced.class);
     }
 
