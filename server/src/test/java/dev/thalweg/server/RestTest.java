@@ -88,6 +88,8 @@ class RestTest extends OneDocument {
         HttpResponse<String> response = server.get(path + "?from=0&to=3&fetchReason=test", token);
         assertThat(response.headers().firstValue("cache-control")).hasValue("no-store");
         assertThat(restless("GET", path + "?from=0&to=3", null).body()).isEqualTo(response.body());
+        assertThat(restless("GET", "/documents/tinylicious/" + document + "/deltas?from=0&to=3", null).body())
+                .as("the path of Floodgate's client").isEqualTo(response.body());
         refused(server.get(path + "?from=x", token), 400, "from must be an integer");
         refused(server.get("/deltas/tinylicious/nope", TestTokens.of("nope", Scopes.ALL)), 404, "No such document");
     }

@@ -228,6 +228,7 @@ class RoutesTest {
         call("GET /documents/{tenant}/{document}", token, "", "acme", "plan");
         call("GET /documents/{tenant}/session/{document}", token, "", "acme", "plan");
         call("GET /deltas/{tenant}/{document}", token, "", "acme", "plan");
+        call("GET /documents/{tenant}/{document}/deltas", token, "", "acme", "plan");
         String git = "/repos/{tenant}/git";
         JsonValue versions = call("GET /repos/{tenant}/commits", token, "", "acme");
         String commit = text(versions, "sha");

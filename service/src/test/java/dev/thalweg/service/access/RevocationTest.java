@@ -125,6 +125,8 @@ class RevocationTest {
                 wire.close();
             }
             read(second, tenant.id, token).is(change.status);
+            String floodgate = "/documents/" + tenant.id + "/" + PLAN + "/deltas";
+            second.send("GET", floodgate, token, "").is(change.status);
             second.send("GET", "/api/state", token, "").is(change.status);
             for (String protocol : Wire.PROTOCOLS) {
                 try (Wire again = Wire.open(second, protocol, tenant.id, PLAN, token)) {
@@ -133,6 +135,7 @@ class RevocationTest {
             }
             if (change != Change.KEY_REMOVED && change != Change.TENANT_DELETED) {
                 read(second, tenant.id, others).is(200);
+                assertThat(second.send("GET", floodgate, others, "").is(200).text()).contains("\"join\"");
                 assertThat(other.isClosed()).isFalse();
             }
         }

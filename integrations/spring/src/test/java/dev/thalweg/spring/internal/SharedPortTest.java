@@ -152,6 +152,17 @@ class SharedPortTest {
     }
 
     @Test
+    void operationsAreAlsoAtThePathOfFloodgatesClient() throws Exception {
+        try (ThalwegClient ada = client("ada", "log")) {
+            var log = ada.open("log").get();
+            log.edit(map -> map.set("depth", JsonValue.of(12)));
+            log.synced().get();
+        }
+        assertThat(send(request(port, PATH + "/documents/test/log/deltas").header("Authorization",
+                "Bearer " + token("ada", "log"))).body()).contains("depth");
+    }
+
+    @Test
     void theServiceChecksOriginsAndCompresses() throws Exception {
         assertThat(send(request(port, PATH + "/health").header("Origin", "https://other.example.org")).statusCode())
                 .isEqualTo(403);

@@ -74,9 +74,11 @@ public final class Routes {
         post("/documents/{tenant}", "Creates a document and returns its id.", "NewDocument", 201, "CreatedDocument");
         get("/documents/{tenant}/session/{document}", "Returns the address of the service.", "DocumentSession");
         get("/documents/{tenant}/{document}", "Returns a document without its contents.", "DocumentInfo");
-        add("GET", "/deltas/{tenant}/{document}", "Returns at most 2000 sequenced messages.",
-                Map.of("from", "The sequence number before the first message.", "to",
-                        "The sequence number after the last message."),
+        Map<String, String> range = Map.of("from", "The sequence number before the first message.", "to",
+                "The sequence number after the last message.");
+        add("GET", "/deltas/{tenant}/{document}", "Returns at most 2000 sequenced messages.", range, null, 200,
+                ref("SequencedMessage").list());
+        add("GET", "/documents/{tenant}/{document}/deltas", "Returns the same messages for Floodgate's client.", range,
                 null, 200, ref("SequencedMessage").list());
     }
 

@@ -51,7 +51,9 @@ public final class RestRoutes {
             .add("POST", "/documents/{tenant}", DOCUMENT_CREATOR, RestRoutes::create)
             .add("GET", "/documents/{tenant}/{document}", DOCUMENT_READER, RestRoutes::document)
             .add("GET", "/documents/{tenant}/session/{document}", DOCUMENT_READER, RestRoutes::session)
-            .add("GET", "/deltas/{tenant}/{document}", DOCUMENT_READER, RestRoutes::deltas);
+            .add("GET", "/deltas/{tenant}/{document}", DOCUMENT_READER, RestRoutes::deltas)
+            // Where the client of Floodgate, another Fluid service, asks for them.
+            .add("GET", "/documents/{tenant}/{document}/deltas", DOCUMENT_READER, RestRoutes::deltas);
     private static final Set<String> FIRST_SEGMENTS = routes().stream().map(route -> route.path().split("/", -1)[1])
             .collect(Collectors.toUnmodifiableSet());
     /* The delay after which clients try again while the store is not available. */
