@@ -144,7 +144,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             for (Channel channel : store.channels().values()) {
                 if (channel.object() == null || channel.quarantine() != null) {
                     return Reasons.unreadableStructure(channel.path(), channel.attributes().type(),
-                            channel.quarantine() == null ? null : String.valueOf(channel.quarantine()));
+                            channel.quarantine());
                 }
             }
         }

@@ -121,8 +121,7 @@ final class ReplicaChecks {
         SharedObject<?, ?> object = channel.object();
         if (object == null || channel.quarantine() != null) {
             return new Problem(Kind.UNKNOWN, Reasons.unreadableStructure(String.valueOf(path),
-                    channel.attributes().type(),
-                    channel.quarantine() == null ? null : String.valueOf(channel.quarantine())));
+                    channel.attributes().type(), channel.quarantine()));
         }
         JsonObject edit = operation.edit();
         return edit != null && object.type() instanceof TreeChannelType
