@@ -9,6 +9,7 @@ import { fullQuota } from "thalweg/stores";
 import { formText } from "./node_modules/thalweg/elements/forms.js";
 import { bareReason, isAboutComments, reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
 import { formProblem, problemOf } from "./node_modules/thalweg/forms/problems.js";
+import { colorOf, ownColorOf, setUsers } from "./node_modules/thalweg/internal/colors.js";
 
 const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
@@ -74,4 +75,18 @@ test("a rule's text is shown as written, whatever its code", () => {
 test("the errors of forms are translated with their values", () => {
     assert.equal(formText(formProblem("number", "formNumber", "12,5"), german), "Geben Sie eine Zahl wie 12,5 ein.");
     assert.equal(formText(problemOf(reasons.find(({ method }) => method === "missingValue")), german), "Geben Sie einen gültigen Wert ein.");
+});
+
+test("the first eight users have different colours in every page, and only those who collide get another one", (t) => {
+    const page = {};
+    t.after(() => setUsers(page, undefined));
+    for (let team = 0; team < 200; team++) {
+        const names = Array.from({ length: 2 + team % 7 }, (_, i) => `User ${team} ${i * 37}`);
+        const colorsOf = (order) => (setUsers(page, order.map((name) => [name])), names.map(colorOf));
+        const colors = colorsOf(names);
+        assert.equal(new Set(colors).size, names.length, names.join());
+        assert.deepEqual(colorsOf(names.toReversed()), colors);
+        assert.equal(names.filter((name, i) => colors[i] === ownColorOf(name)).length, new Set(names.map(ownColorOf)).size);
+        assert.ok(names.length < 8 || colorsOf([...names, "A ninth"]).join() === colors.join());
+    }
 });

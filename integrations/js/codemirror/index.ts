@@ -144,7 +144,7 @@ class Caret extends WidgetType {
     }
 
     override toDOM(view: EditorView): HTMLElement {
-        return caretElement(view.dom.ownerDocument, this.cursor);
+        return caretElement(view, this.cursor);
     }
 }
 

@@ -1,6 +1,8 @@
 // Custom elements for threads, history, status and connected users. Importing this module defines them.
 
 import { wording } from "../forms/problems.js";
+import { onColorsChanged } from "../internal/colors.js";
+import { updateAvatars } from "./avatar.js";
 import { BaseElement } from "./base.js";
 import { formText } from "./forms.js";
 import { HistoryElement } from "./history/element.js";
@@ -20,6 +22,8 @@ export type { Person } from "./types.js";
 export type { HistoryProperties, PeopleProperties, StatusProperties };
 
 wording.translate = formText;
+onColorsChanged(updateAvatars);
+updateAvatars();
 BaseElement.define("thalweg-history", HistoryElement);
 BaseElement.define("thalweg-people", PeopleElement);
 BaseElement.define("thalweg-status", StatusElement);

@@ -1,5 +1,5 @@
-import { colorOf } from "../internal/colors.js";
 import { safeColor } from "../internal/safe.js";
+import { NAMESPACE, SELECTION, usersOf } from "../internal/users.js";
 import { watchPresence } from "../stores/presence.js";
 import { all, same, type Unsubscribe } from "../stores/store.js";
 import { avatar } from "./avatar.js";
@@ -9,8 +9,6 @@ import type { PeopleProperties } from "./status/types.js";
 import { memberOf } from "./values.js";
 
 const DEFAULT_MAX = 5;
-/* The presence value in which editors send their cursors. */
-const SELECTION = "selection";
 
 /** The element `thalweg-people`. */
 export class PeopleElement extends BaseElement implements PeopleProperties {
@@ -24,7 +22,7 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
     readonly #others = h("ul", "card", { tabindex: "0" });
     readonly #more = h("details", "", {}, this.#count, this.#others);
     /* The colours that users have chosen for their cursors, by name. They outlast the cursors. */
-    readonly #colors = new Map<string, string>();
+    readonly #colors = new Map<string, string | undefined>();
     #shown: unknown;
 
     protected subscribe(): Unsubscribe | undefined {
@@ -43,7 +41,7 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
             const { left } = this.#count.getBoundingClientRect();
             this.#others.style.inset = left < innerWidth / 2 ? "100% auto auto 0" : "100% 0 auto auto";
         }, options);
-        return all(() => listening.abort(), container && watchPresence(container, SELECTION, this.update),
+        return all(() => listening.abort(), container && usersOf(container).watch(), container && watchPresence(container, SELECTION, this.update),
             container?.on("connectionStateChanged", this.update));
     }
 
@@ -78,11 +76,10 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
             return [];
         }
         const myself = container.audience.myself();
-        const cursors = container.presence.workspace("thalweg").latest(SELECTION);
+        const cursors = container.presence.workspace(NAMESPACE).latest(SELECTION);
         for (const { name, value } of [...cursors.others(), { name: myself?.name ?? "", value: cursors.local }]) {
-            const shownName = memberOf(value, "name");
-            if (typeof shownName === "string") {
-                this.#colors.set(name, safeColor(memberOf(value, "color")) ?? colorOf(shownName));
+            if (value !== undefined) {
+                this.#colors.set(name, safeColor(memberOf(value, "color")));
             }
         }
         return container.audience.members()

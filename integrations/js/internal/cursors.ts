@@ -3,14 +3,14 @@
 
 import type { CollaborativeText, Edit, JsonValue, Session } from "../thalweg-local.js";
 import type { EditedContainer } from "./binding.js";
-import { colorOf, MAX_NAME_LENGTH } from "./colors.js";
+import { colorOf, MAX_NAME_LENGTH, onColorsChanged, setUsers } from "./colors.js";
 import { transformPosition } from "./edits.js";
 import { isObject } from "./json.js";
 import { randomId } from "./hash.js";
 import { safeColor } from "./safe.js";
+import { addStyle, type Editor } from "./styles.js";
+import { NAMESPACE, SELECTION, usersOf } from "./users.js";
 
-const NAMESPACE = "thalweg";
-const NAME = "selection";
 const REQUESTS = "unresolved";
 const SEND_DELAY_MILLIS = 40;
 const CHECK_DELAY_MILLIS = 1000;
@@ -19,6 +19,7 @@ const REQUEST_DELAY_MILLIS = 250;
 const ID_LENGTH = 8;
 /* So many ids fit into a value of presence. */
 const MAX_REQUESTS = 1000;
+const NOT_PRINTED = "@media print { .thalweg-caret { display: none !important } .thalweg-selection { background: none !important } }";
 
 /** How other users see this one. */
 export interface User {
@@ -103,7 +104,7 @@ function remember(key: object, create: () => Channel): Channel {
 export function presenceChannel(container: EditedContainer): Channel {
     return remember(container, () => {
         const { presence } = container;
-        const latest = presence.workspace(NAMESPACE).latest(NAME);
+        const latest = presence.workspace(NAMESPACE).latest(SELECTION);
         return {
             renewal: presenceRenewal(container),
             send(value) {
@@ -114,15 +115,18 @@ export function presenceChannel(container: EditedContainer): Channel {
                     latest.clear();
                 } else {
                     latest.set(value);
+                    usersOf(container).readCursors();
                 }
             },
             others: () => (container.disposed ? [] : latest.others().map(({ id, value }) => [id, value])),
             subscribe(listener) {
                 const ends = [
-                    presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === NAME && listener()),
+                    presence.on("valueChanged", ({ workspace, name }) => workspace === NAMESPACE && name === SELECTION && listener()),
                     presence.on("attendeeConnected", listener),
                     presence.on("attendeeDisconnected", listener),
                     container.on("closed", listener),
+                    usersOf(container).watch(),
+                    onColorsChanged(listener),
                 ];
                 return () => ends.forEach((end) => end());
             },
@@ -131,13 +135,34 @@ export function presenceChannel(container: EditedContainer): Channel {
 }
 
 export function sessionChannel(session: Pick<Session<unknown>, "state" | "setPresence" | "presence" | "on">): Channel {
-    const space = `${NAMESPACE}/${NAME}`;
+    const space = `${NAMESPACE}/${SELECTION}`;
     return remember(session, () => {
         const myself = randomId();
+        // A session knows users only by their cursors.
+        const readUsers = () => setUsers(session, Object.values(session.presence(space))
+            .flatMap((value) => (isObject(value) && typeof value.name === "string" ? [[value.name]] : [])));
         return {
-            send: (value) => session.state !== "closed" && session.setPresence(space, myself, value),
+            send(value) {
+                if (session.state !== "closed") {
+                    session.setPresence(space, myself, value);
+                    readUsers();
+                }
+            },
             others: () => Object.entries(session.presence(space)).filter(([id]) => id !== myself),
-            subscribe: (listener) => session.on("present", ({ namespace, key }) => namespace === space && key !== myself && listener()),
+            subscribe(listener) {
+                readUsers();
+                const ends = [
+                    session.on("present", ({ namespace, key }) => {
+                        if (namespace === space && key !== myself) {
+                            readUsers();
+                            listener();
+                        }
+                    }),
+                    onColorsChanged(listener),
+                    () => setUsers(session, undefined),
+                ];
+                return () => ends.forEach((end) => end());
+            },
         };
     });
 }
@@ -361,11 +386,11 @@ export class Cursors {
 
     close(): void {
         this.#timers.forEach((timer) => clearTimeout(timer));
-        this.#unsubscribe();
         if (this.channel.sender === this) {
             this.channel.sender = undefined;
             this.channel.send(undefined);
         }
+        this.#unsubscribe();
     }
 }
 
@@ -375,7 +400,9 @@ export function selectionColor({ color }: RemoteCursor): string {
 }
 
 /** Returns an inline element without width that shows the caret and the name of another user. It needs no style sheet. */
-export function caretElement(document: Document, { name, color }: Pick<RemoteCursor, "name" | "color">): HTMLElement {
+export function caretElement(editor: Editor, { name, color }: Pick<RemoteCursor, "name" | "color">): HTMLElement {
+    addStyle(editor, NOT_PRINTED);
+    const document = editor.dom.ownerDocument;
     const caret = document.createElement("span");
     caret.className = "thalweg-caret";
     caret.setAttribute("aria-hidden", "true");

@@ -1,6 +1,7 @@
 // Works around the input that Chromium drops beside an element that cannot be edited, such as another user's caret.
 
 import type { EditorProps, EditorView } from "prosemirror-view";
+import { addStyle } from "../internal/styles.js";
 import { key, type Connection } from "./connection.js";
 
 /* Nothing can be typed at the start of an inline element that begins a block with such an element. */
@@ -9,18 +10,7 @@ const RULE = ":where(pre > code:has(.thalweg-caret, [data-suggestion])) { displa
 /* That of a key which an input method takes. Nothing else tells this before a composition starts. */
 const PROCESS_KEY_CODE = 229;
 
-const styled = new WeakSet<Document | ShadowRoot>();
-
-/** Adds the style for code blocks to the page or shadow tree of an editor, once. A content security policy allows this kind. */
-export function styleCodeBlocks({ root, dom }: EditorView): void {
-    const view = dom.ownerDocument?.defaultView;
-    if (view && !styled.has(root) && Array.isArray(root.adoptedStyleSheets)) {
-        styled.add(root);
-        const sheet = new view.CSSStyleSheet();
-        sheet.replaceSync(RULE);
-        root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
-    }
-}
+export const styleCodeBlocks = (view: EditorView): void => addStyle(view, RULE);
 
 const cursorsAtSelection = ({ state }: EditorView) => key.getState(state)?.cursors.find(state.selection.from, state.selection.to) ?? [];
 

@@ -57,7 +57,7 @@ export class Overlay {
             }
             const caret = this.quill.selection.getBounds(cursor.head);
             if (caret) {
-                place(caretElement(ownerDocument, cursor), caret);
+                place(caretElement({ dom: this.#element, root: this.#element.getRootNode() as Document }, cursor), caret);
             }
         }
         this.#element.replaceChildren(drawn);
