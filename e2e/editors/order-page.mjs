@@ -46,7 +46,7 @@ export async function openOrder() {
     ada.editor = editorOf(ada, document.getElementById("text"), "#004080");
     ada.users = async () => [bob.container.user];
     bindForm(document.forms[0], { value: ada.order, container: ada.container });
-    Object.assign(window, { ada, bob, SharedString });
+    Object.assign(window, { ada, bob, editorOf, SharedString });
 }
 
 /** Adds the elements without a framework, and sets their properties before they are defined. */

@@ -23,6 +23,14 @@ export function changedBlocks(html: string, texts: Messages): Element[] {
     // The path of an attachment is no address.
     content.querySelectorAll<HTMLImageElement>("img[src^='/_blobs/']").forEach((image) => image.replaceWith(h("span", "tag", {}, image.alt || texts.valueImage)));
     content.querySelectorAll("[id]").forEach((element) => element.removeAttribute("id"));
+    // Words that an undo or a restore has brought back count as deleted and inserted.
+    for (const changed of content.querySelectorAll("del, ins")) {
+        const next = changed.nextSibling as Element | null;
+        if (next?.matches?.(changed.matches("del") ? "ins" : "del") && next.innerHTML === changed.innerHTML) {
+            next.remove();
+            changed.replaceWith(...changed.childNodes);
+        }
+    }
     const blocks = [...content.children];
     const changed = blocks.map((block) => block.matches(CHANGED) || block.querySelector(CHANGED) !== null);
     const isShown = (i: number) => changed[i - 1] || changed[i] || changed[i + 1];

@@ -7,8 +7,9 @@ import { bareReason, isAboutComments, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { Names } from "./names.js";
 import { RESTORE, Row, type Host } from "./row.js";
-import { Timeline } from "./timeline.js";
+import { Timeline, type Entry } from "./timeline.js";
 import type { HistoryProperties } from "./types.js";
+import { VersionComparison } from "./versions.js";
 
 /* The history has no events, so it is loaded again after a pause in the edits, or this long after the first of them. */
 const PAUSE_MILLIS = 1000;
@@ -70,6 +71,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     readonly #empty = h("div", "empty");
     readonly #retry = button("", () => this.#refresh());
     readonly #earlier = button("", () => void this.#showEarlier());
+    readonly #compare = button("", () => this.#compareLatest());
+    readonly #tools = h("div", "actions tools");
+    #comparison: VersionComparison | undefined;
     #host: (Host & { readonly container: Container }) | undefined;
     #rows = new Map<string, Row>();
     #open: Row | undefined;
@@ -138,6 +142,10 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         );
     }
 
+    protected override prepare(): void {
+        this.#comparison?.load();
+    }
+
     protected render(): void {
         const { texts, language, container, parts } = this;
         const host = this.#host;
@@ -164,10 +172,14 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         setText(this.#earlier, texts.historyEarlier);
         setText(this.#emptyText, this.#failure ?? (!loaded ? texts.loading : this.#onlyNamed.checked ? texts.historyNoVersions : texts.historyEmpty));
         setChildren(this.#empty, [entries.length === 0 && this.#emptyIcon, this.#emptyText, failed && this.#retry]);
+        setText(this.#compare, texts.historyCompare);
+        setChildren(this.#tools, loaded ? [(this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter, timeline.current > 0 && this.#compare] : []);
+        this.#comparison?.render(names!);
         setChildren(this, [
             loaded && mayEdit(everything) && this.#naming,
-            loaded && (this.#onlyNamed.checked || timeline.entries(true).length > 0) && this.#filter,
+            this.#tools.hasChildNodes() && this.#tools,
             this.#result,
+            this.#comparison?.element,
             (failed || entries.length === 0) && this.#empty,
             entries.length > 0 && this.#list,
             timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
@@ -182,9 +194,12 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             timeline: new Timeline(client, container.id, this.update),
             select: (row, point) => this.#select(row, point),
             restore: (point) => this.#restore(point),
+            compare: (entry, origin) => this.#showComparison(entry, origin),
+            explain: (error) => failureOf(error, this.texts),
         } : undefined;
         [this.#failure, this.#requests, this.#refreshWaits] = [undefined, Promise.resolve(), false];
         this.#rows.clear();
+        this.#comparison = undefined;
         this.#report("");
     }
 
@@ -196,6 +211,26 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             this.#point = sequenceNumber;
             this.emit("thalweg-preview", { sequenceNumber });
         }
+    }
+
+    /* Begins with the latest named version, or else with the previous one. */
+    #compareLatest(): void {
+        const { timeline } = this.#host!;
+        const entries = [...timeline.entries(true), ...timeline.entries(false)];
+        const entry = entries.find(({ sequenceNumber }) => sequenceNumber < timeline.current) ?? entries[0];
+        if (entry) {
+            this.#showComparison(entry, this.#compare);
+        }
+    }
+
+    #showComparison(entry: Entry, origin: HTMLElement): void {
+        const comparison = this.#comparison = new VersionComparison(entry, this.#host!, () => {
+            (origin.isConnected ? origin : this.#compare).focus();
+            this.#comparison = undefined;
+            this.update();
+        });
+        this.update();
+        queueMicrotask(() => comparison.focus());
     }
 
     #report(text: string, failed = false): void {

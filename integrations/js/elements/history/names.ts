@@ -5,10 +5,10 @@ import { displaysOf } from "../../stores/shown.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { inWords, isUuid, memberOf, titleOf } from "../values.js";
+import { isIndex } from "./changes.js";
 
 const MAX_QUOTE_LENGTH = 120;
 
-const isIndex = (key: string) => /^\d+$/.test(key);
 /* Returns the keys after the last index, which are the name of a control in its row. */
 const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isIndex) + 1).filter((key) => !isUuid(key)).join(".");
 
@@ -20,9 +20,9 @@ export class Names {
     constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string) {}
 
     /** Returns some words in quotation marks, or the empty string if there are none. */
-    quote(text = ""): string {
+    quote(text = "", limit = MAX_QUOTE_LENGTH): string {
         const words = text.replaceAll(/\s+/g, " ").trim();
-        return words && this.texts.valueQuoted(words.length > MAX_QUOTE_LENGTH ? `${words.slice(0, MAX_QUOTE_LENGTH).replace(/\p{Surrogate}/u, "")}…` : words);
+        return words && this.texts.valueQuoted(words.length > limit ? `${words.slice(0, limit).replace(/\p{Surrogate}/u, "")}…` : words);
     }
 
     /** Names the place with a path, which is that of the change or of its list. */
@@ -37,7 +37,7 @@ export class Names {
             return owner ? this.texts.valueField(label, owner) : label;
         }
         const number = Number(path[index]) + 1;
-        if (!name && isIndex(path[index - 1] ?? "")) {
+        if (!name && isIndex(path[index - 1])) {
             return this.texts.valueField(this.texts.valueCell(Number(path[index - 1]) + 1, number), label);
         }
         const key = path[index + 1] ?? "";
@@ -51,10 +51,15 @@ export class Names {
         return name ? this.texts.valueField(label, row) : row;
     }
 
-    /** Returns a value in words, or the empty string if it is empty or has none. */
-    value(value: unknown, part: string, path: readonly string[]): string {
+    /** Whether the value of a field must not be shown. */
+    isSecret(part: string, path: readonly string[]): boolean {
+        return originOf(this.#controlsOf(part, path)).secret === true;
+    }
+
+    /** Returns a value in words, or the empty string if it is empty or has none. A string is shortened to `limit` characters. */
+    value(value: unknown, part: string, path: readonly string[], limit?: number): string {
         const controls = this.#controlsOf(part, path);
-        if (originOf(controls).secret) {
+        if (this.isSecret(part, path)) {
             return "";
         }
         if (Array.isArray(value)) {
@@ -79,7 +84,7 @@ export class Names {
         if (/^\d{4}-\d\d-\d\d(T[\d:.+Z-]+)?$/.test(text) && !Number.isNaN(Date.parse(text))) {
             return new Date(text).toLocaleString(this.language, { dateStyle: "medium", ...text.includes("T") ? { timeStyle: "short" } : { timeZone: "UTC" } });
         }
-        return this.quote(text);
+        return this.quote(text, limit);
     }
 
     #controlsOf(part: string, path: readonly string[]): readonly Element[] {

@@ -27,6 +27,10 @@ export interface Host {
     select(row?: Row, point?: number): void;
     /** Resolves with the text of a failure. */
     restore(point: number): Promise<string | undefined>;
+    /** Compares the version of an entry with the present one. */
+    compare(entry: Entry, origin: HTMLElement): void;
+    /** Returns what a user reads about a failed request. */
+    explain(error: unknown): string;
 }
 
 export class Row {
@@ -37,6 +41,7 @@ export class Row {
     readonly #comparison = h("div", "comparison", { role: "group", tabindex: "0", dir: "auto" });
     readonly #note = h("div", "muted", { role: "status" });
     readonly #restore = button("", () => this.#ask(this.entry.sequenceNumber, this.#restore));
+    readonly #compare = button("", () => this.host.compare(this.entry, this.#compare));
     #items = new Map<string, HTMLElement>();
     #confirmation: HTMLElement | undefined;
     #stepConfirmation: HTMLElement | undefined;
@@ -69,9 +74,11 @@ export class Row {
         setText(this.#more, texts.historyMore(hidden));
         setText(this.#note, this.#details === "failed" ? texts.historyChangesFailed : texts.loading);
         setText(this.#restore, texts.historyRestore);
+        setText(this.#compare, texts.historyCompareWithPresent);
         setAttributes(this.#comparison, { "aria-label": texts.historyText });
-        const restore = open && mayRestore && (this.#confirmation ?? (entry.sequenceNumber < timeline.current && this.#restore));
-        setChildren(this.element, [this.#head, restore, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
+        const earlier = open && entry.sequenceNumber < timeline.current;
+        const restore = open && mayRestore && (this.#confirmation ?? (earlier && this.#restore));
+        setChildren(this.element, [this.#head, restore, earlier && !this.#confirmation && this.#compare, this.#steps.length > 0 && this.#list, hidden > 0 && this.#more, ...open ? [
             this.#details !== "loaded" && this.#note,
             this.#comparison.hasChildNodes() && this.#comparison,
         ] : []]);
@@ -108,7 +115,7 @@ export class Row {
         const inputs = [edits, describe, language];
         if (inputs.some((input, i) => input !== this.#described[i])) {
             this.#described = inputs;
-            this.#steps = user && (restore || point === 0) ? [{ user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]
+            this.#steps = user && (restore || point === 0) ? [{ kind: "other", user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]
                 : stepsOf(edits ?? [], names, describe);
         }
     }

@@ -1,12 +1,18 @@
 // Turns stored edits into sentences: one for each changed field, and one for each passage of typing.
 
 import { same } from "../../stores/store.js";
+import { DELETION, FORMAT, INSERTION, withoutTags } from "../../suggestions/tags.js";
+import type { Attributes } from "../../thalweg-local.js";
 import type { Author, StoredChange, StoredEdit } from "../../thalweg.js";
-import { bodyOf, isHandle, isResolution, memberOf } from "../values.js";
+import { bodyOf, isResolution, memberOf } from "../values.js";
+import { charactersOf, isElement, isEmpty, isObject, isText, repeatedIn } from "./changes.js";
+import { Decisions } from "./decisions.js";
 import type { Names } from "./names.js";
 import type { HistoryProperties } from "./types.js";
 
 export interface Step {
+    /** A step of the kind `strike` suggests a deletion. */
+    readonly kind: "typing" | "strike" | "decision" | "other";
     readonly user: Author;
     /** The point after its last edit. */
     point: number;
@@ -24,22 +30,11 @@ interface Passage {
     deleted: readonly string[];
 }
 
-const isText = ({ position, before, after }: StoredChange) => position !== undefined && typeof (after ?? before) === "object";
 const has = (content: unknown, key: string) => Object.keys(memberOf(content, "properties") ?? {}).some((each) => each.startsWith(key));
 const gains = ({ before, after }: StoredChange, key: string) => has(after, key) && !has(before, key);
-/* Returns the attributes except those of suggestions. */
-const formatOf = (content: unknown) =>
-    Object.fromEntries(Object.entries(memberOf(content, "properties") ?? {}).filter(([key]) => !/^\$(insertion|deletion:|format:|decided)/.test(key)));
-const isEmpty = (value: unknown) => value === undefined || value === null || value === "" || same(value, []);
-const isObject = (value: unknown): value is object => typeof value === "object" && value !== null && !Array.isArray(value) && !isHandle(value);
-const placeOf = (part: string, path: readonly string[]) => JSON.stringify([part, path]);
-
-/* Returns what is shown for each position of changed text. A marker takes one, also if it is a mention. */
-function charactersOf({ before, after }: StoredChange): string[] {
-    const { text, properties = {} } = (after ?? before) as { text?: string; properties?: Record<string, unknown> };
-    const name = properties["$.label"] ?? properties["$.id"];
-    return text?.split("") ?? [properties.$embed === "mention" && typeof name === "string" ? `@${name}` : " "];
-}
+const formatOf = (content: unknown) => withoutTags(memberOf(content, "properties") as Attributes | undefined);
+/* An editor strikes what an author deletes from their own suggestion, before it removes that. */
+const strikes = (change: StoredChange) => change.kind === "format" && gains(change, DELETION) && !has(change.before, INSERTION);
 
 /** Returns the steps of some edits, the latest one first. */
 export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: HistoryProperties["describe"]): Step[] {
@@ -47,25 +42,28 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
     const passages: Passage[] = [];
     /* By user, the passage that their next key may continue. */
     const open = new Map<string, Passage>();
-    let struckUntil: number | undefined;
-    for (const { user, sequenceNumber: point, changes } of edits) {
-        const decision = decisionIn(changes, names);
+    const decisions = new Decisions(names);
+    let struck: StoredChange | undefined;
+    for (const edit of edits) {
+        const { user, sequenceNumber: point, changes } = edit;
+        const unlisted = decisions.sentencesOf(edit);
+        const decision = unlisted.length > 0;
         if (decision) {
             open.clear();
         }
         const deletesComment = changes.some(({ kind, before }) => kind === "remove" && bodyOf(before) !== undefined);
-        const replaces = changes.some(({ kind, after }) => kind === "insert" && has(after, "$insertion"));
-        const parents = new Set(changes.filter(({ path, listsContent }) => path.length > 0 && !listsContent).map(({ part, path }) => placeOf(part, path.slice(0, -1))));
+        const replaces = changes.some(({ kind, after }) => kind === "insert" && has(after, INSERTION));
+        const isRepeated = repeatedIn(changes);
         for (const change of changes) {
             const own = describe?.(change);
             if (own === undefined && !decision && isText(change) && change.kind !== "format" && !change.listsContent && change.part) {
                 let passage = open.get(user.id);
                 if (!passage || !continues(passage, change)) {
-                    passage = { step: { user, point, text: "" }, first: change, suggested: has(change.after, "$insertion"), start: change.position!, inserted: [], deleted: [] };
+                    passage = { step: { kind: "typing", user, point, text: "" }, first: change, suggested: has(change.after, INSERTION), start: change.position!, inserted: [], deleted: [] };
                     // A suggested replacement can strike the old words in an edit of its own.
                     const last = steps.at(-1);
-                    if (passage.suggested && last?.user.id === user.id && struckUntil === passage.start
-                        && last.text === names.texts.changeSuggested(names.field(change), "")) {
+                    if (passage.suggested && last?.kind === "strike" && last.user.id === user.id && struck!.structure === change.structure
+                        && struck!.position! + charactersOf(struck!).length === passage.start) {
                         steps.pop();
                     }
                     open.set(user.id, passage);
@@ -76,24 +74,28 @@ export function stepsOf(edits: readonly StoredEdit[], names: Names, describe: Hi
                 open.forEach((each, id) => (each === passage ? extend(each, change) : isInside(each, change) ? open.delete(id) : shift(each, change)));
                 continue;
             }
-            struckUntil = gains(change, "$deletion:") ? change.position! + charactersOf(change).length : struckUntil;
+            if (own === undefined && decision && isText(change)) {
+                steps.push(...unlisted.splice(0).map((text): Step => ({ kind: "decision", user, point, text })));
+                continue;
+            }
+            const kind = own === undefined && strikes(change) ? "strike" : "other";
+            struck = kind === "strike" ? change : struck;
             // Other changes describe a suggested replacement, a deleted thread, and the fields of a new object of a tree.
-            const listed = change.kind === "format" ? replaces : change.kind === "remove" ? deletesComment && isResolution(change.before)
-                : change.kind === "set" && parents.has(placeOf(change.part, change.path));
-            for (const text of (own !== undefined ? [own] : listed ? [] : decision && isText(change) ? [decision] : sentencesOf(change, names)).filter(Boolean)) {
-                steps.push({ user, point, text });
+            const listed = change.kind === "format" ? replaces : change.kind === "remove" ? deletesComment && isResolution(change.before) : isRepeated(change);
+            for (const text of (own !== undefined ? [own] : listed ? [] : sentencesOf(change, names)).filter(Boolean)) {
+                steps.push({ kind, user, point, text });
                 open.delete(user.id);
             }
         }
     }
     passages.forEach((passage) => (passage.step.text = sentenceOf(passage, names)));
     return steps.filter(({ text }) => text).sort((one, other) => other.point - one.point)
-        .filter(({ user, text }, i, sorted) => text !== sorted[i - 1]?.text || user.id !== sorted[i - 1]?.user.id);
+        .filter(({ kind, user, text }, i, sorted) => kind === "decision" || text !== sorted[i - 1]?.text || user.id !== sorted[i - 1]?.user.id);
 }
 
 function continues({ first, start, inserted, suggested }: Passage, change: StoredChange): boolean {
     const removes = change.kind === "remove";
-    return first.structure === change.structure && (removes || suggested === has(change.after, "$insertion"))
+    return first.structure === change.structure && (removes || suggested === has(change.after, INSERTION))
         && change.position! <= start + inserted.length && change.position! + (removes ? charactersOf(change).length : 0) >= start;
 }
 
@@ -136,20 +138,6 @@ function sentenceOf({ first, suggested, inserted, deleted }: Passage, names: Nam
     return before ? texts.changeRemoved(field, before) : texts.changeEdited(field);
 }
 
-/* Describes an edit that decides on a suggestion. docs/specifications/suggestions.md has the attributes. */
-function decisionIn(changes: readonly StoredChange[], { texts }: Names): string | undefined {
-    // Without a checksum, the attribute only guards an author's edit of their own suggestion.
-    const decides = changes.some(({ after }) => memberOf(memberOf(memberOf(after, "properties"), "$decided"), "checksum") !== undefined);
-    if (!decides || changes.some((change) => gains(change, "$insertion") || gains(change, "$deletion:"))) {
-        return undefined;
-    }
-    // Declining removes what was suggested for insertion, keeps what was suggested for deletion, and takes formatting back.
-    return changes.some(({ kind, before, after }) => (kind === "remove" ? has(before, "$insertion")
-        : has(before, "$deletion:") && !has(after, "$deletion:")
-        || has(before, "$format:") && !same(formatOf(before), formatOf(after))))
-        ? texts.changeDeclined : texts.changeAccepted;
-}
-
 function sentencesOf(change: StoredChange, names: Names): string[] {
     const { part, path, kind, before, after, position } = change;
     const { texts } = names;
@@ -157,14 +145,14 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
         return [];
     }
     if (kind === "format") {
-        // An editor strikes what an author deletes from their own suggestion, before it removes that.
-        if (gains(change, "$deletion:") && !has(before, "$insertion") || gains(change, "$format:")) {
+        if (strikes(change) || gains(change, FORMAT)) {
             return [texts.changeSuggested(names.field(change), "")];
         }
         return same(formatOf(before), formatOf(after)) ? [] : [texts.changeFormatted(names.field(change))];
     }
     if (kind === "other" || position !== undefined) {
-        return [texts.changeEdited(names.field(change))];
+        // The path of a change of a matrix's size ends with "rows" or "columns".
+        return [texts.changeEdited(names.field(change, kind === "other" || isText(change) ? path : path.slice(0, -1)))];
     }
     if (bodyOf(after ?? before) !== undefined) {
         return [!after ? texts.changeCommentDeleted : before ? texts.changeCommentEdited : texts.changeCommented(names.quote(bodyOf(after)))];
@@ -172,13 +160,12 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
     if (isResolution(after ?? before)) {
         return [after ? texts.changeResolved : texts.changeReopened];
     }
-    // Two indexes at the end are those of a cell.
-    if (kind !== "set" && /^\d+$/.test(path.at(-1) ?? "") && (kind !== "remove" || !/^\d+$/.test(path.at(-2) ?? ""))) {
+    if (isElement(change)) {
         const list = path.slice(0, -1);
         const moved = same(change.oldParent, change.newParent) ? texts.changeReordered : texts.changeMoved;
         // A move is also a change at its old place.
         return kind === "move" && after === undefined ? []
-            : [{ insert: texts.changeAdded, remove: texts.changeRemoved, move: moved }[kind](names.field(change, list), names.value(after ?? before, part, list))];
+            : [{ insert: texts.changeAdded, remove: texts.changeRemoved, move: moved }[kind as "insert" | "remove" | "move"](names.field(change, list), names.value(after ?? before, part, list))];
     }
     if (isObject(after) && (isObject(before) || isEmpty(before))) {
         return Object.keys({ ...before as object, ...after }).flatMap((key) =>

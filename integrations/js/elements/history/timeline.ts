@@ -41,9 +41,14 @@ export class Timeline {
         return this.#page?.next !== undefined;
     }
 
+    /** The point before which only named versions are kept. */
+    get oldest(): number {
+        return this.#page?.oldest ?? 0;
+    }
+
     /** The point after the latest edit. */
     get current(): number {
-        return this.#page?.periods.find(({ from, sequenceNumber }) => from < sequenceNumber)?.sequenceNumber ?? this.#page?.oldest ?? 0;
+        return this.#page?.periods.find(({ from, sequenceNumber }) => from < sequenceNumber)?.sequenceNumber ?? this.oldest;
     }
 
     /** Returns the entries, the latest one first. */

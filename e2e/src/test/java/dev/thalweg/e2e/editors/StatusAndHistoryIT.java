@@ -275,7 +275,7 @@ class StatusAndHistoryIT extends OrderForms {
         Locator latest = page.locator(".thalweg-period").first();
         latest.getByText("more changes").click();
         assertThat(latest.locator("li bdi + span")).hasText("""
-                declined a suggestion
+                declined a suggestion: “by” instead of “in”
                 suggested “by” in Text
                 resolved a thread
                 commented “By ship?”
