@@ -172,7 +172,7 @@ export class Card {
         const { thread, subject, comments, decided, range } = this.item;
         const { deleted = "", inserted = "" } = outcome ?? {};
         if ((deleted + inserted).trim() !== "") {
-            return this.#keep("outcome", [deleted, inserted], () => h("div", "body outcome", {}, replacementOf(deleted, inserted, this.#context.texts)));
+            return this.#keep("outcome", [deleted, inserted], () => h("div", "outcome", {}, replacementOf(deleted, inserted, this.#context.texts)));
         }
         // The quotation of a suggestion has both its old and its new words.
         const words = decided ? range() : undefined;
