@@ -4,8 +4,8 @@ import static dev.thalweg.jvm.comments.Page.ADA;
 import static dev.thalweg.jvm.comments.Page.BOB;
 import static dev.thalweg.jvm.comments.Page.get;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
