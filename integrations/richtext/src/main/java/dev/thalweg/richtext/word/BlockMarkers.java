@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.Labels.Listed;
 import dev.thalweg.richtext.word.Numbering.Item;
 import dev.thalweg.richtext.word.StyleSheet.Role;
 import dev.thalweg.richtext.word.StyleSheet.Style;
@@ -18,7 +19,7 @@ final class BlockMarkers {
     /** One level of indentation, in twentieths of a point. */
     static final int INDENT = 720;
 
-    private record OpenList(Item last, JsonObject list, JsonObject item) {}
+    private record OpenList(Listed first, Listed last, JsonObject item) {}
 
     /** The tables, rows and cells around the paragraphs. */
     final List<JsonObject> outer;
@@ -44,7 +45,7 @@ final class BlockMarkers {
      * @param usual the style whose alignment and indentation need no attributes
      * @param item  null outside of a list
      */
-    JsonObject next(Element properties, Style style, Style usual, @Nullable Item item, boolean empty) {
+    JsonObject next(Element properties, Style style, Style usual, @Nullable Listed item, boolean empty) {
         int indent = indent(properties, indent(style.paragraph(), 0));
         List<JsonObject> path = path(style.role(), item, Math.max(1, indent));
         JsonObject.Builder values = JsonObject.builder().put("level", style.level());
@@ -64,6 +65,24 @@ final class BlockMarkers {
         return Entries.with(Schema.STANDARD.marker(Schema.BLOCK, type, values.build()), path);
     }
 
+    /** Returns the tag of the change on which the numbers of the last paragraph's lists depend, or null. */
+    @Nullable
+    JsonObject cause() {
+        return open.stream().map(OpenList::first).filter(first -> first.declined() != first.accepted())
+                .filter(first -> first.item().listType().equals("orderedList")).map(Listed::cause)
+                .filter(Objects::nonNull).findFirst().orElse(null);
+    }
+
+    /** Returns the last marker with the numbers that its lists have if all changes are declined. */
+    JsonObject declined(JsonObject marker) {
+        List<JsonObject> path = new ArrayList<>(Entries.of(marker));
+        for (int i = 0, at = path.size() - 2 * open.size(); i < open.size(); i++, at += 2) {
+            Listed first = open.get(i).first;
+            path.set(at, Entries.first(list(first.item(), first.declined()), Container.first(path.get(at))));
+        }
+        return Entries.with(marker, path);
+    }
+
     private static int indent(Element properties, int inherited) {
         Element indent = properties.child("ind");
         return Math.round(indent.integer("left", indent.integer("start", inherited * INDENT)) / (float) INDENT);
@@ -78,14 +97,14 @@ final class BlockMarkers {
         };
     }
 
-    private List<JsonObject> path(Role role, @Nullable Item item, int indent) {
+    private List<JsonObject> path(Role role, @Nullable Listed item, int indent) {
         if (quoted != (role == Role.QUOTE)) {
             quoted = !quoted;
             open.clear();
         }
         boolean restarts = item != null && begin(item);
         if (item == null) {
-            open.removeIf(list -> role != Role.LIST_CONTINUATION || list.last.level() >= indent);
+            open.removeIf(list -> role != Role.LIST_CONTINUATION || list.last.item().level() >= indent);
         }
         List<JsonObject> path = new ArrayList<>(outer);
         if (quoted) {
@@ -93,7 +112,7 @@ final class BlockMarkers {
         }
         for (int i = 0; i < open.size(); i++) {
             boolean begins = item != null && i == open.size() - 1;
-            path.add(Entries.first(open.get(i).list, begins && restarts));
+            path.add(Entries.first(list(open.get(i).first.item(), open.get(i).first.accepted()), begins && restarts));
             path.add(Entries.first(open.get(i).item, begins));
         }
         InputLimits.checkDepth(path.size());
@@ -101,21 +120,29 @@ final class BlockMarkers {
     }
 
     /* Returns whether the item begins a list directly after another one of its type. */
-    private boolean begin(Item item) {
+    private boolean begin(Listed listed) {
+        Item item = listed.item();
         OpenList previous = null;
-        while (!open.isEmpty() && open.getLast().last.level() >= item.level()) {
+        while (!open.isEmpty() && open.getLast().last.item().level() >= item.level()) {
             previous = open.removeLast();
         }
         String type = item.listType();
-        JsonObject list = Entries.entry(type, JsonObject.builder().put("start", item.number())
-                .putIfPresent("type", Numbering.TYPES.get(item.format())).build());
+        Listed first = listed;
         boolean restarts = false;
-        if (previous != null && type.equals("orderedList") && previous.last.listType().equals(type)) {
-            restarts = previous.last.number() + 1 != item.number() || !previous.last.format().equals(item.format());
-            list = restarts ? list : previous.list;
+        if (previous != null && type.equals("orderedList") && previous.last.item().listType().equals(type)) {
+            Item last = previous.last.item();
+            // If the previous item leaves the list again, this one must know its number.
+            restarts = last.number() + 1 != item.number() || !last.format().equals(item.format())
+                    || (previous.last.joined() && listed.declined() != listed.accepted() && !listed.joined());
+            first = restarts ? listed : previous.first;
         }
-        open.add(new OpenList(item, list, Entries.entry(Container.itemOf(type),
+        open.add(new OpenList(first, listed, Entries.entry(Container.itemOf(type),
                 JsonObject.of("checked", JsonValue.of(item.label().equals(Numbering.CHECKED))))));
         return restarts;
+    }
+
+    private static JsonObject list(Item item, int start) {
+        return Entries.entry(item.listType(), JsonObject.builder().put("start", start)
+                .putIfPresent("type", Numbering.TYPES.get(item.format())).build());
     }
 }

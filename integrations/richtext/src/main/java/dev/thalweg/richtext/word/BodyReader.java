@@ -6,7 +6,9 @@ import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.FileContent.Purpose;
-import dev.thalweg.richtext.word.Numbering.Item;
+import dev.thalweg.richtext.word.Labels.Format;
+import dev.thalweg.richtext.word.Labels.Listed;
+import dev.thalweg.richtext.word.Labels.Numbers;
 import dev.thalweg.richtext.word.StyleSheet.Role;
 import dev.thalweg.richtext.word.StyleSheet.Style;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -22,35 +24,38 @@ import org.jspecify.annotations.Nullable;
 final class BodyReader {
     private final FileContent content;
     private final FlatText text;
-    private final Numbering numbering;
     private final Labels labels;
     private final InlineReader inline;
     /* The tags of the last paragraph mark that also belong to the next start marker. */
     private JsonObject carried = JsonObject.EMPTY;
+    /* The start of the last paragraph if its mark is hidden, so that the next one continues its line. */
+    private int runIn = FlatText.NONE;
+    /* The colour of the table or cell around the paragraphs, or the empty string. */
+    private String fill = "";
 
     private BodyReader(FileContent content) {
         this.content = content;
         text = content.text;
-        Element definitions = content.file.related("numbering");
-        numbering = new Numbering(definitions);
-        labels = new Labels(content, definitions);
+        labels = new Labels(content);
         inline = new InlineReader(content);
     }
 
-    static FileContent read(PackageReader file, Purpose purpose) {
-        BodyReader reader = new BodyReader(new FileContent(file, purpose));
+    static FileContent read(FileContent content) {
+        PackageReader file = content.file;
+        BodyReader reader = new BodyReader(content);
         BlockMarkers markers = new BlockMarkers(List.of());
         file.readBody(block -> reader.block(block, markers, JsonObject.EMPTY));
         reader.notes("footnote");
         reader.notes("endnote");
-        reader.inline.enter(file.main, "");
+        reader.inline.enter(file.main, null);
         for (PackageReader.Relationship part : file.relationships(file.main).values()) {
             if (!part.external() && (part.kind().equals("header") || part.kind().equals("footer"))) {
-                reader.content.omissions.addUnlessBlank(part.kind(),
-                        Fields.withoutPageNumbers(file.read(part.target())));
+                Element root = file.read(part.target());
+                content.omissions.addUnlessBlank(part.kind(), Fields.withoutPageNumbers(root));
+                content.lost.reportAll(root, "a " + part.kind());
             }
         }
-        return reader.content;
+        return content;
     }
 
     private void notes(String kind) {
@@ -61,8 +66,10 @@ final class BodyReader {
             Element note = notes.remove(reference.id());
             if (note != null) {
                 content.omissions.add("footnote", reference.label());
-                inline.enter(part, reference.label());
+                inline.enter(part, reference);
+                int start = text.length();
                 blocks(note.children(), List.of(), reference.tags());
+                content.notes.addContent(reference.note(), start, text.length());
             }
         }
         notes.values().forEach(note -> content.omissions.addUnlessBlank("footnote", note.words()));
@@ -70,9 +77,14 @@ final class BodyReader {
 
     private void blocks(List<Element> blocks, List<JsonObject> path, JsonObject tags) {
         BlockMarkers markers = new BlockMarkers(path);
-        carried = JsonObject.EMPTY;
+        endParagraphs();
         blocks.forEach(block -> block(block, markers, tags));
+        endParagraphs();
+    }
+
+    private void endParagraphs() {
         carried = JsonObject.EMPTY;
+        runIn = FlatText.NONE;
     }
 
     private void block(Element element, BlockMarkers markers, JsonObject tags) {
@@ -83,8 +95,8 @@ final class BodyReader {
                 markers.endLists();
                 table(element, markers.outer, tags);
             }
-            case "sectPr" -> reportChanges(element, "a section");
-            case "altChunk", "oMath", "oMathPara" -> inline.objects.report(element);
+            case "sectPr" -> content.lost.reportLayout(element, "a section");
+            case "altChunk", "oMath", "oMathPara" -> inline.omit(element, tags);
             case "t", "delText" -> content.omissions.addUnlessBlank("element", element.text());
             case "tcPr", "sdtPr", "sdtEndPr" -> {
             }
@@ -96,51 +108,93 @@ final class BodyReader {
         }
     }
 
-    private void reportChanges(Element properties, String place) {
-        for (Element change : properties.children()) {
-            if (change.name().endsWith("PrChange") || change.is("cellMerge")) {
-                content.omissions.add("change", "the layout of " + place + ", by " + Tags.name(Tags.read(change, "")));
-            }
-        }
-    }
-
     private void paragraph(Element paragraph, BlockMarkers markers, JsonObject tags) {
         Element properties = paragraph.child("pPr");
         Element change = properties.child("pPrChange");
-        Element old = change.child("pPr");
-        Item oldItem = change.exists() ? numbering.next(old, style(old), false) : null;
-        Style style = style(properties);
-        Item item = numbering.next(properties, style, true);
+        Format format = format(paragraph, properties);
+        Format old = change.exists() ? format(paragraph, change.child("pPr")) : format;
+        JsonObject expected = expectedStartTags(paragraph, tags);
+        if (continuesLine(format, expected)) {
+            continueLine(paragraph, format.style(), tags);
+            return;
+        }
         int start = text.length();
         content.add(Schema.MARKER, Block.PARAGRAPH);
-        if (item != null && content.purpose == Purpose.IMPORT && !item.format().equals("bullet")) {
-            labels.next(properties, style, expectedStartTags(paragraph, tags), !isListed(item, style));
-            if (!Numbering.TYPES.containsKey(item.format()) && !item.format().matches("|none|decimal|decimalZero")) {
-                content.omissions.add("numbering", Xml.printable(item.format()));
-            }
-        }
-        if (item != null && content.purpose == Purpose.REVIEW && !isListed(item, style)) {
-            content.unlisted.put(start, item);
-        }
+        // Word processors neither show nor count the number of a paragraph that only ends a section.
+        Numbers numbers = properties.child("sectPr").exists() && !paragraph.first("r").exists() ? Numbers.NONE
+                : labels.next(old, format, change.exists() ? Tags.read(change, "") : null, expected);
         int words = text.length();
-        inline.paragraph(paragraph, style, tags);
-        JsonObject mark = inline.tracked(properties.child("rPr").children(), JsonObject.EMPTY);
+        JsonObject mark = readContent(paragraph, format.style(), tags);
+        boolean hidden = hasHiddenMark(properties, format.style());
+        if (hidden && text.length() == words && carried.size() == 0) {
+            // Word adds such paragraphs to advance the numbers of a list.
+            content.lost.report(mark, "a hidden paragraph");
+            content.truncate(start);
+            return;
+        }
         boolean empty = text.length() == start + 1;
-        JsonObject before = change.exists() ? marker(markers.copy(), old, oldItem, empty) : null;
-        JsonObject marker = marker(markers, properties, item, empty);
+        JsonObject before = change.exists() ? marker(markers.copy(), old, numbers.before(), empty) : null;
+        JsonObject marker = marker(markers, format, numbers.after(), empty);
         JsonObject own = Attributes.changed(tags, startTags(mark, words));
+        own = Attributes.changed(own, Attributes.filter(numbers.tags(), own::has));
+        JsonObject cause = markers.cause();
         if (before != null && Tags.insertion(own) == null) {
-            marker = Tags.reformatted(before, marker, change);
+            content.lost.reportParagraph(properties, !before.equals(marker), text.words(words, text.length()));
+            marker = Tags.reformatted(before, marker, Tags.read(change,
+                    SuggestionKeys.id(Attributes.object(numbers.tags(), SuggestionKeys.FORMAT))));
+        } else if (cause != null) {
+            marker = Tags.reformatted(markers.declined(marker), marker, cause);
         }
         text.setAttributes(start, Attributes.changed(marker, own));
         content.count(text.attributes(start));
+        JsonObject ofLabel = Attributes.changed(font(words), own);
         for (int label = start + 1; label < words; label++) {
-            text.setAttributes(label, Attributes.changed(own, text.attributes(label)));
+            text.setAttributes(label, Attributes.changed(ofLabel, text.attributes(label)));
         }
         content.add("\n", Attributes.changed(tags, mark));
         text.setSource(start, paragraph.integer(BodyWriter.SOURCE, FlatText.NONE));
         text.setSource(text.length() - 1, paragraph.integer(BodyWriter.LAST_SOURCE, FlatText.NONE));
-        reportChanges(properties.child("sectPr"), "a section");
+        runIn = hidden ? start : FlatText.NONE;
+    }
+
+    /* Returns the mark for the font and the size of a character, which the label before it shares. */
+    private JsonObject font(int at) {
+        JsonObject font = Attributes.filter(Attributes.object(text.attributes(at), "textStyle"),
+                name -> name.startsWith("font"));
+        return font.size() == 0 ? JsonObject.EMPTY : JsonObject.of("textStyle", font);
+    }
+
+    /* Returns the tags of the paragraph mark. */
+    private JsonObject readContent(Element paragraph, Style style, JsonObject tags) {
+        Element properties = paragraph.child("pPr");
+        int start = text.length();
+        inline.paragraph(paragraph, style, Colors.fill(properties, Colors.fill(style.paragraph(), fill)), tags);
+        JsonObject mark = inline.tracked(properties.child("rPr").children(), JsonObject.EMPTY);
+        content.lost.reportMark(paragraph, mark, () -> text.words(start, text.length()));
+        return mark;
+    }
+
+    private static boolean hasHiddenMark(Element properties, Style style) {
+        Element mark = properties.child("rPr");
+        return mark.child("specVanish").isOn() || mark.child("vanish").or(style.run().child("vanish")).isOn();
+    }
+
+    /* The parts stay apart if the second has a number, or a decision could remove only one of them. */
+    private boolean continuesLine(Format format, JsonObject expected) {
+        JsonObject first = text.attributes(runIn);
+        return runIn != FlatText.NONE && carried.size() == 0 && !labels.isNumbered(format.properties(), format.style())
+                && (Tags.insertion(first) == null) == (Tags.insertion(expected) == null)
+                && (Tags.deletion(first) == null) == (Tags.deletion(expected) == null);
+    }
+
+    private void continueLine(Element paragraph, Style style, JsonObject tags) {
+        Element properties = paragraph.child("pPr");
+        content.truncate(text.length() - 1);
+        JsonObject mark = readContent(paragraph, style, tags);
+        content.lost.reportParagraph(properties, false, text.words(runIn, text.length()));
+        content.add("\n", Attributes.changed(tags, mark));
+        carried = Tags.insertsOrDeletes(text.attributes(runIn)) ? JsonObject.EMPTY : mark;
+        runIn = hasHiddenMark(properties, style) ? runIn : FlatText.NONE;
     }
 
     /* A label precedes the words that decide about its start marker, so this looks ahead for untracked ones. */
@@ -150,18 +204,16 @@ final class BodyReader {
                 : inline.tracked(paragraph.child("pPr").child("rPr").children(), outer);
     }
 
-    private Style style(Element properties) {
-        return content.styles.paragraph(properties.value("pStyle"));
+    private Format format(Element paragraph, Element properties) {
+        Style style = content.styles.paragraph(properties.value("pStyle"));
+        boolean clause = style.role() == Role.HEADING && (hasHiddenMark(paragraph.child("pPr"), style)
+                || (content.purpose == Purpose.IMPORT
+                        && !Headlines.isHeadline(paragraph, style, labels.isNumbered(properties, style), content.styles)));
+        return new Format(properties, clause ? style.asBodyText() : style);
     }
 
-    private boolean isListed(Item item, Style style) {
-        return style.role() != Role.HEADING && (item.simple() || content.purpose == Purpose.REVIEW);
-    }
-
-    private JsonObject marker(BlockMarkers markers, Element properties, @Nullable Item item, boolean empty) {
-        Style style = style(properties);
-        return markers.next(properties, style, content.usual(style),
-                item != null && isListed(item, style) ? item : null, empty);
+    private JsonObject marker(BlockMarkers markers, Format format, @Nullable Listed item, boolean empty) {
+        return markers.next(format.properties(), format.style(), content.usual(format.style()), item, empty);
     }
 
     /*
@@ -192,9 +244,12 @@ final class BodyReader {
 
     private void table(Element element, List<JsonObject> outer, JsonObject tags) {
         TableGrid grid = new TableGrid(element, content.styles);
-        reportChanges(element.child("tblPr"), "a table");
+        content.lost.reportLayout(element.child("tblPr"), "a table");
+        String outerFill = fill;
+        String tableFill = Colors.fill(element.child("tblPr"), outerFill);
         forEach(element, "tr", row -> {
-            reportChanges(row.child("trPr"), "a table");
+            content.lost.reportLayout(row.child("trPr"), "a table");
+            content.lost.reportLayout(row.child("tblPrEx"), "a table");
             JsonObject rowTags = inline.tracked(row.child("trPr").children(), tags);
             forEach(row, "tc", cell -> {
                 List<JsonObject> entries = grid.entries(cell);
@@ -202,15 +257,17 @@ final class BodyReader {
                     content.omissions.addUnlessBlank("hidden text", cell.words());
                     cell.visit(inline::range);
                 } else {
+                    fill = Colors.fill(cell.child("tcPr"), tableFill);
                     cell(cell, Stream.concat(outer.stream(), entries.stream()).toList(), rowTags);
                 }
             });
         });
+        fill = outerFill;
     }
 
     private void cell(Element cell, List<JsonObject> path, JsonObject rowTags) {
         InputLimits.checkDepth(path.size());
-        reportChanges(cell.child("tcPr"), "a table");
+        content.lost.reportLayout(cell.child("tcPr"), "a table");
         JsonObject tags = inline.tracked(cell.child("tcPr").children(), rowTags);
         int start = text.length();
         blocks(cell.children(), path, tags);

@@ -50,6 +50,8 @@ final class BodyWriter {
     private final Map<JsonObject, Container> earlier = new HashMap<>();
     /* Word joins adjacent tables, and needs a paragraph after the last one in a cell or a text. */
     private boolean afterTable;
+    /* Whether the text has its own numbers, to which the styles of the template must add none. */
+    private boolean typedNumbers;
 
     private BodyWriter(Snapshot snapshot, Template template, Function<String, byte[]> attachments, OutputStream stream,
             boolean withSources) {
@@ -73,14 +75,16 @@ final class BodyWriter {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         BodyWriter writer = new BodyWriter(snapshot, template, attachments, file, true);
         writer.file(snapshot);
-        FileContent content = BodyReader.read(new PackageReader(file.toByteArray()), purpose);
+        FileContent content = new FileContent(new PackageReader(file.toByteArray()), styles -> purpose);
         content.pictures.putAll(writer.pictures.leftOut);
-        return content;
+        return BodyReader.read(content);
     }
 
     private List<Omission> file(Snapshot snapshot) {
         xml.append("<w:body>");
-        blocks(BlockReader.read(Schema.STANDARD, text.contents(Tags::without)), 0, template.textWidth());
+        List<Block> blocks = BlockReader.read(Schema.STANDARD, text.contents(Tags::without));
+        typedNumbers = TypedNumbers.areIn(blocks);
+        blocks(blocks, 0, template.textWidth());
         separateTable();
         xml.append(template.section()).append("</w:body>");
         out.add(PackageWriter.MAIN, PackageWriter.WORD_TYPE + "document.main+xml", Xml.root("w:document", xml));
@@ -164,7 +168,8 @@ final class BodyWriter {
         };
         StringBuilder properties = new StringBuilder(
                 style.isEmpty() ? "" : Xml.property("w:pStyle", template.style(style)));
-        properties.append(item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1) : "");
+        properties.append(item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
+                : typedNumbers && template.numbers(style) ? Xml.element("w:numPr", Xml.property("w:numId", 0)) : "");
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");
         int indent = Math.min(Numbering.LEVELS, levels + quotes + Attributes.integer(values, "indent", 0));

@@ -26,7 +26,7 @@ final class ChangedPictures {
         Map<String, Fingerprint> exported = new HashMap<>();
         for (int at = 0; at < sent.text.length(); at++) {
             if (sent.text.attributes(at).get(ObjectReader.NAME) instanceof JsonString name) {
-                exported.put(name.value(), fingerprint(sent, at));
+                exported.put(name.value(), sent.fingerprint(at));
             }
         }
         for (int at = 0; at < returned.text.length(); at++) {
@@ -35,10 +35,17 @@ final class ChangedPictures {
             if (original == null || comparison.isNew(Tags.deletion(image))) {
                 continue;
             }
-            Fingerprint saved = fingerprint(returned, at);
+            Fingerprint saved = returned.fingerprint(at);
             boolean exchanged = !original.isSavedAs(saved);
             if (comparison.returnedToSent[at] != Diff.NONE) {
-                report(sent.text.attributes(comparison.returnedToSent[at]), image, exchanged, omissions);
+                // An export fits pictures into its page. Earlier releases have laid photos on their side for that.
+                boolean sized = returned.purpose == FileContent.Purpose.REVIEW
+                        && !returned.unturned.contains(Attributes.string(image, ObjectReader.SOURCE, ""));
+                JsonObject before = sent.text.attributes(comparison.returnedToSent[at]);
+                // LibreOffice saves a turned picture without its alternative text.
+                boolean turned = !original.picture().orientation().equals(Orientation.NONE);
+                report(turned && !image.has("$.alt") ? Attributes.without(before, "$.alt") : before, image, exchanged,
+                        sized, omissions);
             } else if (exchanged) {
                 returned.text.setAttributes(at,
                         image.with(ObjectReader.NAME, JsonValue.of(Long.toString(saved.checksum()))));
@@ -46,17 +53,13 @@ final class ChangedPictures {
         }
     }
 
-    private static Fingerprint fingerprint(FileContent file, int at) {
-        String part = Attributes.string(file.text.attributes(at), ObjectReader.SOURCE, "");
-        return Objects.requireNonNull(file.pictures.get(part));
-    }
-
-    private static void report(JsonObject before, JsonObject after, boolean exchanged, Omissions omissions) {
+    private static void report(JsonObject before, JsonObject after, boolean exchanged, boolean sized,
+            Omissions omissions) {
         String label = ObjectReader.label(after);
         if (exchanged) {
             omissions.add("image", "exchanged or compressed: " + label);
         }
-        if (Stream.of("$.width", "$.height")
+        if (sized && Stream.of("$.width", "$.height")
                 .anyMatch(key -> Math.abs(pixels(before, key) - pixels(after, key)) > TOLERANCE_PIXELS)) {
             omissions.add("image",
                     "resized to " + pixels(after, "$.width") + " × " + pixels(after, "$.height") + " pixels: " + label);

@@ -25,6 +25,7 @@ final class Differences {
     private final FlatText returned;
     private final FlatText stored;
     private final StoredPaths paths;
+    private final Notes notes;
     private final List<Proposal> proposals = new ArrayList<>();
     /* By author: those that the next character can continue, and those of moves, notes and columns. */
     private final Map<String, Proposal> open = new HashMap<>();
@@ -41,8 +42,9 @@ final class Differences {
     /* The author of the words in a paragraph that is new but not tracked itself. */
     private @Nullable JsonObject paragraphTag;
 
-    private Differences(Comparison comparison) {
+    private Differences(Comparison comparison, Notes notes) {
         this.comparison = comparison;
+        this.notes = notes;
         sent = comparison.sent;
         returned = comparison.returned;
         stored = comparison.snapshot.stored;
@@ -55,8 +57,8 @@ final class Differences {
     }
 
     /** Also reports what the reviewer has decided about exported suggestions. */
-    static List<Proposal> find(Comparison comparison, Omissions omissions) {
-        Differences differences = new Differences(comparison);
+    static List<Proposal> find(Comparison comparison, Notes notes, Omissions omissions) {
+        Differences differences = new Differences(comparison, notes);
         differences.walk();
         differences.report("accepted: ", differences.accepted, omissions);
         differences.report("declined: ", differences.declined, omissions);
@@ -94,7 +96,8 @@ final class Differences {
         boolean inColumn = !column.isEmpty();
         String author = inColumn ? ""
                 : (step instanceof Proposal.Format ? "~" : "+") + (tag == null ? "" : Tags.name(tag));
-        String link = inColumn || tag == null ? column : SuggestionKeys.id(tag);
+        String link = inColumn ? column : tag != null ? SuggestionKeys.id(tag)
+                : step instanceof Proposal.Insert insert ? notes.idAt(insert.returnedFrom()) : "";
         Proposal proposal = connected.getOrDefault(List.of(author, link), inColumn ? null : open.get(author));
         if (proposal == null) {
             proposal = new Proposal(tag);

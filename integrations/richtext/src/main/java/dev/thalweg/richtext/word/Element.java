@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -98,6 +99,15 @@ record Element(String name, List<String> attributes, List<Element> children, Str
     /** Returns whether this property exists and is not switched off. */
     boolean isOn() {
         return exists() && !OFF.contains(get("val"));
+    }
+
+    /** Returns whether another element is equal to this one, apart from the spaces and the order of attributes. */
+    boolean says(Element other) {
+        return is(other.name) && attributes.size() == other.attributes.size()
+                && children.size() == other.children.size()
+                && IntStream.range(0, attributes.size() / 2)
+                        .allMatch(i -> other.get(attributes.get(2 * i)).equals(attributes.get(2 * i + 1)))
+                && IntStream.range(0, children.size()).allMatch(i -> children.get(i).says(other.children.get(i)));
     }
 
     /** Returns these properties together with those of a style that they do not override. */

@@ -4,7 +4,11 @@ import dev.thalweg.container.Container;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.text.TextEdit;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 record Exports(Settings settings, ThalwegClient client, String id) {
     /** @param point replaces the one that the file names */
     Snapshot find(@Nullable Origin origin, @Nullable Integer point) {
-        return point == null ? verified(origin) : snapshot(point, settings.suggestions(), settings.comments() != null);
+        return point == null ? verified(origin)
+                : snapshot(point, settings.suggestions(), settings.comments() != null, origin);
     }
 
     /** Returns the sent text, read in the same way as a returned file. */
@@ -36,7 +41,7 @@ record Exports(Settings settings, ThalwegClient client, String id) {
             throw new IllegalArgumentException("the file was exported with comments, so its review needs withComments");
         }
         try {
-            Snapshot snapshot = snapshot(origin.point(), origin.suggestions(), origin.comments());
+            Snapshot snapshot = snapshot(origin.point(), origin.suggestions(), origin.comments(), origin);
             if (snapshot.origin.equals(origin)) {
                 return snapshot;
             }
@@ -49,9 +54,15 @@ record Exports(Settings settings, ThalwegClient client, String id) {
                 "the properties of the file do not match the document at the point " + origin.point());
     }
 
-    private Snapshot snapshot(int point, boolean withSuggestions, boolean withComments) {
+    private Snapshot snapshot(int point, boolean withSuggestions, boolean withComments, @Nullable Origin origin) {
         try (SharedDocument<Container> document = client.openAt(id, point, settings.type()).join()) {
-            return settings.snapshot(document, point, withSuggestions, withComments);
+            List<TextEdit> contents = settings.contents(document);
+            List<CommentThread> threads = withComments ? settings.threads(document) : null;
+            List<CommentThread> exported = threads == null ? null : ConflictNotes.without(threads);
+            Snapshot snapshot = new Snapshot(document.id(), point, contents, withSuggestions, exported);
+            // The files of earlier releases also have the notes about conflicts.
+            return snapshot.origin.equals(origin) || Objects.equals(threads, exported) ? snapshot
+                    : new Snapshot(document.id(), point, contents, withSuggestions, threads);
         } catch (CompletionException e) {
             throw Settings.code(e) != 410 ? e
                     : new ServiceException(Failure.permanent(410, "the file was exported at the point "

@@ -25,16 +25,26 @@ record FileComment(String id, String parent, String name, long time, String body
         Map<String, Element> extensions = new HashMap<>();
         content.file.related("commentsExtended").children()
                 .forEach(each -> extensions.put(ids.getOrDefault(each.get("paraId"), ""), each));
+        // Google Docs and LibreOffice can mark a reply only by its place: the range of the first comment, or its end.
+        boolean hasReplies = extensions.values().stream().anyMatch(each -> !each.get("paraIdParent").isEmpty());
+        Map<List<Integer>, String> places = new HashMap<>();
         List<FileComment> comments = new ArrayList<>();
         long length = 0;
         for (Element element : elements) {
             String id = element.get("id");
             Element extension = extensions.getOrDefault(id, Element.NONE);
             JsonObject tag = Tags.read(element, "");
-            int to = content.commentEnds.getOrDefault(id, content.commentStarts.getOrDefault(id, 0));
-            comments.add(new FileComment(id, ids.getOrDefault(extension.get("paraIdParent"), ""), Tags.name(tag),
-                    Tags.time(tag), element.words(), extension.get("done").matches("1|true|on"),
-                    Math.min(to, content.commentStarts.getOrDefault(id, to)), to));
+            int to = Math.min(content.text.length(),
+                    content.commentEnds.getOrDefault(id, content.commentStarts.getOrDefault(id, 0)));
+            int from = Math.min(to, content.commentStarts.getOrDefault(id, to));
+            String parent = ids.getOrDefault(extension.get("paraIdParent"), "");
+            if (!hasReplies && to > 0) {
+                parent = extension.exists() ? "" : places.getOrDefault(List.of(from, to), "");
+                places.putIfAbsent(List.of(from, to), parent.isEmpty() ? id : parent);
+                places.putIfAbsent(List.of(to, to), parent.isEmpty() ? id : parent);
+            }
+            comments.add(new FileComment(id, parent, Tags.name(tag), Tags.time(tag), element.words(),
+                    extension.get("done").matches("1|true|on"), from, to));
             length += comments.getLast().body.length();
             Limit.COMMENT_TEXT.check(length);
             if (element.first("drawing").exists()) {

@@ -1,12 +1,17 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /** What has been read of a file. */
 final class FileContent {
@@ -34,12 +39,19 @@ final class FileContent {
     final Map<String, Picture.Fingerprint> pictures = new HashMap<>();
     /** The numbers of the paragraphs that are no list items, such as headings, by the positions of their starts. */
     final SortedMap<Integer, Numbering.Item> unlisted = new TreeMap<>();
+    /** The parts of the photos that the file shows without their Exif orientation. */
+    final Set<String> unturned = new HashSet<>();
+    final LostChanges lost = new LostChanges(omissions);
+    final Notes notes = new Notes();
     private long storedLength;
 
-    FileContent(PackageReader file, Purpose purpose) {
+    /** @param purpose chooses it by the styles of the file */
+    FileContent(PackageReader file, Function<StyleSheet, Purpose> purpose) {
         this.file = file;
-        this.purpose = purpose;
-        styles = new StyleSheet(file.related("styles"));
+        Element definitions = file.related("styles");
+        styles = new StyleSheet(definitions);
+        this.purpose = purpose.apply(styles);
+        lost.reportAll(definitions, "a style");
     }
 
     /** Returns the style whose formats need no marks in a paragraph, because an editor has its own for that. */
@@ -57,6 +69,17 @@ final class FileContent {
             count(attributes);
         }
         text.add(characters, continues ? previous : attributes);
+    }
+
+    /** Returns that of the picture at a position. */
+    Picture.Fingerprint fingerprint(int at) {
+        return Objects.requireNonNull(pictures.get(Attributes.string(text.attributes(at), ObjectReader.SOURCE, "")));
+    }
+
+    /** Takes back the end of the text. */
+    void truncate(int length) {
+        text.truncate(length);
+        unlisted.tailMap(length).clear();
     }
 
     /** Counts attributes against the limit of the stored size. */

@@ -7,7 +7,6 @@ import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Diff;
@@ -151,7 +150,7 @@ final class FileReview {
             return deletion == null ? stored
                     : Tags.withDeletion(stored, tag(Origin.hashOf(key, Tags.name(deletion)), deletion));
         }));
-        List<TextEdit> edits = rebase.edits();
+        List<TextEdit> edits = rebase.edits(file.notes().withFreeLabels(file.comparison().returned, present));
         NewThreads threads = new NewThreads(rebase.result(), rebase::positionOf, authors, omissions);
         for (ReturnedComments.Added added : file.comments()) {
             if (settings.comments() == null) {
@@ -194,9 +193,7 @@ final class FileReview {
                 : conflict.before().isEmpty() ? "inserted " + after
                         : conflict.after().isEmpty() ? "deleted " + before : "replaced " + before + " by " + after;
         int at = rebase.startOf(suggestion);
-        threads.add(suggestion + ".conflict", at, rebase.endOf(suggestion), false, new Comment("conflict",
-                conflict.author(),
-                "In the Word file, this " + change + ". The text here has changed since that file was exported.", now,
-                null));
+        threads.add(ConflictNotes.threadOf(suggestion), at, rebase.endOf(suggestion), false, ConflictNotes.of(
+                "In the Word file, this " + change + ". The text here has changed since that file was exported.", now));
     }
 }

@@ -31,6 +31,12 @@ final class FlatText {
         attributes.addAll(Collections.nCopies(text.length(), values));
     }
 
+    /** Removes the characters from a position on. They must have no sources. */
+    void truncate(int length) {
+        characters.setLength(length);
+        attributes.subList(length, attributes.size()).clear();
+    }
+
     int length() {
         return characters.length();
     }

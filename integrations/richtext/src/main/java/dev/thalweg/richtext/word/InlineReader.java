@@ -23,7 +23,7 @@ final class InlineReader {
     private static final Map<Integer, String> WINGDINGS = Map.of(0x6F, "☐", 0xA8, "☐", 0xFB, "✗", 0xFC, "✓", 0xFD, "☒",
             0xFE, "☑");
 
-    record NoteReference(String id, String label, JsonObject tags) {}
+    record NoteReference(String id, Notes.Note note, String label, JsonObject tags) {}
 
     final ObjectReader objects;
     private final FileContent content;
@@ -34,7 +34,9 @@ final class InlineReader {
     private final Map<String, String> moves = new HashMap<>();
     private final StringBuilder hidden = new StringBuilder();
     private Style style;
-    private String noteLabel = "";
+    private String fill = "";
+    /* The reference to the note that is being read. */
+    private @Nullable NoteReference note;
     /* The attributes of a page break, which only matters between two words. */
     private @Nullable JsonObject pageBreak;
 
@@ -45,11 +47,11 @@ final class InlineReader {
         style = content.styles.paragraph("");
     }
 
-    /** Ends the text or a note, and begins a note with a label. */
-    void enter(String part, String label) {
+    /** Ends the text or a note, and begins another note if there is one. */
+    void enter(String part, @Nullable NoteReference next) {
         fields.endAll();
         objects.part = part;
-        noteLabel = label;
+        note = next;
     }
 
     /** Returns the references so far to the kind {@code footnote} or {@code endnote}. */
@@ -57,8 +59,10 @@ final class InlineReader {
         return List.copyOf(references.getOrDefault(kind + "Reference", List.of()));
     }
 
-    void paragraph(Element paragraph, Style paragraphStyle, JsonObject tags) {
+    /** @param background the colour behind the paragraph, or the empty string */
+    void paragraph(Element paragraph, Style paragraphStyle, String background, JsonObject tags) {
         style = paragraphStyle;
+        fill = background;
         pageBreak = null;
         children(paragraph, tags);
         content.omissions.addUnlessBlank("hidden text", hidden.toString().strip());
@@ -69,7 +73,8 @@ final class InlineReader {
     JsonObject tracked(List<Element> elements, JsonObject outer) {
         JsonObject tags = outer;
         for (Element element : elements) {
-            String move = moves.getOrDefault(element.name(), "");
+            String move = moves.getOrDefault(element.name(),
+                    note != null && note.tags.size() > 0 ? note.note.id() : "");
             tags = switch (element.name()) {
                 case "ins", "moveTo", "cellIns" -> tags.with(SuggestionKeys.INSERTION, Tags.read(element, move));
                 case "del", "moveFrom", "cellDel" ->
@@ -112,8 +117,9 @@ final class InlineReader {
             case "br", "cr" -> {
                 if (!element.get("type").matches("page|column")) {
                     add(Schema.LINE_BREAK, attributes);
-                } else if (!content.text.startsBlock(content.text.length() - 1)) {
-                    pageBreak = attributes;
+                } else {
+                    content.lost.report(attributes, "a " + element.get("type") + " break");
+                    pageBreak = content.text.startsBlock(content.text.length() - 1) ? null : attributes;
                 }
             }
             case "hyperlink" -> children(element, linked(attributes,
@@ -132,12 +138,13 @@ final class InlineReader {
                 fields.end();
             }
             case "footnoteReference", "endnoteReference" -> reference(element, attributes);
-            case "footnoteRef", "endnoteRef" -> add(noteLabel, attributes.with("superscript", Attributes.TRUE));
-            case "drawing", "pict" -> drawing(element, attributes);
-            case "object", "oMath", "oMathPara", "rt", "contentPart", "subDoc" -> {
-                objects.report(element);
-                element.visit(this::range);
+            case "footnoteRef", "endnoteRef" -> {
+                if (note != null) {
+                    addLabel(note, attributes);
+                }
             }
+            case "drawing", "pict" -> drawing(element, attributes);
+            case "object", "oMath", "oMathPara", "rt", "contentPart", "subDoc" -> omit(element, attributes);
             case "pPr", "rPr", "sdtPr", "sdtEndPr" -> {
             }
             default -> {
@@ -145,6 +152,15 @@ final class InlineReader {
                 children(element, tracked(List.of(element), attributes));
             }
         }
+    }
+
+    /** Reports an object that the text cannot have. */
+    void omit(Element object, JsonObject attributes) {
+        String kind = object.name().startsWith("oMath") ? "a formula" : "an object";
+        objects.report(object);
+        content.lost.report(attributes, kind);
+        content.lost.reportAll(object, kind);
+        object.visit(this::range);
     }
 
     private static JsonObject linked(JsonObject attributes, @Nullable JsonValue link) {
@@ -166,7 +182,9 @@ final class InlineReader {
         Element change = properties.child("rPrChange");
         JsonObject marks = marks(properties);
         if (change.exists() && Tags.insertion(outer) == null) {
-            marks = Tags.reformatted(marks(change.child("rPr")), marks, change);
+            JsonObject before = marks(change.child("rPr"));
+            content.lost.reportRun(run, !before.equals(marks));
+            marks = Tags.reformatted(before, marks, Tags.read(change, ""));
         }
         JsonObject attributes = Attributes.changed(outer, marks);
         boolean shown = !isOn(properties, "vanish");
@@ -179,6 +197,7 @@ final class InlineReader {
                 read(child, attributes);
             } else {
                 hidden.append(child.ownWords());
+                content.lost.report(attributes, "hidden text");
             }
         }
         if (shown && !hidden.isEmpty() && hidden.charAt(hidden.length() - 1) != ' ') {
@@ -203,16 +222,20 @@ final class InlineReader {
         }
         Style character = content.styles.character(properties.value("rStyle"));
         boolean meaningful = character.role() == Role.LINK || character.role() == Role.CODE;
-        Element inherited = character.run().over(style.run(), StyleSheet.RUN_PROPERTIES);
-        JsonObject marks = Marks.read(properties.over(inherited, StyleSheet.RUN_PROPERTIES),
-                meaningful ? character.run().over(usual.run(), StyleSheet.RUN_PROPERTIES) : usual.run());
+        JsonObject marks = Colors.readable(Marks.read(content.styles.run(properties, style),
+                meaningful ? character.run().over(usual.run(), StyleSheet.RUN_PROPERTIES) : usual.run()), fill);
         return character.role() == Role.CODE && style.role() != Role.CODE ? marks.with("code", Attributes.TRUE) : marks;
     }
 
     private void drawing(Element element, JsonObject attributes) {
         JsonObject kept = linked(Attributes.filter(attributes, key -> key.equals("link") || isInsertionOrDeletion(key)),
                 fields.linkTo(objects.target(element.first("hlinkClick").get("id")), "", ""));
-        objects.images(element).forEach(image -> add(Schema.MARKER, Attributes.changed(kept, image)));
+        List<JsonObject> images = objects.images(element);
+        images.forEach(image -> add(Schema.MARKER, Attributes.changed(kept, image)));
+        if (images.isEmpty()) {
+            content.lost.report(attributes, "a drawing");
+        }
+        content.lost.reportAll(element, "a text box");
         element.visit(this::range);
     }
 
@@ -231,6 +254,7 @@ final class InlineReader {
         }
         if (text == null) {
             content.omissions.add("symbol", element.get("font") + " " + element.get("char"));
+            content.lost.report(attributes, "a symbol");
         } else {
             add(text, attributes);
         }
@@ -257,18 +281,25 @@ final class InlineReader {
     }
 
     private void reference(Element element, JsonObject attributes) {
-        String label = element.get("customMarkFollows").matches("1|true|on") ? ""
-                : Numbering.format(noteCounts.merge(element.name(), 1, Integer::sum),
-                        element.is("endnoteReference") ? "lowerRoman" : "decimal");
         List<NoteReference> ofKind = references.computeIfAbsent(element.name(), name -> new ArrayList<>());
         InputLimits.STANDARD.checkBlocks(ofKind.size());
+        Notes.Note target = new Notes.Note(element.name() + ofKind.size(),
+                element.is("endnoteReference") ? "lowerRoman" : "decimal");
+        String label = element.get("customMarkFollows").matches("1|true|on") ? ""
+                : Numbering.format(noteCounts.merge(element.name(), 1, Integer::sum), target.format());
         // A tracked note and its reference are one suggestion.
         JsonObject tags = Attributes.filter(attributes, InlineReader::isInsertionOrDeletion);
         for (String key : Attributes.names(tags)) {
-            tags = tags.with(key,
-                    Attributes.object(tags, key).with("id", JsonValue.of(element.name() + ofKind.size())));
+            tags = tags.with(key, Attributes.object(tags, key).with("id", JsonValue.of(target.id())));
         }
-        ofKind.add(new NoteReference(element.get("id"), label, tags));
-        add(label, Attributes.changed(attributes, tags).with("superscript", Attributes.TRUE));
+        ofKind.add(new NoteReference(element.get("id"), target, label, tags));
+        addLabel(ofKind.getLast(), Attributes.changed(attributes, tags));
+    }
+
+    private void addLabel(NoteReference reference, JsonObject attributes) {
+        int start = content.text.length();
+        add(reference.label, attributes.with("superscript", Attributes.TRUE));
+        content.notes.addLabel(reference.note, Math.max(start, content.text.length() - reference.label.length()),
+                content.text.length());
     }
 }

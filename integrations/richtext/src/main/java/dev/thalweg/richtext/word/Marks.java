@@ -122,8 +122,8 @@ final class Marks {
         return xml.toString();
     }
 
-    /* Returns six digits for a colour of CSS, or the empty string. */
-    private static String hex(JsonObject values, String name) {
+    /** Returns six digits for a colour of CSS, or the empty string. */
+    static String hex(JsonObject values, String name) {
         String color = Attributes.string(values, name, "").strip().toLowerCase(Locale.ROOT);
         Matcher hex = HEX.matcher(color);
         Matcher rgb = RGB.matcher(color);

@@ -56,14 +56,17 @@ final class NewText {
             for (String key : Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved).toList()) {
                 JsonObject read = Attributes.object(attributes, key);
                 String author = key.startsWith(SuggestionKeys.FORMAT) + Tags.name(read);
-                List<String> link = List.of(author, SuggestionKeys.id(read));
+                List<String> link = List.of(Tags.name(read), SuggestionKeys.id(read));
                 JsonObject tag = connected.getOrDefault(link, open.computeIfAbsent(author,
                         absent -> Tags.of(Container.newId(), authors.apply(Tags.name(read)), Tags.time(read))));
                 if (!SuggestionKeys.id(read).isEmpty()) {
                     connected.put(link, tag);
                 }
-                open.put(author, tag);
-                continued.add(author);
+                // The new start of a list is no part of a change beside it.
+                if (!key.startsWith(SuggestionKeys.FORMAT) || SuggestionKeys.id(read).isEmpty()) {
+                    open.put(author, tag);
+                    continued.add(author);
+                }
                 stored = key.startsWith(SuggestionKeys.DELETION) ? Tags.withDeletion(stored, tag)
                         : stored.with(key, Attributes.changed(read, tag));
             }

@@ -1,5 +1,6 @@
 package dev.thalweg.richtext.word;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -18,28 +19,43 @@ final class Numbering {
             "upperRoman", "I");
 
     private static final int NOT_BEGUN = Integer.MIN_VALUE;
+    /* After "aa", Word continues with "bb", and a list in a page with "ab". */
+    private static final int LAST_COMMON_LETTER = 27;
     private static final Pattern PLACEHOLDER = Pattern.compile("%([1-9])");
     private static final Pattern SIMPLE = Pattern.compile("\\(?%[1-9][.)]?");
 
     /**
      * The number or the bullet of a paragraph.
      *
+     * @param suffix what separates the label from the words
      * @param simple whether a list can show the label, unlike "4.1" or "Article IV"
+     * @param list   the id of the list's instance
+     * @param shared the id of its abstract definition, whose counters it uses
+     * @param counts the numbers of the levels up to its own
      */
-    record Item(int level, String format, int number, String label, boolean simple) {
+    record Item(String format, String label, String suffix, boolean simple, String list, String shared, List<Integer> counts) {
+        int level() {
+            return counts.size() - 1;
+        }
+
+        int number() {
+            return counts.getLast();
+        }
+
         String listType() {
             return !format.equals("bullet") ? "orderedList"
                     : label.equals(UNCHECKED) || label.equals(CHECKED) ? "taskList" : "bulletList";
         }
     }
 
-    private record Level(String format, String text, int start, int restartAfter, String style, boolean legal) {
-        static final Level NONE = new Level("none", "", 0, LEVELS, "", false);
+    private record Level(String format, String text, int start, int restartAfter, String style, boolean legal,
+            String suffix) {
+        static final Level NONE = new Level("none", "", 0, LEVELS, "", false, " ");
 
         static Level of(Element level) {
             return new Level(level.first("numFmt").get("val"), Xml.printable(level.value("lvlText")),
                     level.value("start", 0), level.value("lvlRestart", LEVELS), level.value("pStyle"),
-                    level.child("isLgl").isOn());
+                    level.child("isLgl").isOn(), level.value("suff").equals("nothing") ? "" : " ");
         }
     }
 
@@ -48,6 +64,7 @@ final class Numbering {
         final Map<Integer, Level> levels = new HashMap<>();
         /* The numbers with which levels begin anew when this list first uses them. */
         final Map<Integer, Integer> restarts = new HashMap<>();
+        String shared = "";
         int[] counters = IntStream.generate(() -> NOT_BEGUN).limit(LEVELS).toArray();
 
         Level level(int index) {
@@ -67,7 +84,8 @@ final class Numbering {
         for (Element element : abstracts) {
             Definition definition = new Definition();
             element.all("lvl").forEach(level -> definition.levels.put(index(level), Level.of(level)));
-            byId.put(element.get("abstractNumId"), definition);
+            definition.shared = element.get("abstractNumId");
+            byId.put(definition.shared, definition);
             byStyle.put(element.value("styleLink"), definition);
             links.put(element.get("abstractNumId"), element.value("numStyleLink"));
         }
@@ -77,6 +95,7 @@ final class Numbering {
             Definition list = new Definition();
             Definition shared = byStyle.getOrDefault(links.getOrDefault(id, ""), byId.getOrDefault(id, list));
             list.levels.putAll(shared.levels);
+            list.shared = shared.shared;
             list.counters = shared.counters;
             for (Element override : element.all("lvlOverride")) {
                 override.all("lvl").forEach(level -> list.levels.put(index(override), Level.of(level)));
@@ -93,12 +112,13 @@ final class Numbering {
     /**
      * Returns the item that a paragraph is, or null.
      *
-     * @param counts false for the properties that a paragraph had before a tracked change
+     * @param counts false for the number that a paragraph would have, which the next one then gets again
      */
     @Nullable
     Item next(Element properties, StyleSheet.Style style, boolean counts) {
         Element own = properties.child("numPr");
-        Definition list = lists.get(own.child("numId").exists() ? own.value("numId") : style.list());
+        String id = own.child("numId").exists() ? own.value("numId") : style.list();
+        Definition list = lists.get(id);
         if (list == null) {
             return null;
         }
@@ -124,8 +144,10 @@ final class Numbering {
                     : format(counters[other], level.legal && !kind.equals("decimalZero") ? "decimal" : kind);
         });
         boolean bullet = level.format.equals("bullet");
-        return label.isBlank() && !bullet ? null
-                : new Item(index, level.format, counters[index], label, bullet || SIMPLE.matcher(level.text).matches());
+        boolean simple = bullet || (SIMPLE.matcher(level.text).matches() && !level.format.endsWith("Text")
+                && !(level.format.endsWith("Letter") && counters[index] > LAST_COMMON_LETTER));
+        return label.isBlank() && !bullet ? null : new Item(level.format, label, level.suffix, simple, id, list.shared,
+                Arrays.stream(counters, 0, index + 1).boxed().toList());
     }
 
     static String format(int number, String format) {

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ final class ObjectReader {
     private final PackageReader file;
     private final Omissions omissions;
     private final Map<String, Picture.Fingerprint> fingerprints;
+    private final Set<String> unturned;
     private final Map<String, Boolean> supported = new HashMap<>();
     private final Set<String> reported = new HashSet<>();
     private long pictureBytes;
@@ -38,6 +40,7 @@ final class ObjectReader {
         file = content.file;
         omissions = content.omissions;
         fingerprints = content.pictures;
+        unturned = content.unturned;
         part = file.main;
     }
 
@@ -68,13 +71,10 @@ final class ObjectReader {
             Relationship source = file.relationship(part, Stream.of("embed", "id", "link").map(picture::get)
                     .filter(id -> !id.isEmpty()).findFirst().orElse(""));
             if (isPresent(source) && supported.computeIfAbsent(source.target(), this::isSupported)) {
-                images.add(embed.with(SOURCE, JsonValue.of(source.target())));
+                images.add(oriented(embed, source.target(), drawing).with(SOURCE, JsonValue.of(source.target())));
             } else {
                 omissions.add("image", (source.target() + " " + alt).strip());
             }
-        }
-        if (!images.isEmpty() && isTransformed(drawing)) {
-            omissions.add("image", "cropped, rotated or flipped: " + label(embed));
         }
         String words = drawing.words();
         omissions.addUnlessBlank("text box", words);
@@ -96,11 +96,27 @@ final class ObjectReader {
         return Xml.printable(Attributes.string(image, "$.alt", Attributes.string(image, NAME, "")));
     }
 
-    private static boolean isTransformed(Element drawing) {
+    /* Returns an image with the size in which a browser shows it, and reports if the file shows it in another way. */
+    private JsonObject oriented(JsonObject image, String source, Element drawing) {
+        Picture picture = Objects.requireNonNull(fingerprints.get(source)).picture();
+        Orientation frame = Orientation.ofFrame(drawing.first("xfrm"));
         Element crop = drawing.first("srcRect");
-        Element transform = drawing.first("xfrm");
-        return Stream.of("l", "t", "r", "b").anyMatch(side -> crop.integer(side, 0) > 0)
-                || Stream.of("rot", "flipH", "flipV").anyMatch(name -> !transform.get(name).matches("|0|false"));
+        if (Stream.of("l", "t", "r", "b").anyMatch(side -> crop.integer(side, 0) > 0)
+                || !(picture.orientation().equals(frame) || Orientation.NONE.equals(frame))) {
+            omissions.add("image", "cropped, rotated or flipped: " + label(image));
+        }
+        if (!picture.orientation().swaps()) {
+            return image;
+        }
+        boolean turned = frame != null && frame.swaps();
+        if (!turned) {
+            unturned.add(source);
+        }
+        int width = Attributes.integer(image, "$.width", 0);
+        int height = Attributes.integer(image, "$.height", 0);
+        // Some programs apply the orientation themselves, and give the frame the resulting size.
+        return width > 0 && height > 0 && (turned || (width > height) == (picture.width() > picture.height()))
+                ? image.with("$.width", JsonValue.of(height)).with("$.height", JsonValue.of(width)) : image;
     }
 
     private boolean isPresent(Relationship relationship) {

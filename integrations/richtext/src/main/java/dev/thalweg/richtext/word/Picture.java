@@ -9,10 +9,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The format and the size in pixels of a picture that both browsers and word processors show. Only its header is read,
  * and without ImageIO, which small runtimes lack.
+ *
+ * @param width as it is stored, before the orientation applies
  */
-record Picture(String format, int width, int height) {
+record Picture(String format, int width, int height, Orientation orientation) {
     /** English Metric Units, in which drawings are measured. */
     static final int UNITS_PER_PIXEL = 9_525;
+    /* The letters "Exif". */
+    private static final int EXIF = 0x45786966;
 
     /** What a review keeps of the bytes of a picture, in order to compare them. */
     record Fingerprint(Picture picture, long checksum) {
@@ -29,6 +33,10 @@ record Picture(String format, int width, int height) {
             return equals(saved) || (picture.format.equals("webp") && !saved.picture.format.equals("webp")
                     && picture.width == saved.picture.width && picture.height == saved.picture.height);
         }
+    }
+
+    Picture(String format, int width, int height) {
+        this(format, width, height, Orientation.NONE);
     }
 
     /** Returns null for any other format. */
@@ -60,10 +68,14 @@ record Picture(String format, int width, int height) {
 
     private static Picture jpeg(ByteBuffer bytes) {
         int at = 2;
+        Orientation orientation = Orientation.NONE;
         // The segments C0 to C2 begin a frame. FF is padding.
         while (bytes.getChar(at) < 0xFFC0 || bytes.getChar(at) > 0xFFC2) {
+            if (bytes.getChar(at) == 0xFFE1 && bytes.getInt(at + 4) == EXIF) {
+                orientation = Orientation.ofExif(bytes.slice(at + 10, Math.max(0, bytes.getChar(at + 2) - 8)));
+            }
             at += bytes.get(at) != -1 || bytes.get(at + 1) == -1 ? 1 : 2 + bytes.getChar(at + 2);
         }
-        return new Picture("jpeg", bytes.getChar(at + 7), bytes.getChar(at + 5));
+        return new Picture("jpeg", bytes.getChar(at + 7), bytes.getChar(at + 5), orientation);
     }
 }

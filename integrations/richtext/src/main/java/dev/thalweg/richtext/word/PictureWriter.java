@@ -58,11 +58,17 @@ final class PictureWriter {
         String source = Attributes.string(image, "src", "");
         Written part = written.computeIfAbsent(source, this::write);
         double most = (double) room / TWIPS_PER_PIXEL;
-        double ratio = (double) Math.max(1, part.picture.width()) / Math.max(1, part.picture.height());
+        Orientation orientation = part.picture.orientation();
+        int shownWidth = Math.max(1, orientation.swaps() ? part.picture.height() : part.picture.width());
+        int shownHeight = Math.max(1, orientation.swaps() ? part.picture.width() : part.picture.height());
+        double ratio = (double) shownWidth / shownHeight;
         double width = pixels(image.get("width"), most,
-                pixels(image.get("height"), MAX_HEIGHT, Math.max(1, part.picture.height())) * ratio);
+                pixels(image.get("height"), MAX_HEIGHT, shownHeight) * ratio);
         double height = pixels(image.get("height"), MAX_HEIGHT, width / ratio);
         double scale = Picture.UNITS_PER_PIXEL * Math.min(1, Math.min(most / width, MAX_HEIGHT / height));
+        // A frame has its size before the turn.
+        long frameWidth = Math.round((orientation.swaps() ? height : width) * scale);
+        long frameHeight = Math.round((orientation.swaps() ? width : height) * scale);
         // LibreOffice renames pictures that have the same name.
         String name = "Picture " + ++count + "-" + Origin.hashOf(source).substring(0, 8);
         String click = link.isEmpty() ? "" : Xml.empty("a:hlinkClick", "xmlns:a", NAMESPACES + "main", "r:id", link);
@@ -73,11 +79,10 @@ final class PictureWriter {
                 <wp:extent cx="%1$s" cy="%2$s"/>%3$s<a:graphic xmlns:a="%4$smain">\
                 <a:graphicData uri="%4$spicture"><pic:pic xmlns:pic="%4$spicture"><pic:nvPicPr>\
                 <pic:cNvPr id="0" name="%5$s"/><pic:cNvPicPr/></pic:nvPicPr><pic:blipFill><a:blip r:embed="%6$s"/>\
-                <a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm><a:off x="0" y="0"/>\
+                <a:stretch><a:fillRect/></a:stretch></pic:blipFill><pic:spPr><a:xfrm%7$s><a:off x="0" y="0"/>\
                 <a:ext cx="%1$s" cy="%2$s"/></a:xfrm><a:prstGeom prst="rect"><a:avLst/></a:prstGeom></pic:spPr></pic:pic>\
                 </a:graphicData></a:graphic></wp:inline></w:drawing>"""
-                .formatted(Math.round(width * scale), Math.round(height * scale), description,
-                        NAMESPACES, name, part.id);
+                .formatted(frameWidth, frameHeight, description, NAMESPACES, name, part.id, orientation.toXml());
     }
 
     private static double pixels(@Nullable JsonValue value, double whole, double absent) {

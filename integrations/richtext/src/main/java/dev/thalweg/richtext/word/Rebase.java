@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
@@ -241,8 +242,12 @@ final class Rebase {
         return conflict;
     }
 
-    /** Returns the edits of the present text. Call it once, after all proposals and before the methods below. */
-    List<TextEdit> edits() {
+    /**
+     * Returns the edits of the present text. Call it once, after all proposals and before the methods below.
+     *
+     * @param characters returns what to insert for a returned character
+     */
+    List<TextEdit> edits(IntFunction<String> characters) {
         insertions
                 .sort(Comparator.comparingInt(Insertion::position).thenComparingInt(each -> each.step.returnedFrom()));
         Delta delta = new Delta();
@@ -251,10 +256,13 @@ final class Rebase {
             retain(from, insertion.position, delta);
             from = insertion.position;
             Insert step = insertion.step;
+            StringBuilder words = new StringBuilder();
             for (int at = step.returnedFrom(); at < step.returnedTo(); at++) {
-                returnedToResult[at] = result.length() + at - step.returnedFrom();
+                String replacement = characters.apply(at);
+                returnedToResult[at] = replacement.isEmpty() ? Diff.NONE : result.length() + words.length();
+                words.append(replacement);
             }
-            String text = comparison.returned.substring(step.returnedFrom(), step.returnedTo());
+            String text = words.toString();
             noteRange(insertion.attributes, text.length());
             delta.add(new TextEdit.Insert(text, insertion.attributes));
             result.add(text, insertion.attributes);

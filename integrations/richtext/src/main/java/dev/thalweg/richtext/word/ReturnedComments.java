@@ -17,8 +17,12 @@ final class ReturnedComments {
 
     private ReturnedComments() {}
 
-    /** Also reports the exported comments that the reviewer has deleted, resolved or opened again. */
-    static List<Added> find(Comparison comparison, List<FileComment> sent, List<FileComment> returned,
+    /**
+     * Also reports the exported comments that the reviewer has deleted, resolved or opened again.
+     *
+     * @param verified whether the file proves that the sent comments were exported. Otherwise they can be private
+     */
+    static List<Added> find(Comparison comparison, List<FileComment> sent, List<FileComment> returned, boolean verified,
             Omissions omissions) {
         List<CommentThread> numbered = comparison.snapshot.threads.stream()
                 .flatMap(thread -> thread.comments().stream().map(comment -> thread)).toList();
@@ -52,9 +56,13 @@ final class ReturnedComments {
                 }
             }
         }
-        missing.values().forEach(each -> each
-                .forEach(gone -> omissions.add("decision",
-                        "deleted the comment: " + Snapshot.quotable(gone.comment.body()))));
+        for (Exported gone : missing.values().stream().flatMap(List::stream).toList()) {
+            if (verified) {
+                omissions.add("decision", "deleted the comment: " + Snapshot.quotable(gone.comment.body()));
+            } else if (!threads.isEmpty() && !ConflictNotes.without(List.of(gone.thread)).isEmpty()) {
+                omissions.add("decision", "deleted a comment");
+            }
+        }
         // Earlier versions of LibreOffice do not save which comment a reply answers, but put it at the same place.
         if (returned.stream().anyMatch(comment -> !comment.parent().isEmpty())) {
             ranges.clear();

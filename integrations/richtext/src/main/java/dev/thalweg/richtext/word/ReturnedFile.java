@@ -13,35 +13,42 @@ import org.jspecify.annotations.Nullable;
  *
  * @param proposals by their ids
  * @param wording   see {@link Repetitions#wording}
+ * @param notes     those that the reviewer has added to an export
  * @param archive   has the new pictures
  */
 record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List<ReturnedComments.Added> comments,
-        String wording, List<Omission> omissions, Archive archive) {
+        String wording, Notes notes, List<Omission> omissions, Archive archive) {
     /** @param point replaces the one that the file names */
     static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
         PackageReader file = new PackageReader(bytes);
         Origin origin = Origin.read(file);
-        FileContent returned = BodyReader.read(file, origin == null ? Purpose.IMPORT : Purpose.REVIEW);
+        FileContent returned = BodyReader.read(new FileContent(file,
+                styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT));
         List<FileComment> returnedComments = FileComment.read(returned);
         Snapshot snapshot = exports.find(origin, point);
         FileContent sent = exports.readBack(snapshot, returned);
-        Set<Omission> expected = Set.copyOf(sent.omissions.list());
-        Omissions omissions = new Omissions(
-                returned.omissions.list().stream().filter(each -> !expected.contains(each)).toList());
+        if (returned.purpose == Purpose.IMPORT) {
+            KnownChanges.adopt(sent, returned);
+        }
 
         Comparison comparison = new Comparison(snapshot, sent.text, returned.text);
+        Set<Omission> expected = Set.copyOf(sent.omissions.list());
+        Omissions omissions = new Omissions(returned.omissions.list().stream()
+                .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
+                .toList());
         ChangedPictures.find(comparison, sent, returned, omissions);
         ChangedNumbers.report(comparison, sent, returned, omissions);
         Map<String, Proposal> proposals = new LinkedHashMap<>();
-        for (Proposal proposal : Differences.find(comparison, omissions)) {
+        for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
             String key = proposal.id(snapshot.origin, returned.text);
             while (proposals.putIfAbsent(key, proposal) != null) {
                 key += "-" + proposals.size();
             }
         }
         List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, FileComment.read(sent),
-                returnedComments, omissions);
-        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), omissions.list(),
+                returnedComments, snapshot.origin.equals(origin), omissions);
+        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison),
+                returned.purpose == Purpose.REVIEW ? returned.notes : new Notes(), omissions.list(),
                 file.archive);
     }
 }

@@ -7,13 +7,13 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,11 +39,11 @@ record Settings(DocumentType<Container> type, Function<Container, SharedString> 
         return document.read(container -> text.apply(container).collaborative().contents());
     }
 
-    /** Reads a document that receives no edits. */
-    Snapshot snapshot(SharedDocument<Container> document, int point, boolean withSuggestions, boolean withComments) {
-        return new Snapshot(document.id(), point, contents(document), withSuggestions, !withComments ? null
-                : document.read(
-                        container -> Objects.requireNonNull(comments).apply(container).threads(text.apply(container))));
+    /** Returns the threads of the text, or null if the application has no comments. */
+    @Nullable
+    List<CommentThread> threads(SharedDocument<Container> document) {
+        Function<Container, Comments> given = comments;
+        return given == null ? null : document.read(container -> given.apply(container).threads(text.apply(container)));
     }
 
     void edit(Draft<Container> draft, List<TextEdit> edits, NewThreads threads) {

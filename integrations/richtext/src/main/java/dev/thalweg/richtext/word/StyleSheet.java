@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
@@ -19,12 +20,17 @@ final class StyleSheet {
      *
      * @param level of a heading
      */
-    record Style(Role role, int level, Element paragraph, Element run, String list, int listLevel) {}
+    record Style(Role role, int level, Element paragraph, Element run, String list, int listLevel) {
+        /** Returns this style without its role, so that its formats become marks. */
+        Style asBodyText() {
+            return new Style(Role.NONE, 0, paragraph, run, list, listLevel);
+        }
+    }
 
     static final Set<String> RUN_PROPERTIES = Set.of("b", "i", "u", "strike", "dstrike", "vertAlign", "color", "sz",
             "rFonts", "shd", "highlight", "vanish", "caps");
 
-    private static final Set<String> PARAGRAPH_PROPERTIES = Set.of("jc", "ind", "bidi");
+    private static final Set<String> PARAGRAPH_PROPERTIES = Set.of("jc", "ind", "bidi", "shd");
     private static final Style PLAIN = new Style(Role.NONE, 0, Element.NONE, Element.NONE, "", -1);
     private static final Pattern HEADING = Pattern.compile("heading ?([1-9])");
     private static final int MAX_INHERITANCE = 32;
@@ -53,6 +59,18 @@ final class StyleSheet {
 
     Style character(String id) {
         return resolve(id, PLAIN, 0);
+    }
+
+    /** Returns the properties of a run together with those of its styles. */
+    Element run(Element properties, Style paragraph) {
+        return properties.over(character(properties.value("rStyle")).run.over(paragraph.run, RUN_PROPERTIES),
+                RUN_PROPERTIES);
+    }
+
+    /** Returns whether the file has the styles that exports add, also if it no longer uses them. */
+    boolean isOfExport() {
+        return elements.values().stream().map(style -> style.value("name").toLowerCase(Locale.ROOT)).toList()
+                .containsAll(List.of("source code", "verbatim char", "horizontal line", "table heading"));
     }
 
     private Style resolve(String id, Style root, int depth) {

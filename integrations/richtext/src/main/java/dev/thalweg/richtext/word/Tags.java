@@ -113,7 +113,7 @@ final class Tags {
     }
 
     /** Returns the attributes for a tracked change of a format. */
-    static JsonObject reformatted(JsonObject before, JsonObject after, Element change) {
-        return Attributes.changed(after, formats(before, Attributes.difference(before, after), read(change, "")));
+    static JsonObject reformatted(JsonObject before, JsonObject after, JsonObject tag) {
+        return Attributes.changed(after, formats(before, Attributes.difference(before, after), tag));
     }
 }

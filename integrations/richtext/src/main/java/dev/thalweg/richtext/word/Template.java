@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -34,6 +36,7 @@ final class Template {
     private int firstListId = 1;
     private int textWidth = 11906 - 2 * 1440;
     private boolean evenAndOddHeaders;
+    private Set<String> numberedStyles = Set.of();
     private long copiedBytes;
 
     private Template() {
@@ -57,6 +60,9 @@ final class Template {
             firstListId += lists.children().stream()
                     .mapToInt(list -> list.integer("numId", list.integer("abstractNumId", 0))).max().orElse(0);
             copyRelated(file, types, part, "numbering.xml");
+            StyleSheet sheet = new StyleSheet(file.related("styles"));
+            numberedStyles = styleIds.keySet().stream().filter(id -> !sheet.paragraph(style(id)).list().matches("|0"))
+                    .collect(Collectors.toSet());
         }
         if (!file.find(file.main, "theme").isEmpty()) {
             relate("theme", copy(file, types, file.find(file.main, "theme")));
@@ -158,6 +164,11 @@ final class Template {
     /** Returns the id that a style of styles.xml has in this template. */
     String style(String id) {
         return styleIds.getOrDefault(id, id);
+    }
+
+    /** Returns whether the template numbers the paragraphs that have a style of styles.xml. */
+    boolean numbers(String id) {
+        return numberedStyles.contains(id);
     }
 
     int firstListId() {

@@ -6,6 +6,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.schema.DocumentType;
@@ -188,8 +189,9 @@ public final class WordFiles<T> {
         return CompletableFuture.supplyAsync(() -> {
             try (Draft<Container> document = client.draft(id, settings.type()).join()) {
                 int point = document.sequenceNumber();
-                Snapshot snapshot = settings.snapshot(document, point, settings.suggestions(),
-                        settings.comments() != null);
+                List<CommentThread> threads = settings.threads(document);
+                Snapshot snapshot = new Snapshot(document.id(), point, settings.contents(document),
+                        settings.suggestions(), threads == null ? null : ConflictNotes.without(threads));
                 return new Export(new byte[0], point,
                         BodyWriter.write(snapshot, settings.template(), path -> Settings.attachment(document, path),
                                 out));
