@@ -44,6 +44,28 @@ function readState(text, schema) {
     return { letters, ids: [...ids], doc, exported: lettersIn(doc.textContent), stored: letters.map(({ letter }) => letter) };
 }
 
+/** Returns some ids together with those of the suggestions that they build on, by the rules for counter-offers. */
+export function withOffers(text, ids) {
+    const characters = text.collaborative().contents().flatMap(({ insert, attributes = {} }) => insert.split("").map((character) => ({
+        character, inserted: attributes.$insertion?.id, struck: Object.keys(attributes).filter((key) => key.startsWith("$deletion:")).map((key) => attributes[key].id),
+    })));
+    const stretches = [[]];
+    for (const { character, inserted } of characters) {
+        stretches.at(-1).push(inserted);
+        if (!inserted || character === "\n") {
+            stretches.push([]);
+        }
+    }
+    const all = new Set(ids);
+    for (const id of all) {
+        if (characters.some(({ inserted }) => inserted === id)) {
+            characters.filter(({ inserted, struck }) => inserted && struck.includes(id)).forEach(({ inserted }) => all.add(inserted));
+        }
+        stretches.forEach((stretch) => stretch.filter((other, i) => other && stretch.slice(i, stretch.lastIndexOf(other)).includes(id)).forEach((other) => all.add(other)));
+    }
+    return [...all];
+}
+
 const canonical = (value) => JSON.stringify(value ?? null, (_, each) => (each?.constructor === Object ? Object.fromEntries(Object.entries(each).sort()) : each));
 const keysOf = ({ letters }) => letters.map(({ key }) => key);
 const acceptedIn = ({ letters }) => letters.filter(({ struck }) => struck.length === 0).map(({ letter }) => letter);

@@ -10,7 +10,7 @@ import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration, setInitialContent } from "thalweg/tiptap";
 import { generator, QUIET } from "./documents.mjs";
-import { check, checkShown, LETTER, lettersIn, minus, Oracle, stateOf } from "./review-oracle.mjs";
+import { check, checkShown, LETTER, lettersIn, minus, Oracle, stateOf, withOffers } from "./review-oracle.mjs";
 
 const EXTENSIONS = [StarterKit.configure({ undoRedo: false }), TableKit];
 const SCHEMA = { initialObjects: { text: SharedString } };
@@ -72,8 +72,9 @@ function beyondStruck({ editor, text }, position, forward) {
         .map(({ insert }) => insert).join("").at(forward ? 0 : -1);
 }
 
-function decision(user, ids, accept) {
-    user.suggestions[accept ? "accept" : "decline"](ids);
+function decision(user, chosen, accept) {
+    const ids = accept ? withOffers(user.text, chosen) : chosen;
+    user.suggestions[accept ? "accept" : "decline"](chosen);
     user.hasDecided ||= user.suggestions.canEdit && ids.length > 0;
     return { kind: "decision", ids, accept };
 }

@@ -244,7 +244,7 @@ export class Suggestions {
         if (!this.canEdit && (accept || !this.canSuggest)) {
             throw refused(`this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`);
         }
-        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept);
+        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept, this.canEdit);
         const foreign = this.canEdit ? undefined : marks.find(({ tag }) => tag.author !== this.#user!.id);
         if (foreign) {
             throw refused(`this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`);

@@ -443,6 +443,11 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     }
 
     @Override
+    public boolean mayEdit() {
+        return container.canEdit(Objects.requireNonNullElse(key(), ""));
+    }
+
+    @Override
     public Roster roster() {
         return container.quorum;
     }

@@ -1,10 +1,13 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.dds.ChannelDriver;
+import dev.thalweg.dds.internal.UserHost;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.string.StringEdit;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.DecisionChecksum;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -26,14 +29,29 @@ enum Decision {
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** Decides on suggestions in one operation, and returns how many of them were pending. */
-    int apply(SharedString text, Set<String> ids) {
+    int apply(SharedString text, Set<String> given) {
+        List<TextEdit> contents = text.collaborative().contents();
+        CounterOffers counterOffers = new CounterOffers(contents);
+        // A user who may only suggest cannot write the tags of others.
+        boolean handsOver = this == DECLINE && !(ChannelDriver.host(text) instanceof UserHost host && !host.mayEdit());
+        Set<String> pending = apply(text, contents, this == ACCEPT ? counterOffers.withOffers(given) : given,
+                handsOver ? counterOffers.successors(given) : Map.of());
+        return (int) given.stream().filter(pending::contains).count();
+    }
+
+    /** Declines suggestions that their author replaces by new ones, without regard to counter-offers. */
+    static void withdraw(SharedString text, Set<String> ids) {
+        Set<String> unused = DECLINE.apply(text, text.collaborative().contents(), ids, Map.of());
+    }
+
+    private Set<String> apply(SharedString text, List<TextEdit> contents, Set<String> ids,
+            Map<String, List<JsonObject>> successors) {
         if (text.collaborative().readOnly()) {
             throw new IllegalStateException("the text is read-only");
         }
         List<StringEdit> operation = new ArrayList<>();
         List<StringEdit> results = new ArrayList<>();
         Set<String> pending = new HashSet<>();
-        List<TextEdit> contents = text.collaborative().contents();
         Map<String, JsonObject> values = decided(contents, ids, RANDOM.nextInt(2, DecisionChecksum.MODULUS));
         int end = 0;
         for (TextEdit edit : contents) {
@@ -49,7 +67,7 @@ enum Decision {
             }
             if (!decided.isEmpty()) {
                 PendingSuggestions.of(stored).stream().map(Tagged::id).filter(ids::contains).forEach(pending::add);
-                JsonObject changes = changes(stored, ids);
+                JsonObject changes = changes(stored, ids, successors);
                 results.add(changes == null ? new StringEdit.Remove(start, end)
                         : new StringEdit.Annotate(start, end, changes.with(SuggestionKeys.DECIDED, JsonNull.NULL)));
             }
@@ -57,7 +75,7 @@ enum Decision {
         // From the end, so that no removal moves a later range.
         operation.addAll(results.reversed());
         text.groupOperation(operation);
-        return pending.size();
+        return pending;
     }
 
     /** Returns the value of the key with which a decision names each suggestion. */
@@ -92,7 +110,13 @@ enum Decision {
     /** Returns the changes of a character's attributes, or null if the decision removes the character. */
     @Nullable
     JsonObject changes(JsonObject stored, Set<String> ids) {
+        return changes(stored, ids, Map.of());
+    }
+
+    private @Nullable JsonObject changes(JsonObject stored, Set<String> ids, Map<String, List<JsonObject>> successors) {
         JsonObject changes = JsonObject.EMPTY;
+        JsonObject inserter = null;
+        List<JsonObject> deleters = new ArrayList<>();
         for (int i = 0; i < stored.size(); i++) {
             String key = stored.name(i);
             JsonObject tag = SuggestionKeys.tag(stored, key);
@@ -100,14 +124,33 @@ enum Decision {
                 continue;
             }
             Tagged tagged = new Tagged(key, tag);
-            if (this == ACCEPT ? tagged.deletes() : tagged.inserts()) {
+            List<JsonObject> next = successors.getOrDefault(tagged.id(), List.of());
+            if (this == ACCEPT ? tagged.deletes() : tagged.inserts() && next.isEmpty()) {
                 return null;
             }
+            if (tagged.deletes()) {
+                deleters.addAll(next);
+            } else if (tagged.inserts() && !next.isEmpty()) {
+                inserter = next.getFirst();
+            }
             changes = changes.with(key, JsonNull.NULL);
-            if (this == DECLINE && !tagged.deletes() && SuggestionKeys.pendingTag(stored, key) != null) {
+            if (this == DECLINE && !tagged.deletes() && !tagged.inserts()
+                    && SuggestionKeys.pendingTag(stored, key) != null) {
                 changes = changes.with(tagged.attribute(), SuggestionKeys.before(tag));
             }
         }
-        return changes;
+        return handedOver(stored, changes, inserter, deleters);
+    }
+
+    /* Adds the tags of counter-offers. One that would both insert and delete the character removes it. */
+    private static @Nullable JsonObject handedOver(JsonObject stored, JsonObject own, @Nullable JsonObject inserter,
+            List<JsonObject> deleters) {
+        JsonObject changes = inserter == null ? own : own.with(SuggestionKeys.INSERTION, inserter);
+        for (JsonObject tag : deleters) {
+            String key = SuggestionKeys.DELETION + SuggestionKeys.author(tag);
+            changes = Attributes.changed(stored, changes).has(key) ? changes : changes.with(key, tag);
+        }
+        return inserter != null && PendingSuggestions.of(Attributes.changed(stored, changes)).stream()
+                .anyMatch(each -> each.deletes() && each.id().equals(SuggestionKeys.id(inserter))) ? null : changes;
     }
 }

@@ -55,6 +55,8 @@ public final class Suggestions {
      * Makes suggestions part of the base, as one edit. If another user has decided on one of them concurrently, the
      * service rejects that edit where it could otherwise lose text.
      *
+     * <p>A counter-offer changes what another suggestion inserts. Accepting it also accepts that suggestion.
+     *
      * @param ids those that are not pending are skipped
      * @return how many of them were pending
      * @throws IllegalStateException if the text is read-only
@@ -68,7 +70,10 @@ public final class Suggestions {
         return accept(text, List.of(ids));
     }
 
-    /** Removes suggestions and leaves the base as it is. Otherwise like {@link #accept(SharedString, Collection)}. */
+    /**
+     * Removes suggestions and leaves the base as it is. If a replacement has a counter-offer, that takes over its changes,
+     * unless the client may only suggest. Otherwise like {@link #accept(SharedString, Collection)}.
+     */
     public static int decline(SharedString text, Collection<String> ids) {
         return Decision.DECLINE.apply(text, Set.copyOf(ids));
     }

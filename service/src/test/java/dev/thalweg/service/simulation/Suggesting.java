@@ -13,8 +13,11 @@ import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Makes, accepts and declines suggestions for whole words. Each method returns whether it did anything. */
 final class Suggesting {
@@ -129,6 +132,27 @@ final class Suggesting {
         return true;
     }
 
+    /* A replacement of a suggested word is a counter-offer, with which that word's suggestion is accepted, too. */
+    private static Set<String> withOffers(String id, List<Word> words) {
+        Set<String> ids = new HashSet<>(Set.of(id));
+        for (int known = 0; known < ids.size();) {
+            known = ids.size();
+            for (Word word : words) {
+                if (word.entry.marks().stream().anyMatch(mark -> mark.key().startsWith(SuggestionKeys.DELETION)
+                        && ids.contains(mark.id())
+                        && words.stream().flatMap(Suggesting::insertions).anyMatch(mark.id()::equals))) {
+                    insertions(word).forEach(ids::add);
+                }
+            }
+        }
+        return ids;
+    }
+
+    private static Stream<String> insertions(Word word) {
+        return word.entry.marks().stream().filter(mark -> mark.key().equals(SuggestionKeys.INSERTION))
+                .map(SuggestionOracle.Mark::id);
+    }
+
     private boolean decide() {
         record Choice(SharedString text, SuggestionOracle.Mark mark) {}
         List<Word> words = words();
@@ -145,8 +169,10 @@ final class Suggesting {
         edits.change.decides = true;
         edits.change.suggests = !accept && choice.mark.author().equals(user.name);
         String removing = accept ? SuggestionKeys.DELETION : SuggestionKeys.INSERTION;
+        Set<String> ids = accept ? withOffers(id, words.stream().filter(word -> word.text.equals(choice.text)).toList())
+                : Set.of(id);
         for (View.Entry entry : edits.change.before.entries) {
-            if (entry.marks().stream().anyMatch(mark -> mark.id().equals(id) && mark.key().startsWith(removing))) {
+            if (entry.marks().stream().anyMatch(mark -> ids.contains(mark.id()) && mark.key().startsWith(removing))) {
                 edits.expected.remove(entry.name());
                 if (world.oracle.suggestions.arrived(id)) {
                     edits.change.resolves.add(entry.name());
