@@ -68,9 +68,12 @@ final class BlockMarkers {
     /** Returns the tag of the change on which the numbers of the last paragraph's lists depend, or null. */
     @Nullable
     JsonObject cause() {
-        return open.stream().map(OpenList::first).filter(first -> first.declined() != first.accepted())
-                .filter(first -> first.item().listType().equals("orderedList")).map(Listed::cause)
-                .filter(Objects::nonNull).findFirst().orElse(null);
+        for (OpenList list : open) {
+            if (list.first.declined() != list.first.accepted() && list.first.item().listType().equals("orderedList")) {
+                return list.first.cause();
+            }
+        }
+        return null;
     }
 
     /** Returns the last marker with the numbers that its lists have if all changes are declined. */

@@ -125,7 +125,7 @@ final class BodyReader {
                 : labels.next(old, format, change.exists() ? Tags.read(change, "") : null, expected);
         int words = text.length();
         JsonObject mark = readContent(paragraph, format.style(), tags);
-        boolean hidden = hasHiddenMark(properties, format.style());
+        boolean hidden = paragraph.exists() && hasHiddenMark(properties, format.style());
         if (hidden && text.length() == words && carried.size() == 0) {
             // Word adds such paragraphs to advance the numbers of a list.
             content.lost.report(mark, "a hidden paragraph");
@@ -208,7 +208,8 @@ final class BodyReader {
         Style style = content.styles.paragraph(properties.value("pStyle"));
         boolean clause = style.role() == Role.HEADING && (hasHiddenMark(paragraph.child("pPr"), style)
                 || (content.purpose == Purpose.IMPORT
-                        && !Headlines.isHeadline(paragraph, style, labels.isNumbered(properties, style), content.styles)));
+                        && !Headlines.isHeadline(paragraph, style, labels.isNumbered(properties, style),
+                                content.styles)));
         return new Format(properties, clause ? style.asBodyText() : style);
     }
 

@@ -22,7 +22,8 @@ final class Colors {
     /** Returns the background that some properties give, or else the one around them. */
     static String fill(Element properties, String outer) {
         Element shading = properties.child("shd");
-        return shading.exists() ? valid(shading.get(shading.get("val").equals("solid") ? "color" : "fill"), outer) : outer;
+        return shading.exists() ? valid(shading.get(shading.get("val").equals("solid") ? "color" : "fill"), outer)
+                : outer;
     }
 
     static String text(Element run) {

@@ -30,14 +30,15 @@ final class Comparison {
     final Set<String> unmatchedColumns;
     private final Set<String> sentSignatures;
 
-    Comparison(Snapshot snapshot, FlatText sent, FlatText returned) {
+    /** @param ignored returned characters that match nothing */
+    Comparison(Snapshot snapshot, FlatText sent, FlatText returned, BitSet ignored) {
         this.snapshot = snapshot;
         this.sent = sent;
         this.returned = returned;
         sentSignatures = signatures(sent);
         findAddedCharacters();
         findAddedParagraphs();
-        FlatText old = returned.filter(at -> !added.get(at));
+        FlatText old = returned.filter(at -> !added.get(at) && !ignored.get(at));
         Alignment first = new Alignment(sent, old);
         decided = DecidedText.find(sent, old, first.matching);
         Alignment alignment = decided.isEmpty() ? first : new Alignment(sent.filter(at -> !decided.get(at)), old);
@@ -162,7 +163,8 @@ final class Comparison {
     /* Readers show empty cells and paragraphs that are not stored. Words in one need its start and end, too. */
     private void unmatchFilledParagraphs() {
         for (int at = 0; at + 1 < sent.length(); at = sent.lineEnd(at) + 1) {
-            if (sent.charAt(at + 1) == '\n' && sentToStored(at) == FlatText.NONE && sentToStored(at + 1) == FlatText.NONE
+            if (sent.charAt(at + 1) == '\n' && sentToStored(at) == FlatText.NONE
+                    && sentToStored(at + 1) == FlatText.NONE
                     && sentToReturned[at + 1] != sentToReturned[at] + 1) {
                 Arrays.fill(sentToReturned, at, at + 2, Diff.NONE);
             }

@@ -146,7 +146,8 @@ final class Differences {
 
     /* A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
     private static boolean isOwn(JsonObject deletion, @Nullable JsonObject sentDeletion) {
-        return sentDeletion == null || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(sentDeletion)));
+        return sentDeletion == null
+                || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(sentDeletion)));
     }
 
     /* Returns the number of returned characters that it has used. */

@@ -135,8 +135,10 @@ final class FileReview {
     private WordFiles.Review edit(Draft<Container> draft, LaterEdits later) {
         FlatText present = FlatText.of(settings.contents(draft));
         if (present.length() != later.length()
-                || IntStream.range(0, later.storedToPresent.length).anyMatch(at -> later.storedToPresent[at] != Diff.NONE
-                        && present.charAt(later.storedToPresent[at]) != file.comparison().snapshot.stored.charAt(at))) {
+                || IntStream.range(0, later.storedToPresent.length)
+                        .anyMatch(at -> later.storedToPresent[at] != Diff.NONE
+                                && present.charAt(later.storedToPresent[at]) != file.comparison().snapshot.stored
+                                        .charAt(at))) {
             throw new ServiceException(Failure.permanent(409, "the exported text has been replaced by another string"));
         }
         Rebase rebase = new Rebase(file.comparison(), present,

@@ -9,9 +9,11 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.Picture.Fingerprint;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Recognizes the tracked changes of an imported file when that file is reviewed instead of an export. Their names and
@@ -23,8 +25,10 @@ final class KnownChanges {
     /**
      * Gives each change of the returned text that the sent text already has the tags of that, or none if it is accepted.
      * Equal pictures get the names that they have in the export.
+     *
+     * @return the returned characters whose deletion has been accepted
      */
-    static void adopt(FileContent sent, FileContent returned) {
+    static BitSet adopt(FileContent sent, FileContent returned) {
         Map<Fingerprint, JsonValue> names = new HashMap<>();
         for (int at = 0; at < sent.text.length(); at++) {
             if (sent.text.attributes(at).get(ObjectReader.NAME) instanceof JsonString name) {
@@ -39,11 +43,29 @@ final class KnownChanges {
             }
         }
         // A deletion is one word with its replacement, and the sent text lacks it once it is accepted.
-        adopt(sent.text, returned.text, attributes -> Tags.deletion(attributes) == null);
-        adopt(sent.text, returned.text, attributes -> true);
+        int[] returnedToSent = adopt(sent.text, returned.text, attributes -> Tags.deletion(attributes) == null);
+        int[] unused = adopt(sent.text, returned.text, attributes -> true);
+        return acceptedDeletions(returned.text, returnedToSent);
     }
 
-    private static void adopt(FlatText sent, FlatText returned, Predicate<JsonObject> compared) {
+    /* The sent text has nothing between the neighbours of such a deletion. */
+    private static BitSet acceptedDeletions(FlatText returned, int[] returnedToSent) {
+        BitSet accepted = new BitSet();
+        for (int previous = 0, at = 1; at < returned.length(); at++) {
+            if (returned.isBoundary(at) || Tags.deletion(returned.attributes(at)) == null) {
+                accepted.set(previous + 1, at,
+                        returnedToSent[previous] != Diff.NONE && returnedToSent[at] == returnedToSent[previous] + 1);
+                previous = at;
+            }
+        }
+        accepted.stream().forEach(
+                at -> returned.setAttributes(at,
+                        Attributes.without(returned.attributes(at), SuggestionKeys.INSERTION)));
+        return accepted;
+    }
+
+    /* Returns the sent position of each returned character. */
+    private static int[] adopt(FlatText sent, FlatText returned, Predicate<JsonObject> compared) {
         Predicate<JsonObject> kept = attributes -> attributes.has(Schema.BLOCK) || compared.test(attributes);
         FlatText own = returned.filter(at -> returned.charAt(at) == '\n' || kept.test(returned.attributes(at)));
         FlatText other = sent.filter(at -> sent.charAt(at) == '\n' || kept.test(sent.attributes(at)));
@@ -53,11 +75,15 @@ final class KnownChanges {
             if (Tags.insertsOrDeletes(own.attributes(from))
                     && Arrays.stream(matching, from, to).allMatch(at -> at != Diff.NONE)) {
                 for (int at = from; at < to; at++) {
-                    returned.setAttributes(own.source(at), withTags(own.attributes(at), other.attributes(matching[at])));
+                    returned.setAttributes(own.source(at),
+                            withTags(own.attributes(at), other.attributes(matching[at])));
                 }
             }
             from = to;
         }
+        int[] returnedToSent = Diff.unmatched(returned.length());
+        IntStream.range(0, own.length()).forEach(at -> returnedToSent[own.source(at)] = other.source(matching[at]));
+        return returnedToSent;
     }
 
     private static JsonObject withTags(JsonObject returned, JsonObject sent) {
@@ -69,6 +95,7 @@ final class KnownChanges {
                     : result.with(SuggestionKeys.INSERTION, insertion);
         }
         return deletion == null || Tags.deletion(returned) == null ? result
-                : Tags.withDeletion(Attributes.filter(result, key -> !key.startsWith(SuggestionKeys.DELETION)), deletion);
+                : Tags.withDeletion(Attributes.filter(result, key -> !key.startsWith(SuggestionKeys.DELETION)),
+                        deletion);
     }
 }

@@ -100,7 +100,8 @@ final class Labels {
         JsonObject ownTags = JsonObject.EMPTY;
         if (own != null && (isNumber(before) || isNumber(after))) {
             // The id of a move stays, because it connects the other end.
-            own = SuggestionKeys.id(own).isEmpty() ? own.with("id", JsonValue.of("label" + content.text.length())) : own;
+            own = SuggestionKeys.id(own).isEmpty() ? own.with("id", JsonValue.of("label" + content.text.length()))
+                    : own;
             ownTags = deletion != null ? Tags.withDeletion(JsonObject.EMPTY, own)
                     : JsonObject.of(insertion != null ? SuggestionKeys.INSERTION : SuggestionKeys.FORMAT, own);
             noteCause(before, own);

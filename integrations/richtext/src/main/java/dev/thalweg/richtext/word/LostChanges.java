@@ -107,7 +107,8 @@ final class LostChanges {
                 .filter(name -> !NO_PROPERTIES.contains(name) && !(suggested && known.contains(name))).distinct()
                 .filter(name -> !properties.child(name).says(old.child(name))).toList();
         if (!lost.isEmpty()) {
-            add(Tags.read(change, ""), "the format (" + Xml.printable(String.join(", ", lost)) + ") of " + quote(words));
+            add(Tags.read(change, ""),
+                    "the format (" + Xml.printable(String.join(", ", lost)) + ") of " + quote(words));
         }
     }
 

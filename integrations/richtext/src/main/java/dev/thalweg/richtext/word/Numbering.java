@@ -33,7 +33,8 @@ final class Numbering {
      * @param shared the id of its abstract definition, whose counters it uses
      * @param counts the numbers of the levels up to its own
      */
-    record Item(String format, String label, String suffix, boolean simple, String list, String shared, List<Integer> counts) {
+    record Item(String format, String label, String suffix, boolean simple, String list, String shared,
+            List<Integer> counts) {
         int level() {
             return counts.size() - 1;
         }

@@ -16,7 +16,8 @@ record Orientation(boolean mirrored, int quarters) {
     /* DrawingML counts 60,000 for a degree. */
     private static final int QUARTER = 90 * 60_000;
     private static final int EXIF_TAG = 0x112;
-    private static final List<Orientation> EXIF_VALUES = List.of(NONE, new Orientation(true, 0), new Orientation(false, 2),
+    private static final List<Orientation> EXIF_VALUES = List.of(NONE, new Orientation(true, 0),
+            new Orientation(false, 2),
             new Orientation(true, 2), new Orientation(true, 3), new Orientation(false, 1), new Orientation(true, 1),
             new Orientation(false, 3));
 

@@ -59,7 +59,8 @@ final class Rebase {
         this.present = present;
         this.storedToPresent = storedToPresent;
         stored = comparison.snapshot.stored;
-        IntStream.range(0, storedToPresent.length).filter(at -> storedToPresent[at] != Diff.NONE).forEach(remaining::set);
+        IntStream.range(0, storedToPresent.length).filter(at -> storedToPresent[at] != Diff.NONE)
+                .forEach(remaining::set);
         repetitions = new Repetitions(comparison, present, storedToPresent, remaining);
         annotations = new JsonObject[present.length()];
         Arrays.fill(annotations, JsonObject.EMPTY);

@@ -2,6 +2,7 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.FileContent.Purpose;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,11 +28,9 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
         List<FileComment> returnedComments = FileComment.read(returned);
         Snapshot snapshot = exports.find(origin, point);
         FileContent sent = exports.readBack(snapshot, returned);
-        if (returned.purpose == Purpose.IMPORT) {
-            KnownChanges.adopt(sent, returned);
-        }
+        BitSet ignored = returned.purpose == Purpose.IMPORT ? KnownChanges.adopt(sent, returned) : new BitSet();
 
-        Comparison comparison = new Comparison(snapshot, sent.text, returned.text);
+        Comparison comparison = new Comparison(snapshot, sent.text, returned.text, ignored);
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))

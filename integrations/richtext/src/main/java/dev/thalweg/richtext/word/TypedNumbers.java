@@ -10,7 +10,8 @@ import java.util.stream.Collectors;
 final class TypedNumbers {
     private static final String CLAUSE = "\\d{1,3}(?:\\.\\d{1,3})+\\.?";
     private static final String NUMBER = CLAUSE + "|\\d{1,3}|[IVXLC]{1,7}";
-    private static final Pattern PARAGRAPH = Pattern.compile("(?:\\p{L}{1,12} |§ ?)?(?:" + CLAUSE + ")\\s+[^\\p{Ll}\\s]");
+    private static final Pattern PARAGRAPH = Pattern
+            .compile("(?:\\p{L}{1,12} |§ ?)?(?:" + CLAUSE + ")\\s+[^\\p{Ll}\\s]");
     /* For example "4.", "4.1", "(a)", "B." and "Article IV". */
     private static final Pattern HEADING = Pattern.compile("(?:(?:\\p{L}{1,12}\\.?\\h|§\\h?)?(?:" + NUMBER
             + ")[.:)]?|\\(?\\w{1,4}\\)|\\p{L}\\.)(?:\\s|$)");

@@ -93,6 +93,44 @@ final class TestFiles {
         return "<w:p><w:pPr>" + properties + "</w:pPr>" + content + "</w:p>";
     }
 
+    /** Returns a file whose list 5 has the labels "1.", "1.1" and "(a)". The styles H1 to H3 are plain headings in it. */
+    static byte[] contract(String body) {
+        String level = "<w:lvl w:ilvl='%d'><w:start w:val='1'/><w:numFmt w:val='%s'/><w:lvlText w:val='%s'/></w:lvl>";
+        String style = "<w:style w:styleId='H%1$d'><w:name w:val='heading %1$d'/><w:pPr>%2$s</w:pPr></w:style>";
+        return file(body, "numbering",
+                "<w:abstractNum w:abstractNumId='1'>" + level.formatted(0, "decimal", "%1.")
+                        + level.formatted(1, "decimal", "%1.%2") + level.formatted(2, "lowerLetter", "(%3)")
+                        + "</w:abstractNum><w:num w:numId='5'><w:abstractNumId w:val='1'/></w:num>",
+                "styles", style.formatted(1, numbered(0)) + style.formatted(2, numbered(1))
+                        + style.formatted(3, numbered(2)));
+    }
+
+    static String numbered(int level) {
+        return "<w:numPr><w:ilvl w:val='" + level + "'/><w:numId w:val='5'/></w:numPr>";
+    }
+
+    static String clause(String properties, String content) {
+        return paragraph(numbered(1) + properties, content);
+    }
+
+    static String newClause(String author, String text) {
+        return clause(mark("ins", author), tracked("ins", author, run(text)));
+    }
+
+    /** Returns the properties of a tracked paragraph mark. */
+    static String mark(String change, String author) {
+        return "<w:rPr>" + tracked(change, author, "") + "</w:rPr>";
+    }
+
+    static String formatted(String properties, String text) {
+        return "<w:r><w:rPr>" + properties + "</w:rPr><w:t>" + text + "</w:t></w:r>";
+    }
+
+    /** Returns the file as after Word's "Inspect Document". */
+    static byte[] inspected(byte[] file) {
+        return edited(file, "<property .*</property>", "");
+    }
+
     static String cell(String properties, String text) {
         return "<w:tc><w:tcPr>" + properties + "</w:tcPr>" + paragraph("", run(text)) + "</w:tc>";
     }

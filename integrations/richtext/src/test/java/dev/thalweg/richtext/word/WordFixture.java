@@ -9,6 +9,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
@@ -85,6 +86,19 @@ abstract class WordFixture {
         WordFiles.Review review = WORD.review(client, id, file, SENDER).join();
         assertThat(read(base)).as("the base of %s", id).isEqualTo(before);
         return review;
+    }
+
+    void accept(String author) {
+        edit(page -> Suggestions.accept(page.text(), idsOf(page, author)));
+    }
+
+    void decline(String author) {
+        edit(page -> Suggestions.decline(page.text(), idsOf(page, author)));
+    }
+
+    static List<String> idsOf(Page page, String author) {
+        return Suggestions.list(page.text()).stream().filter(each -> each.author().name().equals(author))
+                .map(Suggestion::id).toList();
     }
 
     String html() {

@@ -1,7 +1,11 @@
 package dev.thalweg.richtext.word;
 
+import static dev.thalweg.richtext.word.TestFiles.clause;
+import static dev.thalweg.richtext.word.TestFiles.contract;
 import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.inRun;
+import static dev.thalweg.richtext.word.TestFiles.mark;
+import static dev.thalweg.richtext.word.TestFiles.newClause;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.replaced;
 import static dev.thalweg.richtext.word.TestFiles.run;
@@ -11,10 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
-import dev.thalweg.richtext.Suggestion;
-import dev.thalweg.richtext.Suggestions;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -22,35 +23,6 @@ import org.junit.jupiter.api.Test;
 /** Expects the wrong results that docs/known-faults.md lists for Word files. */
 class WordKnownFailuresTest extends WordFixture {
     private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
-
-    private List<String> idsOf(String author) {
-        return read(page -> Suggestions.list(page.text())).stream().filter(each -> each.author().name().equals(author))
-                .map(Suggestion::id).toList();
-    }
-
-    private void accept(String author) {
-        List<String> ids = idsOf(author);
-        edit(page -> Suggestions.accept(page.text(), ids));
-    }
-
-    private void decline(String author) {
-        List<String> ids = idsOf(author);
-        edit(page -> Suggestions.decline(page.text(), ids));
-    }
-
-    private static String mark(String change, String author) {
-        return "<w:rPr>" + tracked(change, author, "") + "</w:rPr>";
-    }
-
-    @Test
-    void knownFailureACounterOfferLeavesTheOriginalWords() {
-        write(TEXT);
-        suggest(TEXT.replace("thirty", "sixty"));
-        review(edited(export(), "sixty", "fifty"));
-        accept("Sam");
-        decline("Ada");
-        assertThat(declined()).endsWith("within thirtyfifty days.");
-    }
 
     @Test
     void knownFailureTheSameChangeOfTwoReviewersIsDeclinedForBoth() {
@@ -82,7 +54,7 @@ class WordKnownFailuresTest extends WordFixture {
         byte[] sent = sent("# Keys\n\nPay now.");
         review(edited(sent, "<w:pStyle w:val=\"Heading1\"/>", "$0" + mark("del", "Rita")));
         review(edited(sent, "<w:body>.*?</w:p><w:p>", "<w:body><w:p>" + run("Keys")));
-        assertThat(idsOf("Sam")).hasSize(1);
+        assertThat(suggestions()).filteredOn(each -> each.startsWith("sam")).hasSize(1);
         assertThat(accepted()).isEqualTo("KeysPay now.");
     }
 
@@ -113,6 +85,15 @@ class WordKnownFailuresTest extends WordFixture {
         decline("Sam");
         accept("Bo");
         assertThat(html()).contains("<p></p>");
+    }
+
+    @Test
+    void knownFailureTheLabelsFollowOnlyTheLastOfSeveralTrackedClauses() {
+        create(contract(clause("", run("Rent")) + newClause("Rita", "Pets") + clause("", run("Keys"))
+                + newClause("Bo", "Boats") + clause("", run("End"))));
+        accept("Rita");
+        decline("Bo");
+        assertThat(declined().replace("\\", "")).isEqualTo("1.1 Rent\n\n1.2 Pets\n\n1.3 Keys\n\n1.3 End");
     }
 
     @Test

@@ -100,6 +100,24 @@ class WordPicturesAndNumbersTest extends WordFixture {
         assertThat(suggestions()).isEmpty();
     }
 
+    @Test
+    void anUprightPhotoIsTurnedInTheFileAndComesBackUpright() {
+        write("![Mast](" + attach(upright(noise("jpeg", 400, 300, 1))) + ")");
+        byte[] sent = export();
+        assertThat(TestFiles.parts(sent).get(PackageWriter.MAIN)).contains("<a:xfrm rot=\"5400000\">",
+                "<wp:extent cx=\"3810000\" cy=\"2857500\"/>");
+        assertThat(review(sent)).isEqualTo(NOTHING);
+        assertThat(reported(edited(sent, "5400000", "10800000"))).contains("image: cropped, rotated or flipped: Mast");
+        // Earlier releases have written such a frame.
+        byte[] sideways = edited(sent, " rot=\"5400000\"", "", "cx=\"3810000\" cy=\"2857500\"",
+                "cx='1905000' cy='1428750'");
+        assertThat(review(sideways)).isEqualTo(NOTHING);
+        assertThat(create(sent)).isEmpty();
+        assertThat(html()).contains("width=\"300\"", "height=\"400\"");
+        create(sideways);
+        assertThat(html()).contains("width=\"150\"", "height=\"200\"");
+    }
+
     private static byte[] withTrackedExchange(byte[] sent, byte[] picture) {
         return withPart(edited(sent, "(<w:r><w:drawing>.*r:embed=)\"\\w+\"(.*?</w:r>)",
                 tracked("del", "Rita", "$0") + tracked("ins", "Rita", "$1'new'$2"), "</Relationships>",

@@ -120,7 +120,8 @@ class WordRandomTest extends WordFixture {
                 }
             }
         }
-        assertThat(refused).isBetween(1, 5 * CASES - 1);
+        // About a third of the files are refused. Each outcome must keep three quarters of its count.
+        assertThat(refused / (5.0 * CASES)).as("the share of refused files").isBetween(0.24, 0.49);
     }
 
     private static byte[] damaged(byte[] export, Random random) {

@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import static dev.thalweg.richtext.word.TestFiles.cell;
 import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.inRun;
+import static dev.thalweg.richtext.word.TestFiles.inspected;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.replaced;
 import static dev.thalweg.richtext.word.TestFiles.run;
@@ -17,8 +18,11 @@ import dev.thalweg.richtext.word.WordFiles.Conflict;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges returned files into texts that have changed meanwhile. */
 class WordReviewTest extends WordFixture {
@@ -163,6 +167,70 @@ class WordReviewTest extends WordFixture {
         assertThat(accepted()).endsWith("within forty days.");
         assertThat(review(edited(sent, "sixty", "fifty")).omissions()).isEmpty();
         assertThat(suggestions()).contains("word:Bo -thirtysixty +forty", "sam -sixty +fifty");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCounterOfferGivesItsWordsWhicheverIsDecidedFirst(boolean declinesFirst) {
+        write("Pay within 30 days.");
+        suggest("Pay within 45 weeks.");
+        review(edited(export(), "45", "60"));
+        if (declinesFirst) {
+            decline("Ada");
+        }
+        accept("Sam");
+        assertThat(declined()).isEqualTo("Pay within 60 weeks.");
+        assertThat(suggestions()).isEmpty();
+    }
+
+    private static byte[] withNote(byte[] file, String words, String note, UnaryOperator<String> tracking) {
+        Map<String, String> parts = TestFiles.parts(edited(file, words,
+                "$0" + inRun(tracking.apply("<w:r><w:footnoteReference w:id='7'/></w:r>")), "</Relationships>",
+                "<Relationship Id='notes' Type='footnotes' Target='/notes.xml'/>$0"));
+        parts.put("notes.xml", Xml.root("w:footnotes", "<w:footnote w:id='7'>"
+                + paragraph("", tracking.apply("<w:r><w:footnoteRef/></w:r>" + run(" " + note))) + "</w:footnote>"));
+        return TestFiles.zip(parts);
+    }
+
+    @Test
+    void eachNewNoteIsOneSuggestionWithAFreeLabel() {
+        byte[] sent = sent("Keys<sup>9</sup> come soon. Pay now.\n\n<sup>9</sup> Two");
+        byte[] first = withNote(sent, "soon\\.", "Monday", xml -> tracked("ins", "Rita", xml));
+        assertThat(review(first).suggestions()).isOne();
+        assertThat(review(withNote(sent, "now\\.", "Cash", xml -> xml)).suggestions()).isOne();
+        assertThat(review(first).suggestions()).isZero();
+        assertThat(accepted()).startsWith("Keys<sup>9</sup> come soon.<sup>10</sup> Pay now.<sup>11</sup>\n")
+                .contains("<sup>10</sup> Monday", "<sup>11</sup> Cash");
+    }
+
+    @Test
+    void aNoteAboutAConflictStaysInTheDocument() {
+        byte[] file = replaced(sent(TEXT), "Rita", "thirty", "sixty");
+        write(TEXT.replace("thirty", "ten"));
+        review(file);
+        assertThat(threads()).singleElement().asString().contains("[word-review In the Word file");
+        assertThat(TestFiles.parts(export())).doesNotContainKey("word/comments.xml");
+        edit(page -> page.comments().reply(page.comments().threads().getFirst().id(), ADA, "Too long"));
+        assertThat(TestFiles.parts(export()).get("word/comments.xml")).contains("Too long").doesNotContain("Word file");
+        assertThat(review(export())).isEqualTo(NOTHING);
+    }
+
+    @Test
+    void aReviewQuotesOnlyCommentsThatTheFileProvesToHaveHad() {
+        write(TEXT);
+        edit(page -> {
+            page.comments().add(page.text(), "thirty", ADA, "We can wait longer");
+            page.comments().add(page.text(), "Keys", ADA, "How many?");
+        });
+        WordFiles.Export plain = PLAIN.export(client, id).join();
+        for (byte[] file : List.of(plain.bytes(), inspected(plain.bytes()),
+                edited(plain.bytes(), ">text suggestions<", ">text suggestions comments<"))) {
+            assertThat(WORD.review(client, id, file, SENDER, plain.point()).join()).isEqualTo(NOTHING);
+        }
+        byte[] file = inspected(edited(export(), "<w:comment .*?</w:comment>", ""));
+        assertThat(describe(WORD.review(client, id, file, SENDER, plain.point()).join().omissions()))
+                .containsExactly("decision: deleted a comment");
+        assertThat(threads()).hasSize(2);
     }
 
     @Test
