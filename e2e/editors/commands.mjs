@@ -2,11 +2,22 @@
 import * as commands from "@tiptap/pm/commands";
 import * as lists from "@tiptap/pm/schema-list";
 import * as tables from "@tiptap/pm/tables";
+import { setInitialContent } from "thalweg/prosemirror";
 import { doc, h, item, list, mention, p, quote, table, task, tasks } from "./documents.mjs";
 import { mergeWithNext, setAttributes, setContent, setMark } from "./replicas.mjs";
 
 export const START = doc(h(1, "Plan"), p("one two ", mention("u1")), list("tent", item("stove", list("gas", "pot"))),
     table(["a", "b", "c"], ["d", "e", "f"], ["g", "", "h"]), tasks(task(false, "pack", tasks(task(true, "map"))), task(false, "go")), quote("said"), "end");
+
+/** Stores `START` with images that the standard schema can show only as blocks: at the start, inside and at the end of blocks. */
+export function fillWithInlineImages(text) {
+    setInitialContent(text, START);
+    const image = { insert: "\uFFFC", attributes: { $embed: "image", "$.src": "/b.png" } };
+    for (const [word, index] of [["Plan", 2], ["two", 0], ["tent", 4], ["tent", 4], ["gas", 1], ["said", 0], ["pack", 4], ["end", 3], ["h\n", 1]]) {
+        const stored = text.collaborative().contents().map(({ insert }) => insert).join("");
+        text.collaborative().apply([{ retain: stored.indexOf(word) + index }, image]);
+    }
+}
 
 /* Returns a position in a document and outside of surrogate pairs. */
 export function near(node, wanted) {

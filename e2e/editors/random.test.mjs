@@ -6,7 +6,7 @@ import { test } from "node:test";
 import { getSchema } from "@tiptap/core";
 import StarterKit from "@tiptap/starter-kit";
 import * as current from "thalweg/prosemirror";
-import { actions, near, START } from "./commands.mjs";
+import { actions, fillWithInlineImages, near, START } from "./commands.mjs";
 import { generator, printReading, schema } from "./documents.mjs";
 import { Editor, kinds } from "./replicas.mjs";
 import * as released from "./target/a47e5cbc/prosemirror/index.js";
@@ -28,16 +28,6 @@ function isStorable(node) {
 /* Marks and mentions are left out, because those that code has hidden reappear. */
 const outline = (node) => node.type.name + JSON.stringify(node.attrs)
     + (node.isTextblock ? JSON.stringify(shownText(node)) : `(${node.children.map(outline).join()})`);
-
-/* Adds images that the editors' schema can show only as blocks: at the start, inside and at the end of blocks. */
-function fillWithInlineImages(text) {
-    current.setInitialContent(text, START);
-    const image = { insert: "\uFFFC", attributes: { $embed: "image", "$.src": "/b.png" } };
-    for (const [word, index] of [["Plan", 2], ["two", 0], ["tent", 4], ["tent", 4], ["gas", 1], ["said", 0], ["pack", 4], ["end", 3], ["h\n", 1]]) {
-        const stored = text.collaborative().contents().map(({ insert }) => insert).join("");
-        text.collaborative().apply([{ retain: stored.indexOf(word) + index }, image]);
-    }
-}
 
 async function play(open, seed, t, inlineImages) {
     const random = generator(seed);

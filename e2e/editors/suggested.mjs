@@ -57,7 +57,7 @@ export class SuggestingEditor extends Editor {
 /** Returns the document that an editor shows for some contents. */
 export const documentOf = (contents, options) => readDocument({ contents: () => contents, holdRemote() {} }, schema, { ...QUIET, ...options });
 
-/** Opens a document. All users but the first are suggesting. */
+/** Opens a document with a content, or one that a function fills. All users but the first are suggesting. */
 export async function openSuggested(t, names, content, options) {
     // Each edit is an undo step.
     let now = 0;
@@ -65,7 +65,7 @@ export async function openSuggested(t, names, content, options) {
     const service = ThalwegClient.inMemory();
     t.after(() => service.close());
     const clients = names.map((name) => service.client(name, name.startsWith("reviewer") ? { scopes: REVIEWER } : {}));
-    const initialize = ({ text }) => setInitialContent(text, content);
+    const initialize = ({ text }) => (typeof content === "function" ? content(text) : setInitialContent(text, content));
     const [editors, rejected] = [[], []];
     for (const [i, client] of clients.entries()) {
         const container = await client.open("text", SCHEMA, { ...options, initialize });

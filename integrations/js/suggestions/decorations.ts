@@ -93,12 +93,12 @@ export function decorationsOf(state: EditorState, { from, span, marks: stored }:
             decorations.push(...(state.doc.resolve(end).parent.inlineContent ? marks.map((mark) => pilcrow(end, mark)) : []));
         } else {
             const [first, last] = [at(start), at(start + part.length)];
-            decorations.push(...(first < last ? marks.map((mark) => inline(first, last, mark)) : []));
+            let image: number | undefined;
             if (part === MARKER && first < last) {
                 // An inline image may be shown as a block.
-                state.doc.nodesBetween(first, last, ({ isBlock, isLeaf }, position) =>
-                    void (isBlock && isLeaf && decorations.push(...marks.map((mark) => outline(position, position + 1, mark)))));
+                state.doc.nodesBetween(first, last, ({ isBlock, isLeaf }, position) => void (image = isBlock && isLeaf ? position : image));
             }
+            decorations.push(...(first < last ? marks.map((mark) => (image === undefined ? inline(first, last, mark) : outline(image, image + 1, mark))) : []));
         }
     }
     return decorations;
