@@ -39,13 +39,15 @@ final class StoredWordFile {
                     SECONDS);
             return client.read(id, TYPE, contract -> JsonObject.builder()
                     .put("added", review.suggestions() + " suggestions, " + review.comments() + " comments")
-                    .put("conflicts", each(review.conflicts(), conflict -> conflict.before() + " > " + conflict.after()))
+                    .put("conflicts",
+                            each(review.conflicts(), conflict -> conflict.before() + " > " + conflict.after()))
                     .put("omissions", each(review.omissions(), omission -> omission.kind() + ": " + omission.content()))
                     .put("suggestions", each(Suggestions.list(contract.text()), suggestion -> suggestion.author().id()
                             + ": -" + suggestion.deleted() + " +" + suggestion.inserted() + " "
                             + suggestion.formatted()))
                     .put("threads", each(contract.comments().threads(), thread -> thread.quote() + " " + thread
-                            .comments().stream().map(comment -> comment.author().id() + ": " + comment.body()).toList()))
+                            .comments().stream().map(comment -> comment.author().id() + ": " + comment.body())
+                            .toList()))
                     .build()).get(LIMIT_SECONDS, SECONDS);
         }
     }

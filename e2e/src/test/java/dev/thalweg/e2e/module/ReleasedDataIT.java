@@ -218,8 +218,9 @@ class ReleasedDataIT {
     @Test
     void aTypedValueOfATabReturnsToItsControlOrWithItsLabel(@TempDir Path directory) throws Exception {
         String stored = Files.readString(DATA.resolveSibling("2cd08630").resolve("browser/session-storage.json"));
-        try (StaticServer host = StaticServer.of(ROOT); ServiceProcess server = ServiceProcess
-                .start(copy(DATA.resolveSibling("ae5d505f").resolve("folder"), directory))) {
+        try (StaticServer host = StaticServer.of(ROOT);
+                ServiceProcess server = ServiceProcess
+                        .start(copy(DATA.resolveSibling("ae5d505f").resolve("folder"), directory))) {
             String show = """
                     async ([url, stored]) => {
                         Object.assign(sessionStorage, JSON.parse(stored));
