@@ -10,6 +10,7 @@ import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { uploadsOf, type Uploads } from "../internal/uploads.js";
 import { key as collaborationKey } from "../prosemirror/connection.js";
 import { isRemote } from "../prosemirror/index.js";
+import { rememberFile } from "../stores/files.js";
 import { fullQuota } from "../stores/quota.js";
 import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
@@ -203,7 +204,9 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
         if (!imageType(bytes)) {
             throw new TypeError(UNKNOWN_FORMAT);
         }
-        return (await container.uploadBlob(bytes)).url;
+        const { url } = await container.uploadBlob(bytes);
+        rememberFile(url, original);
+        return url;
     }
 
     function placeOf(wanted: Upload): { view: EditorView; position: number } {
@@ -247,7 +250,7 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     /* The status offers the file if the application may no longer show errors, or never does. A full quota has its own notice. */
     function giveBack(failed: Upload, error: Error): void {
         const isInvalid = error instanceof RangeError || error instanceof TypeError;
-        if (!seen || !current || !options.onError && !isInvalid && !fullQuota(error)) {
+        if (failed.file.size > 0 && (!seen || !current || !options.onError && !isInvalid && !fullQuota(error))) {
             workOf(container).set(failed, { kind: "file", file: failed.file });
         }
         report(failed.file, error);

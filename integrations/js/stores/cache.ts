@@ -214,7 +214,7 @@ class Entry<T> implements Wanted {
     async close(): Promise<void> {
         const { work } = this;
         clearTimeout(this.#timer);
-        this.#owner.remove(work?.stranded && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined);
+        this.#owner.remove(work?.unsaved && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined);
         await work?.link.close().catch((error: unknown) => console.error(error));
     }
 }
@@ -252,7 +252,7 @@ export class Cache<T> {
             if (key === connected || !work.unsaved) {
                 this.#signedOut.delete(key);
                 // A session does not find out by itself that another one has its edits.
-                work.settle();
+                work.supersede();
             } else {
                 this.entry(key, opener, true);
             }

@@ -1,9 +1,10 @@
 import type { Edit, Session, TextDocument, TextOptions } from "../thalweg-local.js";
 import type { Container, ContainerSchema, OpenOptions, ThalwegClient } from "../thalweg.js";
 import { Cache, type Opener } from "./cache.js";
+import { stopSenders } from "./senders.js";
 import { recordReplacement } from "./status.js";
 import { storeOf, type Store } from "./store.js";
-import { provideClient, recordClosing, takeOver, workOf } from "./work.js";
+import { provideClient, recordClosing, workOf } from "./work.js";
 
 export type DocumentOptions<S extends ContainerSchema> = Omit<OpenOptions<S>, "signal">;
 
@@ -52,14 +53,14 @@ export function documentRequest<S extends ContainerSchema>(
             }
             const follow = (document: Container): Container => {
                 recordClosing(document);
-                takeOver(document);
-                workOf(document).client = client;
+                Object.assign(workOf(document), { client }).adopt();
                 document.replaceWhenOutdated(({ container, cause, unsentEdits }) => {
                     recordReplacement(container, { previous: document, cause, unsentEdits });
                     replace(follow(container));
                 });
                 return document;
             };
+            await stopSenders(client, id);
             return follow(await client.open(id, schema, options));
         },
         work: workOf,
@@ -71,7 +72,7 @@ export function textRequest(name: string, options: Omit<TextOptions, "signal">):
         async open() {
             const opened = await (await import("../thalweg-local.js")).openText(name, options);
             recordClosing(opened.session);
-            Object.assign(workOf(opened), { id: name, tokenProvider: options.tokenProvider, hasStore: options.store !== undefined });
+            Object.assign(workOf(opened), { id: name, tokenProvider: options.tokenProvider, hasStore: options.store !== undefined }).adopt();
             return opened;
         },
         work: workOf,

@@ -18,8 +18,7 @@ const keyOf = ({ path, operation, reason }: UnsentEdit) => JSON.stringify([path,
 
 class Displays {
     readonly #edits = new Map<string, Shown>();
-    readonly #statuses = new Set<() => void>();
-    readonly #writers = new Set<object>();
+    #statuses = 0;
     /** Called when `hasStatus` may have changed. */
     onStatus: (() => void) | undefined;
     /** Returns the bound controls of a field, whose name is its path without the indexes of rows. */
@@ -27,28 +26,16 @@ class Displays {
 
     /** Whether an element `thalweg-status` shows the problems that belong to no control. */
     get hasStatus(): boolean {
-        return this.#statuses.size > 0;
+        return this.#statuses > 0;
     }
 
-    /** @param changed is called when `hasUnsentComment` may have changed */
-    addStatus(changed: () => void): Unsubscribe {
-        this.#statuses.add(changed);
+    addStatus(): Unsubscribe {
+        this.#statuses++;
         this.onStatus?.();
         return () => {
-            this.#statuses.delete(changed);
+            this.#statuses--;
             this.onStatus?.();
         };
-    }
-
-    get hasUnsentComment(): boolean {
-        return this.#writers.size > 0;
-    }
-
-    setUnsentComment(element: object, unsent: boolean): void {
-        if (unsent !== this.#writers.has(element)) {
-            this.#writers[unsent ? "add" : "delete"](element);
-            this.#statuses.forEach((changed) => changed());
-        }
     }
 
     mark(edit: UnsentEdit, shown: Shown): void {

@@ -3,6 +3,7 @@
 import { storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, ThalwegClient } from "../thalweg.js";
+import { sendUntilShown } from "./senders.js";
 import { takeOver, trackedWork } from "./work.js";
 
 /** A document whose store has work that the service lacks. */
@@ -102,7 +103,7 @@ class UnsentWork {
             throw new Error(`the document ${id} belongs to the tenant ${tenant}, but the client to ${this.#tenant}`);
         }
         if (kind === "doc") {
-            return this.#sendDocument(id, signal);
+            return sendUntilShown(this.#client, id, signal, (own) => this.#sendDocument(id, own));
         }
         if (!Object.hasOwn(OPENERS, kind)) {
             throw new Error(`the document ${id} of the kind ${kind} can only be sent by opening it with its key`);

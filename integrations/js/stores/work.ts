@@ -62,14 +62,15 @@ export class DocumentWork implements Author {
     client: object | undefined;
     /** Whether a store keeps its edits. A session does not tell. */
     hasStore: boolean;
-    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
-    unsendable: ReturnedWork | undefined;
     readonly #items = new Map<object, Item>();
     #tokenProvider: object | undefined;
     #returned: readonly ReturnedWork[] | undefined;
+    #unsendable: ReturnedWork | undefined;
     #views = 0;
-    /* Whether the edits that it had when it was closed need no more attention. */
-    #settled = false;
+    #ofHooks = false;
+    /* Whether the user has dismissed the edits that it had when it was closed. */
+    #dismissed = false;
+    #superseded = false;
     #cleared = false;
     #untrack: Unsubscribe | undefined;
     #clearings: BroadcastChannel | undefined;
@@ -124,12 +125,18 @@ export class DocumentWork implements Author {
 
     /** Whether an error has closed it with edits. */
     get stranded(): boolean {
-        return (closingOf(this.link)?.status ?? 0) >= 400 && !this.#outdated && this.link.dirty && !this.#settled;
+        return this.#failed && this.link.dirty && !this.#dismissed;
     }
 
-    /* Such a container has passed its work on to its replacement. */
-    get #outdated(): boolean {
-        return this.container !== undefined && closingOf(this.link)?.status === GONE;
+    /* Whether an error has closed it, and no other container has its work. One that closes with 410 has a replacement. */
+    get #failed(): boolean {
+        const status = closingOf(this.link)?.status ?? 0;
+        return status >= 400 && !(status === GONE && this.container) && !this.#superseded;
+    }
+
+    /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
+    get unsendable(): ReturnedWork | undefined {
+        return !this.closed || this.#failed ? this.#unsendable : undefined;
     }
 
     /** Whether it has work that will not be saved, and that the user has yet to dismiss. */
@@ -137,10 +144,9 @@ export class DocumentWork implements Author {
         return this.#hasReturnedEdits || page.hasStatus && this.items("file").length > 0;
     }
 
-    /* A closed container cannot delete anything from its store, which returns the work to the next one. */
     get #hasReturnedEdits(): boolean {
-        const listed = (this.#returned?.length ?? 0) > 0 || this.unsendable !== undefined;
-        return listed && !(this.closed && this.hasStore) && !this.#outdated || page.hasStatus && this.items("replaced").length > 0;
+        return (this.#returned?.length ?? 0) > 0 && (!this.closed || this.#failed) || this.unsendable !== undefined
+            || page.hasStatus && this.items("replaced").length > 0;
     }
 
     /** Whether it has any work that the service lacks. */
@@ -177,9 +183,21 @@ export class DocumentWork implements Author {
         this.#items.forEach((item, key) => item.kind === kind && this.set(key, undefined));
     }
 
-    /** Stops counting the edits of the closed document, because the user has dismissed them or another container has them. */
-    settle(): void {
-        this.#settled = true;
+    /** Stops counting the edits of the closed document. */
+    dismissEdits(): void {
+        this.#dismissed = true;
+        this.changed();
+    }
+
+    /** Notes that the store has passed the work of the closed document on to another container or session. */
+    supersede(): void {
+        this.#superseded = true;
+        this.changed();
+    }
+
+    /** Follows a document of the hooks until it closes, also if no view ever shows it. */
+    adopt(): void {
+        this.#ofHooks = true;
         this.changed();
     }
 
@@ -211,8 +229,12 @@ export class DocumentWork implements Author {
     /** Counts the edits that cannot be sent. Only `thalweg-status` shows them. */
     watchUnsendable(): void {
         workHooksOf(this.link)?.watchUnsendable((work) => {
-            this.unsendable = work;
-            this.changed();
+            const set = (next: ReturnedWork | undefined) => {
+                this.#unsendable = next;
+                this.changed();
+            };
+            // A closed container cannot delete anything from its store, which then returns the work to the next one.
+            set(work && { ...work, dismiss: () => (work.dismiss(), set(undefined)) });
         });
     }
 
@@ -223,7 +245,7 @@ export class DocumentWork implements Author {
         const { unsaved, closed } = this;
         workHooksOf(this.link)?.setUnsaved(unsaved);
         // An edit can be rejected after its view has ended.
-        if (this.shown || unsaved || this.#untrack && !closed && !this.link.readOnly) {
+        if (this.shown || unsaved || !closed && (this.#ofHooks || this.#untrack && !this.link.readOnly)) {
             this.#untrack ??= this.#track();
             if (closed) {
                 this.#clearings ??= this.#watchClearing();
@@ -277,12 +299,12 @@ export function workOf(document: Container | LocalFirst): DocumentWork {
 /** Returns the documents that are shown, that have unsaved work, or whose edits can still be returned, of all users. */
 export const trackedWork = (): DocumentWork[] => [...tracked];
 
-/** Notes that an open container has the edits that closed ones have left in its store. */
+/** Notes that an open container has the work that closed ones have left in its store. */
 export function takeOver(link: Link): void {
     const prefix = link.connectionState === "closed" ? undefined : storagePrefixOf(link);
     for (const other of prefix === undefined ? [] : trackedWork()) {
-        if (other.stranded && storagePrefixOf(other.link) === prefix) {
-            other.settle();
+        if (other.closed && storagePrefixOf(other.link) === prefix) {
+            other.supersede();
         }
     }
 }

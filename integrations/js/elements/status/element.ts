@@ -1,5 +1,4 @@
 import { isTemporary } from "../../stores/cache.js";
-import { displaysOf } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { page, workOf } from "../../stores/work.js";
@@ -74,11 +73,10 @@ function limitOf(container: Container, texts: Messages): string {
 /* Whether a document has work that can still be saved. */
 function waits({ work, status }: Covered): boolean {
     return !work.closed && status.unsaved === true || work.stranded && work.hasStore && status.closed?.status === 401
-        || work.items("comment").length > 0 || displaysOf(work.link).hasUnsentComment;
+        || work.items("comment").length > 0;
 }
 
-const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.items("comment").every(({ stored }) => stored)
-    && !displaysOf(work.link).hasUnsentComment;
+const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.items("comment").every(({ stored }) => stored);
 
 /** The element `thalweg-status`. */
 export class StatusElement extends BaseElement implements StatusProperties {

@@ -13,11 +13,11 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     const { container } = work;
     const closed = (isMain || work.stranded) && closedNotice(status, texts, container);
     const hasProblems = isMain || !work.closed || work.returned || work.items("values").some(({ exist }) => exist());
-    const files = work.items("file").map(({ file }) => ({ label: (file as Partial<File>).name || texts.noticeImage, text: "", file }));
+    const files = work.items("file").map(({ file }) => ({ text: "", file }));
     const comments = work.shown ? [] : work.items("comment");
     return [
         // Edits that the store keeps are sent after the next login.
-        closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.settle() } } : closed || quotaNotice(status, texts),
+        closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.dismissEdits() } } : closed || quotaNotice(status, texts),
         ...container && hasProblems ? problemsOf(container).notices(status, texts, describe) : [],
         files.length > 0 && { key: "images", title: texts.noticeNotUploaded, text: texts.noticeAddAgain, words: files, dismiss: () => work.dismiss("file") },
         comments.length > 0 && {

@@ -56,8 +56,9 @@ class Card {
         const { title, document: name, text, words, dismiss, discard, reload, retry } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
-            setChildren(this.#words, words.map(({ label = "", text: entered, file }) => h("div", "", {}, label !== "" && h("div", "muted", { dir: "auto" }, label),
-                file ? button(texts.noticeDownload, () => download(file, label)) : h("div", "", { dir: "auto" }, entered))));
+            setChildren(this.#words, words.map(({ file, label = file && ((file as Partial<File>).name || texts.noticeFile), text: entered }) =>
+                h("div", "", {}, !!label && h("div", "muted", { dir: "auto" }, label),
+                    file ? button(texts.noticeDownload, () => download(file, label!)) : h("div", "", { dir: "auto" }, entered))));
         }
         const asking = this.#state === "asking";
         setText(this.#title, title);
@@ -102,7 +103,7 @@ class Card {
 
     async #copyWords(): Promise<void> {
         try {
-            await navigator.clipboard.writeText(this.notice.words.map(({ text }) => text).join("\n"));
+            await navigator.clipboard.writeText(this.notice.words.filter(({ file }) => !file).map(({ text }) => text).join("\n"));
             this.#state = "copied";
             this.changed();
         } catch {

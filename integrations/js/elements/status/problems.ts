@@ -85,7 +85,7 @@ class Problems {
     subscribe(changed: () => void): Unsubscribe {
         const { container } = this;
         return all(
-            displaysOf(container).addStatus(changed),
+            displaysOf(container).addStatus(),
             container.onRejectedEdit((rejected) => {
                 this.#arrived.push(rejected);
                 this.#codes.set(rejected.reason, rejected.code);
@@ -158,7 +158,7 @@ class Problems {
     /* A store has the edits that a replacement has left out, too, and also those of closed tabs. */
     #unsendable(replaced: Status["replaced"], texts: Messages): Notice | false {
         const work = workOf(this.container);
-        const stored = work.closed ? undefined : work.unsendable;
+        const stored = work.unsendable;
         const shown = stored ?? (replaced && work.items("replaced").length > 0 ? { document: replaced.previous, edits: replaced.unsentEdits } : undefined);
         return shown !== undefined && {
             key: "replaced",

@@ -1,6 +1,8 @@
 // Finds what a user has entered in edits that the document lacks.
 
+import { MARKER } from "../../internal/blocks.js";
 import { placeOf } from "../../internal/hooks.js";
+import { rememberedFile } from "../../stores/files.js";
 import { affectedBy } from "../../stores/returned.js";
 import type { Container, UnsentEdit } from "../../thalweg.js";
 import { bodyOf, isHandle, isResolution, memberOf, titleOf } from "../values.js";
@@ -38,6 +40,20 @@ function addedBy({ path, operation }: UnsentEdit): string[] {
     return operation === null && path !== "/" ? [path] : handlesIn(operation);
 }
 
+/* Returns the attachments that edits add or refer to, as far as this page or the edits have their bytes. */
+function filesIn(edits: readonly UnsentEdit[]): Words[] {
+    const files = new Map<string, Blob | undefined>();
+    for (const { path, operation } of edits) {
+        const bytes = path.startsWith("/_blobs/") ? memberOf(operation, "bytes") : undefined;
+        if (typeof bytes === "string") {
+            files.set(path, rememberedFile(path) ?? new Blob([Uint8Array.from(atob(bytes), (each) => each.charCodeAt(0))]));
+        } else {
+            JSON.stringify(operation).match(/\/_blobs\/[\w-]+/g)?.forEach((each) => files.set(each, files.get(each) ?? rememberedFile(each)));
+        }
+    }
+    return [...files.values()].flatMap((file) => (file ? { text: "", file } : []));
+}
+
 function find({ document, edits }: Work): Words[] {
     const added = new Map(edits.flatMap(addedBy).map((path) => [path, newTextAt(document, path)]));
     // Of a comment, only the body is the user's. An operation of the type "act" moves its anchor.
@@ -50,6 +66,7 @@ function find({ document, edits }: Work): Words[] {
             return { label: [...titles].join(", "), text: words.join("\n") };
         }),
         ...[...added.values(), ...edits.map((edit) => bodyOf(valueOf(edit)))].flatMap((text) => (text ? [{ text }] : [])),
+        ...filesIn(edits),
     ];
 }
 
@@ -70,20 +87,20 @@ function typingIn({ edits }: Work): { path: string; start: number; text: string 
 
 /** Returns the words of some work. Typing that has returned key by key is joined again. */
 export function wordsOf(all: readonly Work[]): Words[] {
-    const result: { label?: string | undefined; text: string }[] = [];
+    const result: { label?: string | undefined; text: string; file?: Blob }[] = [];
     let previous: ReturnType<typeof typingIn>;
     for (const work of all) {
         const typing = typingIn(work);
-        if (typing && typing.path === previous?.path && Math.abs(typing.start - previous.start) <= result.at(-1)!.text.length) {
+        if (typing && !typing.text.includes(MARKER) && typing.path === previous?.path && Math.abs(typing.start - previous.start) <= result.at(-1)!.text.length) {
             result.at(-1)!.text += typing.text;
         } else {
             const words = found.get(work) ?? find(work);
             found.set(work, words);
-            result.push(...typing ? [{ ...words[0], text: typing.text }] : words);
+            result.push(...typing ? [...words.filter(({ file }) => file), { label: words[0]?.label, text: typing.text }] : words);
         }
         previous = typing;
     }
     // A move has only the name of its row, which is shown once.
-    return result.map(({ label, text }) => ({ label, text: text.trim() }))
-        .filter(({ label, text }, i, list) => text || label && !list.some((other, k) => other.label === label && (other.text || k < i)));
+    return result.map((each) => ({ ...each, text: each.text.replaceAll(MARKER, "").trim() }))
+        .filter(({ label, text, file }, i, list) => text || file || label && !list.some((other, k) => other.label === label && (other.text || k < i)));
 }
