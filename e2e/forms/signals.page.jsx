@@ -68,17 +68,18 @@ window.scenario = async (framework) => {
     const his = bob.initialObjects.tasks.viewWith(configuration).root;
     const ada = service.client("Ada");
     let replace;
+    let refusals = 0;
     // The service in memory never loses its history, so the test announces the replacement.
     const client = { open: async (id, ...rest) => {
         if (id === "secret") {
-            throw new Error("refused");
+            throw new Error(refusals++ === 0 ? "refused" : "refused again");
         }
         return Object.assign(await ada.open(id, ...rest), { replaceWhenOutdated: (listener) => (replace = listener) });
     } };
     const { call, read, state, view, destroy } = await FRAMEWORKS[framework](client);
 
     const [id, setId] = state("secret");
-    const { document: container, error } = call("Document", id, schema);
+    const { document: container, error, retry } = call("Document", id, schema);
     const parts = () => read(container)?.initialObjects;
     const root = call("Tree", () => parts()?.tasks, configuration);
     const tasks = call("Value", root);
@@ -96,6 +97,9 @@ window.scenario = async (framework) => {
     call("Input", view(input), () => parts() && { container: read(container), text: parts().text, editable: allowed });
     setMine("rake");
     await shows(() => [read(error)?.message, read(title), read(others), read(photo)], ["refused", undefined, [], {}]);
+    await shows(() => input.disabled, true);
+    retry();
+    await shows(() => read(error)?.message, "refused again");
 
     setId("garden");
     await shows(() => [read(error), read(title), read(status)?.connectionState, input.value], [undefined, "mow", "connected", "some words"]);
@@ -142,6 +146,8 @@ window.scenario = async (framework) => {
     await shows(() => [read(title), read(threads).threads.length, read(suggested).list.length], ["weed", 1, 1]);
     await shows(() => bob.presence.latest("tool").others().map(({ id, value }) => [id, value]), [[next.presence.myself, "rake"]]);
 
+    setId("secret");
+    await shows(() => [input.disabled, input.value], [true, ""]);
     destroy();
     await shows(() => [next.disposed, bob.presence.latest("tool").others(), input.disabled], [true, [], false]);
     service.close();
