@@ -1528,7 +1528,7 @@ export interface DocumentPage {
 
 /** Whose tokens become invalid. */
 export interface Revocation {
-  /** The id in the claim user. */
+  /** The id in the claim user, or empty for all users of the document. */
   user: string;
   /** Revokes only the tokens for this document. */
   document?: string;

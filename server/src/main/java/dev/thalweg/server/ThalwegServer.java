@@ -319,15 +319,24 @@ public final class ThalwegServer implements AutoCloseable {
         revoke(Authority.target(tenantId, userId, documentId));
     }
 
+    /**
+     * Does the same as {@link #revoke(String, String)} for the tokens of all users for one document, except those with
+     * the scope {@code doc:manage}.
+     */
+    public void revokeDocument(String tenantId, String documentId) throws ServerException {
+        revoke(Authority.everybody(tenantId, documentId));
+    }
+
     private void revoke(Revocation.Target target) throws ServerException {
+        String whose = target.user().isEmpty() ? "the document " + target.document() : target.user();
         try {
             authority.revoke(target);
             AuditLog.revoked(target);
         } catch (IOException e) {
-            throw new ServerException("cannot revoke the tokens of " + target.user() + ": " + e.getMessage(), e);
+            throw new ServerException("cannot revoke the tokens of " + whose + ": " + e.getMessage(), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new ServerException("interrupted while revoking the tokens of " + target.user(), e);
+            throw new ServerException("interrupted while revoking the tokens of " + whose, e);
         }
     }
 

@@ -17,4 +17,14 @@ public interface AccessRevoker {
 
     /** Does the same as {@link #revoke(String)} for the tokens of one document. */
     void revoke(String userId, String documentId);
+
+    /**
+     * Does the same as {@link #revoke(String)} for the tokens of all users for one document, for example after it has
+     * become private. The backend keeps its access.
+     *
+     * @throws UnsupportedOperationException in an implementation of the application that does not override it
+     */
+    default void revokeDocument(String documentId) {
+        throw new UnsupportedOperationException("this AccessRevoker cannot revoke a document");
+    }
 }

@@ -183,6 +183,11 @@ public final class EmbeddedService implements AutoCloseable {
         server.revoke(tenant, user, documentId);
     }
 
+    /** Does the same as {@link #revoke(String)} for all users of one document, except those who may manage it. */
+    public void revokeDocument(String documentId) throws ServerException {
+        server.revokeDocument(tenant, documentId);
+    }
+
     /**
      * The state of a service.
      *

@@ -175,6 +175,12 @@ public final class Tenant {
         TenantContext.attempt("revoke a user of", id, () -> context.server().revoke(id, revocable(userId), documentId));
     }
 
+    /** Does the same as {@link #revoke(String)} for the tokens of all users for one document. The backend keeps its access. */
+    public void revokeDocument(String documentId) {
+        requireExisting();
+        TenantContext.attempt("revoke a document of", id, () -> context.server().revokeDocument(id, documentId));
+    }
+
     private String revocable(String userId) {
         requireExisting();
         if (userId.equals(context.backend())) {

@@ -136,7 +136,10 @@ final class DocumentMemberRoutes {
         JsonObject body = call.request().json();
         Revocation.Target target;
         try {
-            target = Authority.target(call.parameter("tenant"), body.string("user"), body.optionalString("document"));
+            String user = body.string("user");
+            String document = body.optionalString("document");
+            target = user.isEmpty() && document != null ? Authority.everybody(call.parameter("tenant"), document)
+                    : Authority.target(call.parameter("tenant"), user, document);
         } catch (IllegalArgumentException e) {
             throw new ProtocolException(String.valueOf(e.getMessage()));
         }

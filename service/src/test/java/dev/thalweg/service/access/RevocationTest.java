@@ -182,6 +182,21 @@ class RevocationTest {
     }
 
     @Test
+    void aBackendRevokesAllUsersOfADocument() throws Exception {
+        Tenant tenant = new Tenant(first);
+        List<String> scopes = List.of(Scopes.READ, Scopes.WRITE);
+        String before = signed(tenant.key, tenant.id, "ada", PLAN, scopes);
+        first.send("POST", tenant.path + "/revocations", Node.KEY, "{'user':''}").is(400);
+        first.send("POST", tenant.path + "/revocations", Node.KEY, "{'user':'','document':'other'}").is(200);
+        read(second, tenant.id, before).is(404);
+
+        first.send("POST", tenant.path + "/revocations", Node.KEY, "{'user':'','document':'" + PLAN + "'}").is(200);
+
+        read(second, tenant.id, before).is(403);
+        read(second, tenant.id, signed(tenant.key, tenant.id, "ada", PLAN, scopes)).is(404);
+    }
+
+    @Test
     void membersAndRevocationsSurviveABackup(@TempDir Path folder) throws Exception {
         Tenant tenant;
         User guest;

@@ -188,6 +188,8 @@ final class LocalService implements Service {
         try {
             if (documentId == null) {
                 service.revoke(userId);
+            } else if (userId.isEmpty()) {
+                service.revokeDocument(documentId);
             } else {
                 service.revoke(userId, documentId);
             }

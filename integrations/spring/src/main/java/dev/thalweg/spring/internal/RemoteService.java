@@ -65,7 +65,8 @@ final class RemoteService implements Service {
                 .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));
         int status = response.statusCode();
         if (status / 100 != 2) {
-            String message = "cannot revoke the tokens of " + userId + ": " + url + " responded with " + status + " "
+            String whose = userId.isEmpty() ? "the document " + documentId : userId;
+            String message = "cannot revoke the tokens of " + whose + ": " + url + " responded with " + status + " "
                     + member(response, "message")
                     + (status == 404 || status == 405 ? ". Revocation needs the production service with accounts" : "");
             throw new ServiceException(new Failure(status, message, status >= 500 || status == 429, 0));

@@ -22,6 +22,11 @@ final class Revoker implements AccessRevoker {
         service.revoke(user(userId), id("documentId", documentId));
     }
 
+    @Override
+    public void revokeDocument(String documentId) {
+        service.revoke("", id("documentId", documentId));
+    }
+
     private String user(String userId) {
         if (userId.equals(backend)) {
             throw new IllegalArgumentException("'" + userId + "' is the user of the backend, which cannot be revoked");

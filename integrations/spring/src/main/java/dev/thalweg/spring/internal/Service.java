@@ -39,7 +39,10 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
     /** Returns the client of the backend, which is closed with this object. */
     ThalwegClient client();
 
-    /** @param documentId null for all documents */
+    /**
+     * @param userId     empty for all users of the document
+     * @param documentId null for all documents
+     */
     void revoke(String userId, @Nullable String documentId);
 
     Status status();

@@ -127,6 +127,23 @@ class EmbeddedApplicationTest {
     }
 
     @Test
+    void aDocumentIsWithdrawnFromAllUsersWhoHaveLostTheirRoles() throws Exception {
+        application.roles.put("dan plans", DocumentRole.EDITOR);
+        application.roles.put("eve plans", DocumentRole.EDITOR);
+        var lost = clients.of("dan").open("plans").get();
+        var kept = clients.of("eve").open("plans").get();
+        try (var own = backend.open("plans").get()) {
+            application.roles.remove("dan plans");
+            revoker.revokeDocument("plans");
+
+            assertThat(status(lost.closed())).isEqualTo(403);
+            own.edit(map -> map.set("state", JsonValue.of("private")));
+            await().atMost(60, SECONDS).until(() -> kept.read(map -> map.get("state") != null));
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> revoker.revokeDocument(""));
+    }
+
+    @Test
     void actuatorHasHealthAndMetrics() throws Exception {
         get(port, "eve", "/thalweg/token?document=plan");
 

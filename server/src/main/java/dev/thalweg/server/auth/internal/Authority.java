@@ -51,6 +51,15 @@ public interface Authority {
     }
 
     /**
+     * Returns the tokens of all users for a document, except those that may manage it.
+     *
+     * @throws IllegalArgumentException if an id is empty, too long or contains the character NUL
+     */
+    static Revocation.Target everybody(String tenant, String document) {
+        return Revocation.Target.everybody(checked("tenant", tenant), checked("document", document));
+    }
+
+    /**
      * Returns an id that can be stored.
      *
      * @throws IllegalArgumentException if it is empty, too long or contains the character NUL

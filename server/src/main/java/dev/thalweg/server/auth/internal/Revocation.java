@@ -14,13 +14,13 @@ public record Revocation(Target target, Cause cause, long time, long revision) {
     /**
      * The tokens of a user that a revocation concerns.
      *
-     * @param user empty for all users of a deleted document, except those who may manage it
+     * @param user empty for all users of a document, except those who may manage it
      * @param tenant empty for all tenants
      * @param document empty for all documents
      * @param session empty for tokens with and without a session
      */
     public record Target(String user, String tenant, String document, String session) {
-        /** Returns the tokens of a deleted document. */
+        /** Returns the tokens of a document that is deleted or withdrawn. */
         public static Target everybody(String tenant, String document) {
             return new Target("", tenant, document, "");
         }

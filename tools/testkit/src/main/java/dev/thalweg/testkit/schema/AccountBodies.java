@@ -114,7 +114,7 @@ final class AccountBodies {
                             required("localFirst", BOOLEAN, "Whether a local-first document has this id.")).list(), ""),
                     optional("next", TEXT, "The parameter after of the next page. Missing on the last one."))),
             new Definition("Revocation", "Whose tokens become invalid.", object(
-                    required("user", TEXT, "The id in the claim user."),
+                    required("user", TEXT, "The id in the claim user, or empty for all users of the document."),
                     optional("document", TEXT, "Revokes only the tokens for this document."))),
             new Definition("Invitations", "The invitations of a tenant.", object(
                     required("invitations", ref("Invitation").list(), ""))));
