@@ -39,6 +39,7 @@ const sidebar = [
     ], true),
     section("Guides", [
       page("Ready-made elements", "elements"),
+      page("An application with many documents", "many-documents"),
       page("Offline and stores", "offline"),
       page("Attachments", "attachments"),
       page("Viewers and lost access", "permissions"),
