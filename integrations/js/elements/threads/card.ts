@@ -3,6 +3,7 @@
 import type { Comment } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
 import { MARKER } from "../../internal/blocks.js";
+import type { Suggestion } from "../../suggestions/index.js";
 import { outcomeOf, type Outcome } from "../../suggestions/outcomes.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, type Child } from "../dom.js";
@@ -48,6 +49,7 @@ export class Card {
     /** Whether the user is writing in it. */
     isInUse = false;
     #context!: Context;
+    #drafts: readonly Draft[] = [];
     #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
@@ -57,7 +59,7 @@ export class Card {
     #deleting: string | undefined;
 
     show(item: Item, drafts: readonly Draft[], context: Context): void {
-        [this.item, this.#context] = [item, context];
+        [this.item, this.#drafts, this.#context] = [item, drafts, context];
         const { thread, suggestion, comments, decided } = item;
         const { avatarOf } = context;
         const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
@@ -69,6 +71,11 @@ export class Card {
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject]),
         ], () => this.#render(drafts, outcome));
+    }
+
+    /** Shows a later state of its suggestion. */
+    showSuggestion(suggestion: Suggestion): void {
+        this.show({ ...this.item, suggestion }, this.#drafts, this.#context);
     }
 
     /** Sets what the card shows before its contents. */

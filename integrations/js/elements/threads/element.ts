@@ -5,6 +5,7 @@ import { internalsOf } from "../../comments/shared.js";
 import { activeElement, refocus } from "../../internal/focus.js";
 import { randomId } from "../../internal/hash.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
+import type { Suggestions } from "../../suggestions/index.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren } from "../dom.js";
 import type { Messages } from "../messages/index.js";
@@ -97,8 +98,26 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         addEventListener("beforeprint", unfold);
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
-        return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => each.on("changed", update)),
+        return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
             this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold));
+    }
+
+    /* Typing a suggestion changes only its words, which must not update all other cards. */
+    #watchSuggestions(suggestions: Suggestions): Unsubscribe {
+        const stateOf = () => String([suggestions.suggesting, suggestions.canEdit, suggestions.canSuggest]);
+        let [list, state] = [suggestions.list(), stateOf()];
+        return suggestions.on("changed", () => {
+            const [previous, previousState] = [list, state];
+            [list, state] = [suggestions.list(), stateOf()];
+            const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
+            const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
+            if (card && others.length === 0 && list.length === previous.length && state === previousState) {
+                card.showSuggestion(changed);
+                this.#layout.cardChanged(card);
+            } else {
+                this.update();
+            }
+        });
     }
 
     override disconnectedCallback(): void {

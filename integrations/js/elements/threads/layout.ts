@@ -117,6 +117,13 @@ export class Layout {
         }
     }
 
+    /** Call it when a card has other contents without an update of the list. The size of the selected one is observed. */
+    cardChanged(card: Card): void {
+        if (this.inMargin && card !== this.#current) {
+            this.#placeAfter(SCROLL_MILLIS);
+        }
+    }
+
     #placeAfter(millis: number, isResized = false): void {
         if (this.host.layout === "margin" && !this.#timers.has(millis)) {
             this.#timers.set(millis, setTimeout(() => {
@@ -137,11 +144,10 @@ export class Layout {
         if (current && current !== previous) {
             this.#sizes?.observe(current.element);
         }
-        // What the user types as a suggestion changes only the selected card, whose size is observed.
-        if (hasMoved || !this.inMargin || this.host.layout !== "margin" || !this.#isTyping || this.host.matches(":focus-within")) {
+        if (hasMoved || !this.inMargin || this.host.layout !== "margin" || this.host.matches(":focus-within")) {
             this.#place();
         } else {
-            this.placeLater();
+            this.#placeAfter(SCROLL_MILLIS);
         }
         const { roots } = this.places;
         if (current && current !== previous && roots.length > 0 && !this.inMargin && !this.#isNarrow) {
