@@ -396,6 +396,9 @@ class ImagesIT {
         await("...", ada);
         assertThat(ada.evaluate("saved")).isEqualTo(false);
         ada.evaluate("() => editor.destroy()");
+        assertThat(ada.evaluate("saved")).isEqualTo(false);
+        ada.unroute("**/git/blobs");
+        ada.evaluate("() => release()");
         ada.waitForFunction("saved");
         ada.evaluate("() => clearStore('Ada')");
     }
