@@ -15,7 +15,8 @@ import type { ThreadsProperties } from "./threads/types.js";
 import type { JsxProperties } from "./types.js";
 
 export { colorOf } from "../internal/colors.js";
-export { messages, type Messages } from "./messages/index.js";
+export { messages } from "./messages/index.js";
+export type { Messages } from "./messages/public.js";
 export { mentionPicker } from "./threads/tiptap.js";
 export type { FindUsers, ThreadsProperties } from "./threads/types.js";
 export type { Person } from "./types.js";

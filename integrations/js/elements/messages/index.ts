@@ -7,7 +7,7 @@ import * as threads from "./threads.js";
 const en = { ...common.en, ...forms.en, ...history.en, ...status.en, ...threads.en };
 const de = { ...common.de, ...forms.de, ...history.de, ...status.de, ...threads.de };
 
-/** All texts of the elements. Later releases add texts, so give a translation the type `Partial<Messages>`. */
+/** All texts of the elements. */
 export type Messages = typeof en;
 
 /**
