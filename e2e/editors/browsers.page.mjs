@@ -7,7 +7,7 @@ import Quill from "quill";
 import "quill/dist/quill.core.css";
 import * as codemirror from "thalweg/codemirror";
 import { bindForm } from "thalweg/forms";
-import { InsecureTokenProvider, SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { InsecureTokenProvider, SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { openText } from "thalweg/local";
 import * as quill from "thalweg/quill";
 import { Suggestions } from "thalweg/suggestions";

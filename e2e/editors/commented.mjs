@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { Comments } from "thalweg/comments";
 import { addComment, commentHighlights } from "thalweg/comments/prosemirror";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { setInitialContent } from "thalweg/prosemirror";
 import { Editor } from "./replicas.mjs";
 

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Comments } from "thalweg/comments";
-import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
+import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
 import { Comments as ReleasedComments } from "./target/ff267fd4/comments/index.js";
 
 const FIXTURES = JSON.parse(readFileSync(new URL("../../jvm/src/test/resources/comments.json", import.meta.url), "utf8"));

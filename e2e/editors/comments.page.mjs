@@ -3,7 +3,7 @@ import { Editor } from "@tiptap/core";
 import { StarterKit } from "@tiptap/starter-kit";
 import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { Collaboration } from "thalweg/tiptap";
 
 const schema = { initialObjects: { body: SharedString, cards: SharedMap, comments: SharedMap } };

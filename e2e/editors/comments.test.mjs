@@ -4,7 +4,7 @@ import { test } from "node:test";
 import { deleteSelection, splitBlock } from "@tiptap/pm/commands";
 import { Comments } from "thalweg/comments";
 import { addComment, selectThread, threadsAt } from "thalweg/comments/prosemirror";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { redo, toEditorPosition, toTextPosition, undo } from "thalweg/prosemirror";
 import { openCommented } from "./commented.mjs";
 import { doc, list, mention, p, table } from "./documents.mjs";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as turn } from "node:timers/promises";
 import { splitBlock } from "@tiptap/pm/commands";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import * as current from "thalweg/prosemirror";
 import { doc } from "./documents.mjs";
 import { Editor } from "./replicas.mjs";

@@ -1,7 +1,7 @@
 // A card with a title and a Tiptap editor, and a dialog with Save and Cancel that edits a draft of it. DraftsIT calls `start`.
 import { Editor } from "@tiptap/core";
 import { StarterKit } from "@tiptap/starter-kit";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { Collaboration } from "thalweg/tiptap";
 
 const schema = { initialObjects: { fields: SharedMap, body: SharedString } };

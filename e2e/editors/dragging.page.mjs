@@ -3,7 +3,7 @@ import { EditorView } from "@codemirror/view";
 import { Editor } from "@tiptap/core";
 import * as codemirror from "thalweg/codemirror";
 import { bindInput } from "thalweg/forms";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import "thalweg/testing";
 import * as tiptap from "thalweg/tiptap";
 import { extensions } from "./documents.mjs";

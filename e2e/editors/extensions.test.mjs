@@ -8,7 +8,7 @@ import UniqueID from "@tiptap/extension-unique-id";
 import StarterKit from "@tiptap/starter-kit";
 import js from "highlight.js/lib/languages/javascript";
 import { createLowlight } from "lowlight";
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 import { closeEditor, deliver, openEditor } from "./review-session.mjs";
 import { positionOf } from "./reviewed.mjs";
 

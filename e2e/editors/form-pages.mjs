@@ -1,7 +1,7 @@
 // A form with optional objects in jsdom, and a user who does in it what a browser does for keys, clicks and reloads.
 import { JSDOM } from "jsdom";
 import { bindForm } from "thalweg/forms";
-import { SchemaFactory, SharedTree, TreeViewConfiguration } from "thalweg/full";
+import { SchemaFactory, SharedTree, TreeViewConfiguration } from "thalweg/app";
 import { affectedBy, statusStore } from "thalweg/stores";
 import { SingleField } from "./node_modules/thalweg/forms/single.js";
 

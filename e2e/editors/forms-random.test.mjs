@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 import { generator } from "./documents.mjs";
 import { FormUser, INPUTS, LISTS, SELECT, VALUES } from "./form-pages.mjs";
 import { seeds } from "./seeds.mjs";

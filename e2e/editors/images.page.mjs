@@ -6,7 +6,7 @@ import { keymap } from "@tiptap/pm/keymap";
 import { EditorState } from "@tiptap/pm/state";
 import { EditorView } from "@tiptap/pm/view";
 import { StarterKit } from "@tiptap/starter-kit";
-import { clearStore, SharedString, ThalwegClient } from "thalweg/full";
+import { clearStore, SharedString, ThalwegClient } from "thalweg/app";
 import { cleanImage, showImages } from "thalweg/images";
 import { attachedImages } from "thalweg/images/prosemirror";
 import { AttachedImages } from "thalweg/images/tiptap";

@@ -4,7 +4,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import "./dom.mjs";
 import { Editor } from "@tiptap/core";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import { Collaboration } from "thalweg/tiptap";
 
 const IMAGE = { "$.src": "/_blobs/plan", "$.alt": "Plan", "$.title": "Floor", "$.width": 30, "$.height": 20 };

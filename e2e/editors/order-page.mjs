@@ -6,7 +6,7 @@ import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import "thalweg/elements.css";
 import { bindForm } from "thalweg/forms";
-import { SharedMap, SharedString, SharedTree, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, SharedTree, ThalwegClient } from "thalweg/app";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";

@@ -1,10 +1,10 @@
 // Replicas of both kinds of text for the pages that test the bindings of CodeMirror and Quill.
-import * as full from "thalweg/full";
+import * as app from "thalweg/app";
 import * as local from "thalweg/local";
 // It contains the service in memory, which a bundle cannot load on demand.
 import "thalweg/testing";
 
-const SCHEMA = { initialObjects: { text: full.SharedString } };
+const SCHEMA = { initialObjects: { text: app.SharedString } };
 
 /** Returns the options of a binding for a user of a running service. */
 export async function connect(kind, url, id, name) {
@@ -13,7 +13,7 @@ export async function connect(kind, url, id, name) {
         const { text, session } = await local.openText(id, { url, tokenProvider: new local.InsecureTokenProvider("12345", name) });
         return { text, session, user };
     }
-    const container = await new full.ThalwegClient({ url, tokenProvider: new full.InsecureTokenProvider("12345", name) }).open(id, SCHEMA);
+    const container = await new app.ThalwegClient({ url, tokenProvider: new app.InsecureTokenProvider("12345", name) }).open(id, SCHEMA);
     return { text: container.initialObjects.text, container, user };
 }
 
@@ -30,7 +30,7 @@ export async function replicas(kind, count) {
             close() {},
         };
     }
-    const service = full.ThalwegClient.inMemory();
+    const service = app.ThalwegClient.inMemory();
     const clients = names.map((name) => service.client(name));
     const texts = [];
     for (const client of clients) {

@@ -5,7 +5,7 @@ import { keymap } from "@tiptap/pm/keymap";
 import { DOMParser } from "@tiptap/pm/model";
 import { EditorState } from "@tiptap/pm/state";
 import { EditorView } from "@tiptap/pm/view";
-import * as full from "thalweg/full";
+import * as app from "thalweg/app";
 import * as local from "thalweg/local";
 import * as prosemirror from "thalweg/prosemirror";
 import * as tiptap from "thalweg/tiptap";
@@ -29,8 +29,8 @@ const bindings = {
 
 const kinds = {
     async SharedString(url, id, name, fill, key = "12345") {
-        const client = new full.ThalwegClient({ url, tokenProvider: new full.InsecureTokenProvider(key, name) });
-        const container = await client.open(id, { initialObjects: { text: full.SharedString } }, { initialize: ({ text }) => fill(text) });
+        const client = new app.ThalwegClient({ url, tokenProvider: new app.InsecureTokenProvider(key, name) });
+        const container = await client.open(id, { initialObjects: { text: app.SharedString } }, { initialize: ({ text }) => fill(text) });
         return { text: container.initialObjects.text, container };
     },
     async TextDocument(url, id, name, fill) {

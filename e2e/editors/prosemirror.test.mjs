@@ -7,7 +7,7 @@ import { setBlockType, splitBlock, toggleMark, wrapIn } from "@tiptap/pm/command
 import { Schema } from "@tiptap/pm/model";
 import { Plugin } from "@tiptap/pm/state";
 import { CellSelection, mergeCells } from "@tiptap/pm/tables";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import { TextDocument } from "thalweg/local";
 import { collaboration, isRemote, readDocument, redo, setInitialContent, undo } from "thalweg/prosemirror";
 import { doc, h, list, p, QUIET, schema, table } from "./documents.mjs";

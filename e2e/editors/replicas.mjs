@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { EditorState, TextSelection } from "@tiptap/pm/state";
 import { cellAround, CellSelection, mergeCells, nextCell, tableEditing } from "@tiptap/pm/tables";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import { TextDocument } from "thalweg/local";
 import * as current from "thalweg/prosemirror";
 import { QUIET, schema as standard } from "./documents.mjs";

@@ -4,7 +4,7 @@ import { TableKit } from "@tiptap/extension-table";
 import { EditorState, Selection, TextSelection } from "@tiptap/pm/state";
 import { __pastedCells, cellAround, CellSelection, fixTables, handlePaste as pasteCells, inSameTable, isInTable, nextCell } from "@tiptap/pm/tables";
 import StarterKit from "@tiptap/starter-kit";
-import { SharedString, ThalwegClient } from "thalweg/full";
+import { SharedString, ThalwegClient } from "thalweg/app";
 import { isRemote, readDocument, toTextPosition } from "thalweg/prosemirror";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";

@@ -6,7 +6,7 @@ import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import "thalweg/elements";
 import "thalweg/elements.css";
-import { clearStore, InsecureTokenProvider, SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { clearStore, InsecureTokenProvider, SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration, setInitialContent } from "thalweg/tiptap";

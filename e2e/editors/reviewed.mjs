@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { input } from "./dom.mjs";
 import { getHTMLFromFragment } from "@tiptap/core";
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 import { readDocument } from "thalweg/prosemirror";
 import { checkShown, stateOf } from "./review-oracle.mjs";
 import { closeEditor, deliver, openEditor } from "./review-session.mjs";

@@ -1,7 +1,7 @@
 // Editors with suggestions and without a DOM, on replicas whose messages a test delivers.
 import assert from "node:assert/strict";
 import { Comments } from "thalweg/comments";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { readDocument, setInitialContent } from "thalweg/prosemirror";
 import { Suggestions } from "thalweg/suggestions";
 import { suggestionHighlights } from "thalweg/suggestions/prosemirror";

@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { setBlockType, splitBlock, toggleMark } from "@tiptap/pm/commands";
 import { Comments } from "thalweg/comments";
 import { commentHighlights, threadsAt } from "thalweg/comments/prosemirror";
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 import { readDocument } from "thalweg/prosemirror";
 import { Suggestions } from "thalweg/suggestions";
 import { checksumOf } from "./node_modules/thalweg/suggestions/checksum.js";

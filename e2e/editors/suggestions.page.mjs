@@ -2,7 +2,7 @@
 import { Editor } from "@tiptap/core";
 import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
-import { SharedMap, SharedString, ThalwegClient } from "thalweg/full";
+import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";

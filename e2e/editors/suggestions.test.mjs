@@ -5,7 +5,7 @@ import { test } from "node:test";
 import { joinBackward, joinForward, setBlockType, splitBlock, toggleMark } from "@tiptap/pm/commands";
 import { liftListItem, wrapInList } from "@tiptap/pm/schema-list";
 import { Comments } from "thalweg/comments";
-import { SharedString } from "thalweg/full";
+import { SharedString } from "thalweg/app";
 import { collaboration, readDocument, redo, undo } from "thalweg/prosemirror";
 import { acceptedOf, baseOf, Suggestions } from "thalweg/suggestions";
 import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionsAt } from "thalweg/suggestions/prosemirror";

@@ -7,7 +7,7 @@ import { CommentHighlights } from "thalweg/comments/tiptap";
 import { mentionPicker, messages } from "thalweg/elements";
 import "thalweg/elements.css";
 import { bindForm, bindInput } from "thalweg/forms";
-import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
+import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration, setInitialContent } from "thalweg/tiptap";

@@ -1,5 +1,5 @@
 // The client and the document that the address of a page names.
-import { ThalwegClient } from "thalweg/full";
+import { ThalwegClient } from "thalweg/app";
 
 const query = new URLSearchParams(location.search);
 export const id = query.get("id")!;

@@ -1,6 +1,6 @@
 // The form of FormsIT, without a framework.
 import { bindForm, bindInput } from "thalweg/forms";
-import { clearStore, ThalwegClient } from "thalweg/full";
+import { clearStore, ThalwegClient } from "thalweg/app";
 import { statusStore, unsentDocuments } from "thalweg/stores";
 import { client, id, newLine } from "./client.ts";
 import { configurations, schema } from "./target/schema.ts";

@@ -6,7 +6,7 @@ import { observable } from "mobx";
 import { createPinia, defineStore } from "pinia";
 import { proxy as svelteState } from "svelte/internal/client";
 import { Comments } from "thalweg/comments";
-import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, Tree, TreeViewConfiguration } from "thalweg/full";
+import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, Tree, TreeViewConfiguration } from "thalweg/app";
 import { TextDocument } from "thalweg/local";
 import { reactive } from "vue";
 

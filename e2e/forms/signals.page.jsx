@@ -5,7 +5,7 @@ import { createApplication } from "@angular/platform-browser";
 import * as angular from "thalweg/angular";
 import { injectComments } from "thalweg/comments/angular";
 import { useComments } from "thalweg/comments/vue";
-import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/full";
+import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
 import { injectSuggestions } from "thalweg/suggestions/angular";
 import { useSuggestions } from "thalweg/suggestions/vue";
 import "thalweg/testing";

@@ -1,7 +1,7 @@
 import { Component, Directive, effect, ElementRef, inject, input, viewChild } from "@angular/core";
 import { injectDocument, injectForm, injectStatus, injectTree, injectValue, provideThalweg } from "thalweg/angular";
 import { ThalwegField } from "thalweg/angular/forms";
-import type { Container } from "thalweg/full";
+import type { Container } from "thalweg/app";
 import { client, id, newLine } from "./target/client";
 import { configurations, schema, type Line } from "./target/schema";
 

@@ -1,5 +1,5 @@
 <script setup lang="ts">
-import type { Container } from "thalweg/full";
+import type { Container } from "thalweg/app";
 import { useForm } from "thalweg/vue";
 import { useTemplateRef } from "vue";
 import type { Line } from "./target/schema";

@@ -125,7 +125,8 @@ class FormsRandomIT {
     @Test
     void nothingThatIsTypedGetsLost() throws Exception {
         Path project = Samples.install("e2e/forms");
-        TypeScriptSchema.of(TYPE).withFormats().write(project.resolve("target/random-schema.ts"));
+        TypeScriptSchema.of(TYPE).withFormats().importing("thalweg/app")
+                .write(project.resolve("target/random-schema.ts"));
         for (String page : PAGES) {
             ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString(), page)
                     .limit(Duration.ofMinutes(10)).run();

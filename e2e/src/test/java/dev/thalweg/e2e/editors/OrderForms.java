@@ -99,7 +99,7 @@ abstract class OrderForms {
     @BeforeAll
     static void start() throws Exception {
         project = Samples.install("e2e/forms");
-        TypeScriptSchema.of(TYPE).withFormats().write(project.resolve("target/schema.ts"));
+        TypeScriptSchema.of(TYPE).withFormats().importing("thalweg/app").write(project.resolve("target/schema.ts"));
         pages = StaticServer.of(project.resolve("target"));
         service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0)
                 .rule(EditRule.of(TYPE, id -> true, OrderForms::check)).start();
