@@ -22,10 +22,12 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Clients on the JVM share a text and presence through a service in another process. */
+@Tag("processes")
 class SyncSessionTest {
     @TempDir
     Path data;

@@ -43,6 +43,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -50,6 +51,7 @@ import org.junit.jupiter.api.Test;
  * No rejected edit gets into the log, every other one arrives once or is reported, authors get back what was withdrawn,
  * and all clients converge.
  */
+@Tag("slow")
 class RejectionRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.rejection.cases", 5);
     private static final int FIRST = Integer.getInteger("thalweg.rejection.seed", 0);

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ import org.junit.jupiter.api.Test;
  * The same rule applies if each client has processed all previous writes before it writes. Otherwise, the test only verifies
  * that undo does not replace another client's value and that all replicas converge.
  */
+@Tag("slow")
 class UndoRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.cases", 1_000);
     private static final int FEWER = Integer.getInteger("thalweg.cases", 400);

@@ -21,12 +21,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Mixes edits in several tabs of several devices with everything that can happen to the service and to stores. Each edit
  * inserts a word of its own, by which it is traced.
  */
+@Tag("slow")
 class StoredTextRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.cases", 2_000) / 10;
     private static final int FIRST_SEED = Integer.getInteger("thalweg.fuzz.seed", 0);

@@ -9,6 +9,7 @@ import dev.thalweg.replication.MemoryJournal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Replicas edit at random and sometimes reach one of two hubs, which restart and synchronize with each other. All
  * replicas must converge, and so must copies that apply only the reported changes.
  */
+@Tag("slow")
 class SyncRandomTest {
     private static final int CASES = Integer.getInteger("thalweg.cases", 1000);
     private static final SyncLimits LIMITS = new SyncLimits(8, 5, 4);

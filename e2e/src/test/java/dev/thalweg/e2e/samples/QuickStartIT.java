@@ -19,11 +19,9 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sample programs with the quick-start API. */
-@Tag("smoke")
 class QuickStartIT {
     private static ThalwegServer server;
 

@@ -16,9 +16,11 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Random revisions of random contents, as suggestions and beside them. */
+@Tag("slow")
 class RandomSuggestionsTest {
     private static final int SEED = Integer.getInteger("thalweg.fuzz.seed", 0);
     private static final int CASES = Integer.getInteger("thalweg.cases", 600) / 20;

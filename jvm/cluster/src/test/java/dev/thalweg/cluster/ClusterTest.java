@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Actor systems in one JVM that communicate over TCP on the loopback interface. */
+@Tag("slow")
 class ClusterTest {
     /* Short intervals and fast failure detection; only the test declares nodes down. */
     private static final Config CONFIG = ConfigFactory.parseString("""

@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,7 +20,6 @@ import org.junit.jupiter.api.Test;
  * {@code internal} and its subpackages count as a part of the package above. The main class of a program is above all
  * packages, unless another package uses it.
  */
-@Tag("smoke")
 class PackageCyclesTest {
     private static final String ROOT = "dev.thalweg.";
 

@@ -19,9 +19,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two reviewers return copies of one export, while the team edits and decides. The id of a document has its seed. */
+@Tag("slow")
 class TwoReviewersRandomTest extends WordFixture {
     private static final int CASES = Integer.getInteger("thalweg.word.cases", 40);
     private static final Pattern WORDS = Pattern.compile("[a-z]\\d{3}");

@@ -13,9 +13,11 @@ import java.util.Random;
 import java.util.concurrent.CompletionException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Exports random texts, and reviews the files unchanged, changed and damaged. The id of a document has its seed. */
+@Tag("slow")
 class WordRandomTest extends WordFixture {
     private static final int CASES = Integer.getInteger("thalweg.word.cases", 40);
     private static final String PROPERTIES = "docProps/custom.xml";

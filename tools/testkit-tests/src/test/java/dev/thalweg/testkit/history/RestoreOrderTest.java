@@ -21,11 +21,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Restores take effect one after the other, or fail with a code that says what has happened. */
+@Tag("slow")
 class RestoreOrderTest {
     private static final ContainerSchema SCHEMA = ContainerSchema.builder().object("text", SharedString.TYPE)
             .object("boats", SharedCounter.TYPE).object("size", SharedTree.TYPE).build();
