@@ -69,8 +69,25 @@ final class Differences {
     private void report(String decision, BitSet positions, Omissions omissions) {
         for (int from = positions.nextSetBit(0); from >= 0; from = positions.nextSetBit(positions.nextClearBit(from))) {
             int to = positions.nextClearBit(from);
-            omissions.add("decision", decision + comparison.snapshot.shown.words(from, to).strip());
+            omissions.add("decision", decision + describe(from, to));
         }
+    }
+
+    /* The old and the new words of a replacement would read as one. Those that a counter-offer replaces are neither. */
+    private String describe(int from, int to) {
+        FlatText shown = comparison.snapshot.shown;
+        StringBuilder original = new StringBuilder();
+        StringBuilder countered = new StringBuilder();
+        StringBuilder remaining = new StringBuilder();
+        for (int at = from; at < to; at++) {
+            JsonObject attributes = shown.attributes(at);
+            StringBuilder side = Tags.deletion(attributes) == null ? remaining
+                    : Tags.insertion(attributes) == null ? original : countered;
+            side.append(shown.words(at, at + 1));
+        }
+        String before = (original.isEmpty() ? countered : original).toString().strip();
+        String after = remaining.toString().strip();
+        return before.isEmpty() || after.isEmpty() ? before + after : before + " → " + after;
     }
 
     private void note(BitSet decisions, int sentAt) {

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,15 +55,23 @@ final class Notes {
         Set<String> used = labels.isEmpty() ? Set.of() : raisedStarts(present);
         Map<String, Integer> last = new HashMap<>();
         Map<Note, String> given = new HashMap<>();
-        return at -> {
-            Note note = find(labels, at);
-            if (note == null || !labels.containsKey(at)) {
-                return note == null ? file.substring(at, at + 1) : "";
-            }
+        return relabel(file, note -> {
             last.computeIfAbsent(note.format, format -> IntStream.range(1, MAX_NUMBER)
                     .filter(number -> used.contains(Numbering.format(number, format))).max().orElse(0));
             return given.computeIfAbsent(note,
                     absent -> Numbering.format(last.merge(note.format, 1, Integer::sum), note.format));
+        });
+    }
+
+    /** Returns each character of the file as if every note were the first, since a note added before it renumbers it. */
+    IntFunction<String> withFirstLabels(FlatText file) {
+        return relabel(file, note -> Numbering.format(1, note.format));
+    }
+
+    private IntFunction<String> relabel(FlatText file, Function<Note, String> label) {
+        return at -> {
+            Note note = find(labels, at);
+            return note == null ? file.substring(at, at + 1) : labels.containsKey(at) ? label.apply(note) : "";
         };
     }
 

@@ -5,6 +5,9 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -66,10 +69,15 @@ final class Proposal {
         return steps.stream().filter(Insert.class::isInstance).map(Insert.class::cast);
     }
 
-    /** Returns an id that is the same whenever and by whomever the file is uploaded. */
-    String id(Origin origin, FlatText returned) {
+    /**
+     * Returns an id that is the same whenever and by whomever the file is uploaded.
+     *
+     * @param characters returns what counts for a returned character
+     */
+    String id(Origin origin, IntFunction<String> characters) {
         Stream<String> content = steps.stream().map(step -> step.from() + " " + step.to() + switch (step) {
-            case Insert insert -> "+" + returned.substring(insert.returnedFrom, insert.returnedTo);
+            case Insert insert -> "+" + IntStream.range(insert.returnedFrom, insert.returnedTo).mapToObj(characters)
+                    .collect(Collectors.joining());
             case Delete ignored -> "-";
             case Format format -> Attributes.names(format.after).stream().sorted().map(key -> key
                     + (key.equals(Schema.IN) ? StoredPaths.shape(Entries.of(format.after)) : format.after.get(key)))

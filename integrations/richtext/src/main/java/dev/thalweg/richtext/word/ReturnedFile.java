@@ -37,17 +37,17 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
                 .toList());
         ChangedPictures.find(comparison, sent, returned, omissions);
         ChangedNumbers.report(comparison, sent, returned, omissions);
+        Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
         Map<String, Proposal> proposals = new LinkedHashMap<>();
         for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
-            String key = proposal.id(snapshot.origin, returned.text);
+            String key = proposal.id(snapshot.origin, notes.withFirstLabels(returned.text));
             while (proposals.putIfAbsent(key, proposal) != null) {
                 key += "-" + proposals.size();
             }
         }
         List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, FileComment.read(sent),
                 returnedComments, snapshot.origin.equals(origin), omissions);
-        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison),
-                returned.purpose == Purpose.REVIEW ? returned.notes : new Notes(), omissions.list(),
-                file.archive);
+        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
+                omissions.list(), file.archive);
     }
 }

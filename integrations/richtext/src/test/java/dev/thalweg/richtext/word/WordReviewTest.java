@@ -88,7 +88,7 @@ class WordReviewTest extends WordFixture {
         byte[] sent = export();
         var review = review(
                 edited(sent, "<w:del .*?</w:del><w:ins [^>]*>(.*?)</w:ins>", "$1", "<w:comment .*</w:comment>", ""));
-        assertThat(describe(review.omissions())).containsExactly("decision: accepted: thirtyten",
+        assertThat(describe(review.omissions())).containsExactly("decision: accepted: thirty → ten",
                 "decision: deleted the comment: How many?");
         String signature = "\"Ada\" w:date=\"[^\"]*\"";
         assertThat(review(edited(sent, signature, "'Author'", signature, "'Author'"))).isEqualTo(NOTHING);
@@ -183,21 +183,51 @@ class WordReviewTest extends WordFixture {
         assertThat(suggestions()).isEmpty();
     }
 
-    private static byte[] withNote(byte[] file, String words, String note, UnaryOperator<String> tracking) {
-        Map<String, String> parts = TestFiles.parts(edited(file, words,
-                "$0" + inRun(tracking.apply("<w:r><w:footnoteReference w:id='7'/></w:r>")), "</Relationships>",
-                "<Relationship Id='notes' Type='footnotes' Target='/notes.xml'/>$0"));
-        parts.put("notes.xml", Xml.root("w:footnotes", "<w:footnote w:id='7'>"
-                + paragraph("", tracking.apply("<w:r><w:footnoteRef/></w:r>" + run(" " + note))) + "</w:footnote>"));
+    /* Puts each note behind its words. The arguments alternate between these two. */
+    private static byte[] withNotes(byte[] file, UnaryOperator<String> tracking, String... wordsAndNotes) {
+        byte[] result = edited(file, "</Relationships>",
+                "<Relationship Id='notes' Type='footnotes' Target='/notes.xml'/>$0");
+        StringBuilder notes = new StringBuilder();
+        for (int i = 0; i < wordsAndNotes.length; i += 2) {
+            result = edited(result, wordsAndNotes[i],
+                    "$0" + inRun(tracking.apply("<w:r><w:footnoteReference w:id='" + (i + 2) + "'/></w:r>")));
+            notes.append(Xml.element("w:footnote",
+                    paragraph("", tracking.apply("<w:r><w:footnoteRef/></w:r>" + run(" " + wordsAndNotes[i + 1]))),
+                    "w:id", i + 2));
+        }
+        Map<String, String> parts = TestFiles.parts(result);
+        parts.put("notes.xml", Xml.root("w:footnotes", notes.toString()));
         return TestFiles.zip(parts);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void notesThatALaterVersionHasRenumberedAreNotSuggestedAgain(boolean isTracked) {
+        UnaryOperator<String> tracking = xml -> isTracked ? tracked("ins", "Rita", xml) : xml;
+        byte[] sent = sent("Keys come soon.\n\nPay now.\n\nNo pets.");
+        assertThat(review(withNotes(sent, tracking, "now\\.", "Cash", "pets\\.", "Fish")).suggestions()).isEqualTo(2);
+        var later = review(withNotes(sent, tracking, "soon\\.", "Monday", "now\\.", "Cash", "pets\\.", "Fish"));
+        assertThat(later.conflicts()).isEmpty();
+        assertThat(later.suggestions()).isOne();
+        assertThat(accepted()).startsWith("Keys come soon.<sup>3</sup>\n\nPay now.<sup>1</sup>\n\nNo pets.<sup>2</sup>")
+                .containsOnlyOnce("Cash").containsOnlyOnce("Fish").contains("<sup>3</sup> Monday");
+    }
+
+    @Test
+    void anAcceptedCounterOfferIsReportedWithTheOldAndTheNewWords() {
+        write("Pay within 30 days.");
+        suggest("Pay within 45 days.");
+        review(edited(export(), "45", "60"));
+        byte[] clean = edited(export(), "<w:del .*<w:ins [^>]*>(.*?)</w:ins>", "$1");
+        assertThat(describe(review(clean).omissions())).containsExactly("decision: accepted: 30 → 60");
     }
 
     @Test
     void eachNewNoteIsOneSuggestionWithAFreeLabel() {
         byte[] sent = sent("Keys<sup>9</sup> come soon. Pay now.\n\n<sup>9</sup> Two");
-        byte[] first = withNote(sent, "soon\\.", "Monday", xml -> tracked("ins", "Rita", xml));
+        byte[] first = withNotes(sent, xml -> tracked("ins", "Rita", xml), "soon\\.", "Monday");
         assertThat(review(first).suggestions()).isOne();
-        assertThat(review(withNote(sent, "now\\.", "Cash", xml -> xml)).suggestions()).isOne();
+        assertThat(review(withNotes(sent, xml -> xml, "now\\.", "Cash")).suggestions()).isOne();
         assertThat(review(first).suggestions()).isZero();
         assertThat(accepted()).startsWith("Keys<sup>9</sup> come soon.<sup>10</sup> Pay now.<sup>11</sup>\n")
                 .contains("<sup>10</sup> Monday", "<sup>11</sup> Cash");
