@@ -48,7 +48,7 @@ const isTelling = (type: string) => !/item$|row$|^table$/i.test(type);
 function nodeInWords({ type, text, attributes, marks, containers }: SuggestedNode, texts: Messages): string {
     const formats = Object.entries(marks).map(([name, value]) => withValue(name, value, texts)).join(", ");
     if (type === "text" || type === "mention") {
-        const words = type === "text" ? text.replaceAll("\n", "¶") : valueOf(attributes.mentionSuggestionChar ?? "@") + valueOf(attributes.label ?? attributes.id);
+        const words = type === "text" ? text.replaceAll("\n", "¶").replaceAll("\t", " ") : valueOf(attributes.mentionSuggestionChar ?? "@") + valueOf(attributes.label ?? attributes.id);
         return words + (formats && ` (${formats})`);
     }
     const { id: _id, ...shown } = attributes;
@@ -84,8 +84,17 @@ function sentence(template: string, before: string, after: string, text = ""): H
 export const replacementOf = (removed: string, added: string, texts: Messages): HTMLElement | false =>
     removed + added !== "" && sentence(!removed ? texts.suggestedInsertion : added ? texts.suggestedReplacement : texts.suggestedDeletion, removed, added);
 
+/* A mark that all old and new words of a replacement share, such as the font of a contract, is no part of the change. */
+function withoutSharedMarks(nodes: readonly SuggestedNode[], replaced: readonly SuggestedNode[]): readonly SuggestedNode[] {
+    const all = [...nodes, ...replaced];
+    const shared = Object.entries(replaced[0]?.marks ?? {})
+        .filter(([name, value]) => all.every(({ marks }) => JSON.stringify(marks[name]) === JSON.stringify(value))).map(([name]) => name);
+    return nodes.map((node) => ({ ...node, marks: Object.fromEntries(Object.entries(node.marks).filter(([name]) => !shared.includes(name))) }));
+}
+
 export function changeOf({ insertedNodes, deletedNodes, formats }: Suggestion, texts: Messages): HTMLElement {
-    const [removed, added] = [nodesInWords(deletedNodes, texts), nodesInWords(insertedNodes, texts)];
+    const removed = nodesInWords(withoutSharedMarks(deletedNodes, insertedNodes), texts);
+    const added = nodesInWords(withoutSharedMarks(insertedNodes, deletedNodes), texts);
     // One sentence has all changes of the same words, such as "heading, level 2".
     const byText = new Map<string, SuggestedFormat[]>();
     formats.forEach((format) => byText.set(format.text, [...byText.get(format.text) ?? [], format]));

@@ -209,6 +209,17 @@ class ThreadsElementIT {
     }
 
     @Test
+    void aReplacementNamesOnlyTheFormatsThatDiffer() {
+        page.evaluate("""
+                () => {
+                    const id = bob.suggest("all", { retain: 3, attributes: { italic: true } });
+                    bob.suggestions.accept(id);
+                    bob.suggest("all", { delete: 3 }, { insert: "direct", attributes: { italic: true, bold: true } });
+                }""");
+        assertThat(cards().locator(".thalweg-body")).hasText("Replace all with direct (bold)");
+    }
+
+    @Test
     void suggestions() {
         page.evaluate("""
                 () => {
