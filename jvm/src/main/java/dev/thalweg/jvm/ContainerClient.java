@@ -14,6 +14,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Presence;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.schema.DocumentType;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,6 +64,7 @@ abstract class ContainerClient {
      */
     @Deprecated
     public CompletableFuture<Container> getContainer(String documentId, ContainerSchema schema) {
+        ReservedIds.requireOrdinary(documentId);
         return machine.ask(outcome -> Container.load(services, documentId, schema,
                 Outcome.then(outcome, container -> outcome.succeeded(kept(container)))));
     }

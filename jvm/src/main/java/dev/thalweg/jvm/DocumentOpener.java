@@ -77,7 +77,11 @@ final class DocumentOpener {
      */
     <T> CompletableFuture<SharedDocument<T>> open(String idOrUrl, DocumentType<T> type,
             @Nullable Consumer<? super T> first, @Nullable Path store) {
-        DocumentUrl url = settings.locate(idOrUrl);
+        return open(settings.locate(idOrUrl), type, first, store);
+    }
+
+    <T> CompletableFuture<SharedDocument<T>> open(DocumentUrl url, DocumentType<T> type,
+            @Nullable Consumer<? super T> first, @Nullable Path store) {
         // A store can have edits of earlier openings, which only a writer sends.
         ContainerServices services = store == null && settings.service() instanceof LocalFirstService own
                 && own.joinsOnEdit()
@@ -257,7 +261,12 @@ final class DocumentOpener {
     /** Sends a request about the history of a document. */
     <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, String idOrUrl,
             JsonObject.Builder arguments, DocumentManager.Reader<R> reader) {
-        DocumentVersions versions = versionsOf(idOrUrl);
+        return this.<R>history(request, settings.locate(idOrUrl), arguments, reader);
+    }
+
+    <R extends @Nullable Object> CompletableFuture<R> history(HistoryRequest request, DocumentUrl url,
+            JsonObject.Builder arguments, DocumentManager.Reader<R> reader) {
+        DocumentVersions versions = versionsOf(url);
         return this.<R>ask(
                 outcome -> versions.request(request, arguments.build(), DocumentManager.<R>decoding(reader, outcome)));
     }
@@ -265,8 +274,12 @@ final class DocumentOpener {
     /** Reads the stored state of a document without connecting to it. */
     <T, R extends @Nullable Object> CompletableFuture<R> read(String idOrUrl, DocumentType<T> type,
             Function<? super T, ? extends R> reader) {
-        DocumentVersions versions = versionsOf(idOrUrl);
-        DocumentUrl url = settings.locate(idOrUrl);
+        return this.<T, R>read(settings.locate(idOrUrl), type, reader);
+    }
+
+    <T, R extends @Nullable Object> CompletableFuture<R> read(DocumentUrl url, DocumentType<T> type,
+            Function<? super T, ? extends R> reader) {
+        DocumentVersions versions = versionsOf(url);
         KeptStates.Key key = new KeptStates.Key(url.endpoint(), url.documentId(), type.schema(), "");
         CompletableFuture<R> result = platform.future();
         return this.<R>ask(result, outcome -> states.read(key, versions, Outcome.then(outcome, state -> {
@@ -322,7 +335,10 @@ final class DocumentOpener {
     }
 
     private DocumentVersions versionsOf(String idOrUrl) {
-        DocumentUrl url = settings.locate(idOrUrl);
+        return versionsOf(settings.locate(idOrUrl));
+    }
+
+    private DocumentVersions versionsOf(DocumentUrl url) {
         return new DocumentVersions(services(url.endpoint()), url.documentId());
     }
 

@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.jvm.internal.FeedReader.Entry;
 import dev.thalweg.jvm.internal.FeedReader.Page;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.ReservedIds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -115,7 +116,7 @@ final class MigrationRun {
             if (result.isDone()) {
                 return;
             }
-            if (migration.documents.test(entry.id())) {
+            if (ReservedIds.selects(migration.documents, entry.id())) {
                 (new DocumentMigration<>(migration, entry.id(), documents).run() ? changed : unchanged).increment();
             }
             handled.add(entry);

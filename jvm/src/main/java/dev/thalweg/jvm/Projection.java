@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.internal.EditFollower;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.schema.DocumentType;
 import java.time.Duration;
 import java.util.List;
@@ -182,7 +183,7 @@ public final class Projection<T> {
     }
 
     boolean includes(String documentId) {
-        return documents.test(documentId);
+        return ReservedIds.selects(documents, documentId);
     }
 
     Handler<T> handler() {

@@ -22,6 +22,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
 import java.util.ArrayList;
@@ -114,7 +115,9 @@ public final class JsClient {
     private JSPromise<Object> open(JSObject id, JSObject schema, JSObject options, boolean creates) {
         JSObject thrown = Js.object();
         return orThrown(thrown, JsPromises.<JsContainer>start(options, outcome -> {
-            DocumentUrl url = DocumentUrl.of(Js.text(id, "id"), endpoint);
+            String name = Js.text(id, "id");
+            DocumentUrl url = opensReserved(options) ? new DocumentUrl(endpoint(), name)
+                    : DocumentUrl.of(name, endpoint);
             Opening opening = new Opening(schema, options);
             ContainerSchema structures = opening.schema.structures();
             ContainerServices services = services(url.endpoint(), true, opening.store);
@@ -128,6 +131,10 @@ public final class JsClient {
             }, outcome);
         }, container -> container, JsContainer::end));
     }
+
+    /* No id and no parsed JSON has a symbol. */
+    @JSBody(params = "options", script = "return !!(options && options[Symbol.for('thalweg.reserved')]);")
+    private static native boolean opensReserved(JSObject options);
 
     /* The failure of an opening has only a message, but the caller gets what its own function has thrown. */
     @JSBody(params = {"thrown", "promise"}, script = """
@@ -438,7 +445,8 @@ public final class JsClient {
     public JSPromise<Object> getContainer(JSObject id, JSObject schema, JSObject options) {
         Structures.Schema wanted = Structures.schema(schema);
         return JsPromises.<Container>start(options,
-                outcome -> Container.load(services(endpoint()), Js.text(id, "id"), wanted.structures(), outcome),
+                outcome -> Container.load(services(endpoint()), ReservedIds.requireOrdinary(Js.text(id, "id")),
+                        wanted.structures(), outcome),
                 container -> wrap(container, wanted), Container::dispose);
     }
 

@@ -14,6 +14,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.internal.CopiedSummary;
 import java.util.ArrayList;
@@ -158,6 +159,7 @@ public final class DocumentVersions {
      *                data types that this program does not support
      */
     public void copy(String version, String newId, Outcome<String> outcome) {
+        ReservedIds.requireOrdinary(newId);
         EarlierVersion source = new EarlierVersion(services.service().open(documentId), version);
         open(source, ContainerSchema.builder().build(), Outcome.then(outcome, container -> {
             SummaryNode.Tree tree;
@@ -183,6 +185,7 @@ public final class DocumentVersions {
      */
     public void duplicate(String newId, ContainerSchema schema, Consumer<? super Container> edit,
             Outcome<JsonObject> outcome) {
+        ReservedIds.requireOrdinary(newId);
         EarlierVersion source = new EarlierVersion(services.service().open(documentId), null);
         open(source, schema, Outcome.then(outcome, container -> {
             // Not the Duplication: TeaVM would assign it even if its constructor throws.

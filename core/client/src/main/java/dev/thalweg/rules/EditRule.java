@@ -1,5 +1,6 @@
 package dev.thalweg.rules;
 
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.schema.DocumentType;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -74,7 +75,7 @@ public final class EditRule<T> {
 
     /** Returns whether the rule decides about the edits of a document. */
     public boolean appliesTo(String documentId) {
-        return documents.test(documentId);
+        return ReservedIds.selects(documents, documentId);
     }
 
     /** Calls the function of the rule, for example from another rule. */

@@ -1,6 +1,7 @@
 package dev.thalweg.driver;
 
 import dev.thalweg.bytes.Percent;
+import dev.thalweg.protocol.internal.ReservedIds;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +28,7 @@ public record DocumentUrl(ServiceEndpoint endpoint, String documentId) {
      * Reads the id or the URL of a document.
      *
      * @param endpoint the service and the tenant of documents that are named by their id, or null if there are none
-     * @throws IllegalArgumentException like {@link #parse}, and for an id that is empty or without an endpoint
+     * @throws IllegalArgumentException like {@link #parse}, and for an id that is empty, reserved or without an endpoint
      */
     public static DocumentUrl of(String idOrUrl, @Nullable ServiceEndpoint endpoint) {
         if (isUrl(idOrUrl)) {
@@ -40,7 +41,7 @@ public record DocumentUrl(ServiceEndpoint endpoint, String documentId) {
         if (idOrUrl.isEmpty()) {
             throw new IllegalArgumentException("the id of a document must not be empty");
         }
-        return new DocumentUrl(endpoint, idOrUrl);
+        return new DocumentUrl(endpoint, ReservedIds.requireOrdinary(idOrUrl));
     }
 
     /**
@@ -59,7 +60,7 @@ public record DocumentUrl(ServiceEndpoint endpoint, String documentId) {
             throw new IllegalArgumentException(EXPECTED + ", was " + url);
         }
         String tenantId = decode(url.substring(tenant + 1, document), url);
-        String documentId = decode(url.substring(document + 1), url);
+        String documentId = ReservedIds.requireOrdinary(decode(url.substring(document + 1), url));
         return new DocumentUrl(ServiceEndpoint.at(scheme(url, host) + url.substring(host, tenant), tenantId),
                 documentId);
     }

@@ -12,6 +12,7 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.WholeSummary;
 import dev.thalweg.storage.internal.CopiedSummary;
@@ -66,8 +67,10 @@ public final class SocketIoServiceFactory implements ServiceFactory {
     }
 
     private void post(String documentId, JsonObject summary, @Nullable String sourceToken, Outcome<String> outcome) {
-        Tokens creation = new Tokens((request, token) -> creationToken(request, documentId, token), platform.timers(),
-                endpoint.tenant(), "");
+        // A token for no document does not create a reserved one.
+        Tokens creation = ReservedIds.isReserved(documentId) ? tokens(documentId)
+                : new Tokens((request, token) -> creationToken(request, documentId, token), platform.timers(),
+                        endpoint.tenant(), "");
         RestClient rest = new RestClient(platform.http(), endpoint.tenant(), creation);
         JsonObject.Builder body = JsonObject.builder();
         if (!documentId.isEmpty()) {

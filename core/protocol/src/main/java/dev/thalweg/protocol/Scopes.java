@@ -13,6 +13,9 @@ public final class Scopes {
     public static final String SUMMARY_WRITE = "summary:write";
     /** Allows a backend to lock, delete and list documents, and to run projections. It is not part of {@link #ALL}. */
     public static final String MANAGE = "doc:manage";
+    /** Allows what the other scopes allow in an internal document, too. It is not part of {@link #ALL}. */
+    public static final String INTERNAL = "doc:internal";
+
     /** The scopes of an editor. */
     public static final List<String> ALL = List.of(READ, WRITE, SUMMARY_WRITE);
 

@@ -84,6 +84,31 @@ public interface DocumentAuthorizer {
     }
 
     /**
+     * Returns the role of a user in the {@linkplain dev.thalweg.jvm.Internal internal document} beside a service document.
+     * By default nobody has one. It is called only for users who have a role in that document, and no other method ever
+     * gets the id of an internal one.
+     *
+     * @param documentId the id of the shared document
+     */
+    default Optional<DocumentRole> internalRoleOf(Authentication user, String documentId) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a copy that admits users to internal documents, also for all its tenants.
+     *
+     * @param staff its {@link #roleOf} becomes the {@link #internalRoleOf} of the copy
+     */
+    default DocumentAuthorizer withInternal(DocumentAuthorizer staff) {
+        return new StaffAuthorizer(this, Objects.requireNonNull(staff, "staff"));
+    }
+
+    /** Returns its argument, so that {@link #withInternal} can be called on a lambda or a method reference. */
+    static DocumentAuthorizer of(DocumentAuthorizer authorizer) {
+        return Objects.requireNonNull(authorizer, "authorizer");
+    }
+
+    /**
      * Returns the authorizer that decides about the documents of one tenant; by default this one. It is called for each
      * token if the application has a {@link TenantResolver}, which has admitted the user to that tenant.
      */

@@ -30,6 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * read-only. Only the {@link #rule} checks authors.
  */
 public final class Comments {
-    private static final Comparator<CommentThread> TEXT_ORDER = Comparator
+    static final Comparator<CommentThread> TEXT_ORDER = Comparator
             .comparing((CommentThread thread) -> thread.text().path()).thenComparing(CommentThread::orphaned)
             .thenComparingInt(CommentThread::from).thenComparing(thread -> thread.comments().getFirst().created())
             .thenComparing(CommentThread::id);
@@ -364,21 +365,38 @@ public final class Comments {
     /** @param comments all of a thread, in their order */
     CommentThread read(List<StoredComment> comments, Searches searches) {
         String id = comments.getFirst().thread();
+        return read(comments, resolution(id), objects, rows, searches, text -> {
+            SequenceInterval anchor = anchors(text).getIntervalById(id);
+            return anchor == null ? null : new Range(anchor.start(), anchor.end() + 1);
+        });
+    }
+
+    CommentThread.@Nullable Resolution resolution(String threadId) {
+        return StoredComment.resolution(map.get(threadId));
+    }
+
+    /**
+     * Does the same for the texts and rows of any document.
+     *
+     * @param anchors returns the range of the thread in its text, or null if it has none
+     */
+    static CommentThread read(List<StoredComment> comments, CommentThread.@Nullable Resolution resolved,
+            DocumentObjects objects, Rows rows, Searches searches, Function<SharedString, @Nullable Range> anchors) {
+        String id = comments.getFirst().thread();
         Quotation quotation = comments.getFirst().quotation();
         Target target = Target.read(quotation.text());
-        SharedString text = target == null ? text(quotation).orElse(null) : null;
+        SharedString text = target == null ? objects.find(quotation.text(), SharedString.TYPE).orElse(null) : null;
         Range range = target != null && rows.has(target, searches.trees) ? new Range(0, 0) : null;
         if (text != null) {
-            SequenceInterval anchor = anchors(text).getIntervalById(id);
-            range = anchor == null ? null : quotation.anchored(text, anchor.start(), anchor.end());
+            Range anchor = anchors.apply(text);
+            range = anchor == null ? null : quotation.anchored(text, anchor.from(), anchor.to() - 1);
             if (range == null) {
                 range = quotation.find(searches.characters.computeIfAbsent(quotation.text(),
                         handle -> Quotation.characters(text, 0, text.getLength())));
             }
         }
         return new CommentThread(id, quotation.text(), quotation.quote().replaceAll("\n+", "\n"),
-                range == null ? -1 : range.from(), range == null ? -1 : range.to(),
-                StoredComment.resolution(map.get(id)),
+                range == null ? -1 : range.from(), range == null ? -1 : range.to(), resolved,
                 comments.stream().map(StoredComment::comment).toList());
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.server.embedded;
 
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.auth.internal.ProgramAccess;
@@ -19,9 +20,12 @@ record Grant(DocumentAccess access, @Nullable ProgramAccess revocable) {
                 revocable == null ? 0 : revocable.granted());
     }
 
-    /** Returns the failure of all requests for a document if the access to it has ended, or null. */
+    /** Returns the failure of all requests for a document if the access lacks it or has ended, or null. */
     @Nullable
     Failure revoked(String documentId) {
+        if (!ReservedIds.permit(access.scopes(), documentId)) {
+            return Failure.permanent(403, access.user().toJson() + " lacks the scope " + ReservedIds.scope(documentId));
+        }
         Access.Denied denied = revocable == null ? null
                 : revocable.authority().revocations().denied(credential(documentId));
         return denied == null ? null : failure(denied);

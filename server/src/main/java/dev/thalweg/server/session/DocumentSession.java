@@ -13,6 +13,7 @@ import dev.thalweg.protocol.Recipients;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.LockRequest;
@@ -325,7 +326,9 @@ final class DocumentSession implements Ordering.Results {
         lastMessage = batch.last();
         persisted = batch.lastSequenceNumber();
         if (batch.operations() > 0) {
-            context.monitor().edited(batch.edits(key, context.now()));
+            if (!ReservedIds.isReserved(key.documentId())) {
+                context.monitor().edited(batch.edits(key, context.now()));
+            }
         }
         fanout.send(batch.frames(key.documentId()));
         if (batch.operations() > 0) {

@@ -2,6 +2,7 @@ package dev.thalweg.embedded;
 
 import dev.thalweg.jvm.CallObserver;
 import dev.thalweg.jvm.internal.ObservedCall;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
@@ -13,7 +14,7 @@ import java.util.List;
 record NamedRule<T>(String name, EditRule<T> rule) {
     /** Returns a rule that decides in the same way, inside the scopes of some observers. */
     EditRule<T> observed(List<CallObserver> observers) {
-        EditRule<T> observed = EditRule.of(rule.type(), rule::appliesTo,
+        EditRule<T> observed = EditRule.of(rule.type(), (ReservedIds.Selector) rule::appliesTo,
                 edit -> new ObservedCall(ObservedCall.RULE, name, edit.tenantId(), edit.documentId(), edit.userId())
                         .run(observers, () -> check(edit), () -> Rules.isRejected(edit)));
         return rule.acceptsUpgrades() ? observed.acceptUpgrades() : observed;

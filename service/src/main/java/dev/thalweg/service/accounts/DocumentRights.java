@@ -1,6 +1,7 @@
 package dev.thalweg.service.accounts;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.storage.DocumentKey;
@@ -52,13 +53,17 @@ final class DocumentRights {
 
     /** Returns whether a document with an id can have members. */
     static boolean canShare(String id) {
-        return !id.isEmpty() && id.length() <= Authority.MAX_ID && id.indexOf(0) < 0 && !RESERVED.contains(id);
+        return !id.isEmpty() && id.length() <= Authority.MAX_ID && id.indexOf(0) < 0 && !isReserved(id);
+    }
+
+    private static boolean isReserved(String id) {
+        return RESERVED.contains(id) || ReservedIds.isReserved(id);
     }
 
     /** Returns the key of a document that can have members, or throws. */
     static DocumentKey key(String tenantId, String id) throws ProtocolException {
         if (!canShare(id)) {
-            throw new ProtocolException(RESERVED.contains(id) ? "The id '" + id + "' is reserved"
+            throw new ProtocolException(isReserved(id) ? "The id '" + id + "' is reserved"
                     : "document must have from 1 to " + Authority.MAX_ID + " characters other than NUL, had "
                             + id.length());
         }

@@ -3,6 +3,7 @@ package dev.thalweg.service.accounts;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.TokenSigner;
 import dev.thalweg.server.auth.internal.Credential;
 import java.util.List;
@@ -30,9 +31,13 @@ final class DocumentTokens {
      * @param documentId empty for a document that is to be created
      * @param scopes what the user may do
      * @param seconds time until it expires
+     * @throws AccountException with status 403 for a reserved id, because no role says who belongs to the staff
      */
     static String sign(AccountStore.Tenant tenant, String documentId, List<String> scopes, Holder holder,
-            long nowMillis, long seconds) {
+            long nowMillis, long seconds) throws AccountException {
+        if (ReservedIds.isReserved(documentId)) {
+            throw new AccountException(403, "You have no access to the document '" + documentId + "'");
+        }
         JsonObject user = JsonObject.builder().put("id", holder.userId()).put("name", holder.userName()).build();
         double now = Math.floor(nowMillis / 1000.0);
         TokenClaims claims = new TokenClaims(documentId, tenant.id(), scopes, user, now, now + seconds);

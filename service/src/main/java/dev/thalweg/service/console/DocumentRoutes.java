@@ -13,6 +13,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.ThalwegServer;
+import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.internal.history.History;
@@ -131,13 +132,28 @@ final class DocumentRoutes {
 
     private Response delete(DocumentKey document) throws AccountException, SQLException, StoreException {
         existing(document);
+        // First, so that a repetition finds the shared document, and last, because one may be created meanwhile.
+        deleteBeside(document);
+        closeAndDelete(document);
+        deleteBeside(document);
+        accounts.documentDeleted(document.tenantId(), document.documentId());
+        return Response.json(200, JsonObject.EMPTY);
+    }
+
+    private void deleteBeside(DocumentKey shared) throws AccountException, StoreException {
+        for (DocumentKey document : DocumentIndex.beside(shared)) {
+            if (store.header(document) != null) {
+                closeAndDelete(document);
+            }
+        }
+    }
+
+    private void closeAndDelete(DocumentKey document) throws AccountException, StoreException {
         disconnect(document);
         store.delete(document);
         // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
         disconnect(document);
         opened.close(document);
-        accounts.documentDeleted(document.tenantId(), document.documentId());
-        return Response.json(200, JsonObject.EMPTY);
     }
 
     private ThalwegServer running() throws AccountException {

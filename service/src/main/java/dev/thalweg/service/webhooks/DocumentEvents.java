@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.events.DocumentEdited;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
@@ -130,7 +131,7 @@ final class DocumentEvents implements ServerMonitor {
 
     @Override
     public void creating(DocumentKey document) {
-        if (tenants.test(document.tenantId())) {
+        if (tenants.test(document.tenantId()) && !ReservedIds.isReserved(document.documentId())) {
             with(document, tracked -> {
                 tracked.reset();
                 tracked.creatingSince = clock.getAsLong();
@@ -146,13 +147,17 @@ final class DocumentEvents implements ServerMonitor {
 
     @Override
     public void created(DocumentKey document) {
-        if (tenants.test(document.tenantId())) {
+        if (tenants.test(document.tenantId()) && !ReservedIds.isReserved(document.documentId())) {
             created.add(document);
         }
     }
 
     @Override
     public void loaded(DocumentKey document, int sequenceNumber) {
+        if (ReservedIds.isReserved(document.documentId())) {
+            // What is not tracked causes no events.
+            return;
+        }
         with(document, tracked -> {
             tracked.open = true;
             tracked.first = sequenceNumber;

@@ -12,6 +12,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.TokenProblem;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.sync.HubMessages;
@@ -86,6 +87,9 @@ public final class SyncRequests {
     public static @Nullable Failure refusal(TokenClaims claims, boolean writes) {
         if (claims.documentId().isEmpty()) {
             return Failure.permanent(403, "Token names no document");
+        }
+        if (ReservedIds.isReserved(claims.documentId())) {
+            return Failure.permanent(403, "Ids that begin with " + ReservedIds.RESERVED + " are reserved");
         }
         if (claims.scopes().contains(SERVICE_ONLY)) {
             return Failure.permanent(403, "Request the token with the parameter tenant");

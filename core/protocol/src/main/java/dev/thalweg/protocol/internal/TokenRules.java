@@ -67,6 +67,10 @@ public final class TokenRules {
                 return new Rejected(claims.scopes().isEmpty() ? TokenProblem.NO_SCOPES : TokenProblem.MISSING_SCOPE,
                         Scopes.READ, 0, claims.scopes());
             }
+            if (!ReservedIds.permit(claims.scopes(), claims.documentId())) {
+                return new Rejected(TokenProblem.MISSING_SCOPE, ReservedIds.scope(claims.documentId()), 0,
+                        claims.scopes());
+            }
             if (documentId != null && !claims.documentId().equals(documentId)) {
                 return new Rejected(TokenProblem.WRONG_DOCUMENT, claims.documentId());
             }

@@ -8,6 +8,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.LongAdder;
@@ -90,11 +92,14 @@ public final class DocumentTokens {
         }
     }
 
-    private String sign(Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
+    private String sign(Authentication user, @Nullable String tenantId, String requested) throws Refusal {
+        boolean internal = requested.startsWith(ReservedIds.INTERNAL);
+        // The application is asked only about the ids that it knows.
+        String documentId = internal ? ReservedIds.shared(requested) : requested;
         if (authorizers == null) {
             throw new Refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
         }
-        if (RESERVED.contains(documentId)) {
+        if (RESERVED.contains(documentId) || ReservedIds.isReserved(documentId)) {
             throw new Refusal(403, "Tokens are issued for one document, and '" + documentId + "' is not the id of one."
                     + " To create a document, open it with an id that the application permits");
         }
@@ -119,6 +124,7 @@ public final class DocumentTokens {
         TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
         DocumentAuthorizer authorizer = tenant == null ? authorizers : authorizers.forTenant(tenant.id());
         DocumentRole role = authorizer.roleOf(user, documentId)
+                .flatMap(shared -> internal ? authorizer.internalRoleOf(user, documentId) : Optional.of(shared))
                 .orElseThrow(() -> new Refusal(403, "You have no access to this document"));
         JsonObject claim = authorizer.user(user);
         if (!(claim.get("id") instanceof JsonString id) || id.value().isEmpty()
@@ -131,9 +137,12 @@ public final class DocumentTokens {
         }
         TokenIssuer limited = signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
         List<String> scopes = new ArrayList<>(switch (role) {
-            case VIEWER -> viewerScopes(authorizer, user, documentId);
+            case VIEWER -> internal ? List.of(Scopes.READ) : viewerScopes(authorizer, user, documentId);
             case EDITOR -> Scopes.ALL;
         });
+        if (internal) {
+            scopes.add(Scopes.INTERNAL);
+        }
         authorizer.historySince(user, documentId)
                 .ifPresent(since -> scopes.add(Scopes.historySince(since.getEpochSecond())));
         if (hasRules.getAsBoolean()) {
@@ -143,7 +152,7 @@ public final class DocumentTokens {
             // The page may still show the tenant from which its user has switched.
             scopes.add(SyncRequests.SERVICE_ONLY);
         }
-        String token = limited.sign(documentId, claim, scopes);
+        String token = limited.sign(requested, claim, scopes);
         issued.increment();
         return token;
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.server.auth.internal;
 
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.server.storage.DocumentKey;
@@ -14,6 +15,15 @@ import java.util.List;
 
 /** Tells which documents a service has. Blocks. */
 public record DocumentIndex(DocumentStore store, SharedJournal journal) {
+    /* How many ids are read at once to pass the reserved ones, which follow each other. */
+    private static final int RESERVED_PAGE = 5000;
+
+    /** Returns the documents that can be beside a shared one, and are deleted with it. */
+    public static List<DocumentKey> beside(DocumentKey shared) {
+        return ReservedIds.beside(shared.documentId()).stream().map(id -> new DocumentKey(shared.tenantId(), id))
+                .toList();
+    }
+
     /** Returns whether a local-first document exists. */
     public boolean hasLocalFirst(DocumentKey document) throws IOException {
         String stream;
@@ -29,15 +39,23 @@ public record DocumentIndex(DocumentStore store, SharedJournal journal) {
     public record Listed(String id, boolean service, boolean localFirst) {}
 
     /**
-     * Returns the first documents of both kinds that a tenant has after an id.
+     * Returns the first documents of both kinds that a tenant has after an id, without the reserved ones.
      *
      * @param managed the store
      */
     public List<Listed> documents(ManagedStore managed, String tenant, String after, int limit)
             throws StoreException, IOException {
         Deque<String> service = new ArrayDeque<>();
-        managed.documents(new DocumentKey(tenant, after), limit).stream().filter(key -> key.tenantId().equals(tenant))
-                .forEach(key -> service.add(key.documentId()));
+        for (DocumentKey last = new DocumentKey(tenant, after); service.size() < limit;) {
+            int wanted = last.documentId().equals(after) ? limit : Math.max(limit, RESERVED_PAGE);
+            List<DocumentKey> page = managed.documents(last, wanted).stream()
+                    .filter(key -> key.tenantId().equals(tenant)).toList();
+            page.stream().map(DocumentKey::documentId).filter(id -> !ReservedIds.isReserved(id)).forEach(service::add);
+            if (page.size() < wanted || page.isEmpty()) {
+                break;
+            }
+            last = page.getLast();
+        }
         Deque<String> localFirst = new ArrayDeque<>(localFirst(tenant, after, limit));
         List<Listed> found = new ArrayList<>();
         while (found.size() < limit && !(service.isEmpty() && localFirst.isEmpty())) {

@@ -2,6 +2,7 @@ package dev.thalweg.server.auth.internal;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.TokenError;
 import dev.thalweg.server.storage.DocumentKey;
@@ -147,7 +148,8 @@ public final class OpenConnections implements AutoCloseable {
         List<Entry> entries;
         synchronized (this) {
             entries = target.user().isEmpty()
-                    ? list().stream().filter(entry -> entry.claims().documentId().equals(target.document())).toList()
+                    ? list().stream().filter(entry -> ReservedIds.shared(entry.claims().documentId())
+                            .equals(ReservedIds.shared(target.document()))).toList()
                     : List.copyOf(byUser.getOrDefault(target.user(), Set.of()));
         }
         entries.forEach(Entry::check);

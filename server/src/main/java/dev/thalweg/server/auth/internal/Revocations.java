@@ -2,6 +2,7 @@ package dev.thalweg.server.auth.internal;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.Revocation.Target;
 import java.util.List;
@@ -72,11 +73,13 @@ public final class Revocations {
         }
         String user = credential.user();
         String tenant = credential.claims().tenantId();
+        String document = credential.claims().documentId();
+        String shared = ReservedIds.shared(document);
         long now = clock.getAsLong();
         Verdict first = null;
         for (Target target : List.of(new Target(user, "", "", ""), new Target(user, tenant, "", ""),
-                new Target(user, tenant, credential.claims().documentId(), ""),
-                Target.everybody(tenant, credential.claims().documentId()),
+                new Target(user, tenant, document, ""), Target.everybody(tenant, document),
+                new Target(user, tenant, shared, ""), Target.everybody(tenant, shared),
                 new Target(user, "", "", credential.session()))) {
             for (Revocation revocation : latest.getOrDefault(target, List.of())) {
                 long from = revocation.invalidates(credential);

@@ -3,6 +3,7 @@ package dev.thalweg.service.internal.cli;
 import dev.thalweg.embedded.internal.DataFolder;
 import dev.thalweg.embedded.internal.Place;
 import dev.thalweg.embedded.internal.Storage;
+import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountOptions;
@@ -38,6 +39,9 @@ final class DeleteCommand extends AdminCommand {
             Set<DocumentKey> localFirst = LocalFirstDeletion.run(from.journal(), documents);
             List<DocumentKey> deleted = new ArrayList<>();
             for (DocumentKey document : documents) {
+                for (DocumentKey beside : DocumentIndex.beside(document)) {
+                    from.documents().delete(beside);
+                }
                 boolean existed = from.documents().delete(document);
                 existed |= localFirst.contains(document);
                 System.out.println((existed ? "Deleted " : "There is no document ") + document);

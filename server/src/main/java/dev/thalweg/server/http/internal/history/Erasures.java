@@ -66,7 +66,15 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
 
     /** Deletes the bytes of a document's deleted attachments from the bucket, and adds to a response what remains. */
     public JsonObject purge(DocumentKey key, JsonObject response) throws StoreException {
-        int retained = ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
+        return purge(List.of(key), response);
+    }
+
+    /** Does the same for several documents. */
+    public JsonObject purge(List<DocumentKey> keys, JsonObject response) throws StoreException {
+        int retained = 0;
+        for (DocumentKey key : keys) {
+            retained += ExternalBlobs.of(documents.store()).purge(key.tenantId(), key.documentId());
+        }
         return retained == 0 ? response : response.with("retainedAttachments", JsonValue.of(retained));
     }
 

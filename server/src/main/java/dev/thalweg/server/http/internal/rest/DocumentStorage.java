@@ -6,6 +6,7 @@ import dev.thalweg.history.internal.Authors;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
@@ -80,10 +81,11 @@ public final class DocumentStorage {
      * @throws ProtocolException if it is not valid
      */
     public static String idFor(String wished) throws ProtocolException {
-        return wished.isEmpty() ? UUID.randomUUID().toString() : checkedId(wished);
+        requireValid(ReservedIds.shared(wished));
+        return wished.isEmpty() ? UUID.randomUUID().toString() : wished;
     }
 
-    private static String checkedId(String id) throws ProtocolException {
+    private static void requireValid(String id) throws ProtocolException {
         if (id.length() > MAX_ID) {
             throw new ProtocolException("id of " + id.length() + " characters, the limit is " + MAX_ID);
         }
@@ -93,7 +95,6 @@ public final class DocumentStorage {
                 throw new ProtocolException("id must be printable ASCII without spaces and any of /\\?#%");
             }
         }
-        return id;
     }
 
     /** Returns milliseconds since 1970. */
@@ -131,6 +132,10 @@ public final class DocumentStorage {
     private void create(DocumentKey key, SummaryNode.Tree summary, ProtocolState state, EditAuthor author,
             @Nullable CopiedAttachments copied) throws Refusal, ProtocolException, StoreException {
         requireMissing(key);
+        if (ReservedIds.isReserved(key.documentId())) {
+            // Otherwise no deletion would find it, and a later document with that id would get it.
+            existing(new DocumentKey(key.tenantId(), ReservedIds.shared(key.documentId())));
+        }
         writes.requireStore();
         double now = now();
         StagedObjects objects = new StagedObjects(store, key);

@@ -34,6 +34,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * What a backend with the scope {@code doc:manage} can do, through routes or in this process. Blocks.
@@ -185,15 +186,32 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
             throw missing(key);
         }
         authority.revoke(Revocation.Target.everybody(key.tenantId(), key.documentId()));
-        await(host.close(key, DELETED));
-        store.delete(key);
-        // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
-        await(host.close(key, DELETED));
+        // First, so that a repetition finds the shared document, and last, because one may be created meanwhile.
+        deleteBeside(store, key);
+        closeAndDelete(store, key);
+        deleteBeside(store, key);
         if (localFirst || index.hasLocalFirst(key)) {
             await(deleteLocalFirst.apply(key));
         }
         authority.deleted(key);
         return JsonObject.EMPTY;
+    }
+
+    private void deleteBeside(ManagedStore store, DocumentKey shared)
+            throws Refusal, StoreException, InterruptedException {
+        for (DocumentKey key : DocumentIndex.beside(shared)) {
+            if (store.header(key) != null) {
+                closeAndDelete(store, key);
+            }
+        }
+    }
+
+    private void closeAndDelete(ManagedStore store, DocumentKey key)
+            throws Refusal, StoreException, InterruptedException {
+        await(host.close(key, DELETED));
+        store.delete(key);
+        // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
+        await(host.close(key, DELETED));
     }
 
     /* A repetition finds no document, but the keys of its attachments. */
@@ -204,7 +222,8 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         if (store() instanceof LogRewrite.Store files) {
             files.overwriteJournals();
         }
-        return history.erasures().purge(key, JsonObject.EMPTY);
+        return history.erasures().purge(
+                Stream.concat(Stream.of(key), DocumentIndex.beside(key).stream()).toList(), JsonObject.EMPTY);
     }
 
     private AttachmentRemoval removal() throws Refusal {

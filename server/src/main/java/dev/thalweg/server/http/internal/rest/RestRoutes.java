@@ -10,6 +10,7 @@ import dev.thalweg.jvm.internal.ManagementRequest;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.internal.EditAuthor;
 import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.Credential;
@@ -189,8 +190,8 @@ public final class RestRoutes {
         JsonObject body = request.json();
         String wished = body.optionalString("id");
         String id = DocumentStorage.idFor(wished == null ? "" : wished);
-        boolean anyDocument = claims.documentId().isEmpty()
-                || claims.documentId().equals(LeveeDialect.NEW_DOCUMENT);
+        boolean anyDocument = !ReservedIds.isReserved(id)
+                && (claims.documentId().isEmpty() || claims.documentId().equals(LeveeDialect.NEW_DOCUMENT));
         if (!anyDocument && !claims.documentId().equals(id)) {
             throw new Refusal(403,
                     "DocumentId and/or TenantId in token claims do not match requested resource");
