@@ -4,6 +4,7 @@
 import type { Span } from "../internal/blocks.js";
 import type { Edit } from "../thalweg-local.js";
 import type { IntervalCollection, SharedString } from "../thalweg-string.js";
+import type { Container } from "../thalweg.js";
 import { Characters, replacementsOf, type TextRange } from "./characters.js";
 import { Anchor, Insertions } from "./following.js";
 import { firstOf, type Quotation, type Store } from "./store.js";
@@ -27,6 +28,8 @@ export class Anchors {
     version = 0;
     readonly url: string;
     readonly #intervals: IntervalCollection;
+    /* Whether the text is in another document than the threads. Its readers must not learn of them, so it gets no intervals. */
+    readonly #isElsewhere: boolean;
     readonly #byId = new Map<string, Anchor>();
     /* The same as an array, which is faster to pass for each keystroke. */
     #all: Anchor[] | undefined;
@@ -52,6 +55,7 @@ export class Anchors {
         const label = `part:${part}`;
         this.url = text.handle.url;
         this.#intervals = text.getIntervalCollection(label);
+        this.#isElsewhere = "resolve" in container && ((container as Container).resolve(text.handle) as { object?: unknown } | undefined)?.object !== text;
         this.#reportedRight = this.#right;
         for (const id of store.threadIds(this.url)) {
             this.#stale.add(id);
@@ -123,10 +127,27 @@ export class Anchors {
     }
 
     remove(id: string): void {
-        this.#intervals.removeIntervalById(id);
+        if (!this.#isElsewhere) {
+            this.#intervals.removeIntervalById(id);
+        }
+    }
+
+    /** Gives a thread a range that is not stored as an interval, unless it would lose its words. Returns whether the range has words. */
+    place(id: string, range: TextRange): boolean {
+        const anchor = this.get(id);
+        const exists = anchor?.words(this.characters, range) !== undefined;
+        if (exists) {
+            this.#take(anchor!, range, true);
+        } else if (anchor?.gone) {
+            Object.assign(anchor, range);
+        }
+        return exists;
     }
 
     #write({ id, from, to }: Anchor): void {
+        if (this.#isElsewhere) {
+            return;
+        }
         // With these sides, an end whose character is deleted slides towards the other end.
         const ends = { start: from, end: { pos: to - 1, side: "after" } } as const;
         this.text.enable("intervalStickiness");
@@ -141,6 +162,10 @@ export class Anchors {
     }
 
     #stored(id: string): TextRange {
+        const followed = this.#isElsewhere && this.#byId.get(id);
+        if (followed) {
+            return { from: followed.from, to: followed.to };
+        }
         const { start = -1, end = -1 } = this.#intervals.getIntervalById(id) ?? {};
         const { length } = this.characters;
         const from = start < 0 ? length : Math.min(start, length);

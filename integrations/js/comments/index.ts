@@ -8,7 +8,7 @@ import type { SharedString } from "../thalweg-string.js";
 import { Anchors, type CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import { mentionsOf, storedMentions } from "./mentions.js";
-import { addersOf, anchorsOf, authorIn, internalsOf, invalid, MAX_BODY, MAX_QUOTE } from "./shared.js";
+import { addersOf, anchorsOf, authorIn, internalsOf, invalid, MAX_BODY, MAX_QUOTE, sharedOf } from "./shared.js";
 import { compareIds, firstOf, Store, TARGETS, type Quotation, type StoredThread } from "./store.js";
 import { remainingSurroundings, surroundingsAt, wholeCharacters } from "./surroundings.js";
 import { pathOf, Targets, type Targeted } from "./targets.js";
@@ -78,7 +78,7 @@ export interface Thread {
 
 export interface CommentsOptions {
     readonly container: CommentedContainer;
-    /** An initial object, or a string behind a handle. Leave it out for the threads that have targets. */
+    /** An initial object, or a string behind a handle. One of another document gets no anchors. Leave it out for the threads that have targets. */
     readonly text?: SharedString;
     /** The author of new comments. By default the user of the access token, whose name also replaces an outdated one. */
     readonly user?: Author | undefined;
@@ -152,6 +152,11 @@ export class Comments {
 
     get #user(): Author | undefined {
         return authorIn(this.#anchors.container, this.#given);
+    }
+
+    /** Whether the threads are in an internal document, which only staff see. */
+    get internal(): boolean {
+        return sharedOf.has(this.#anchors.container);
     }
 
     /** Whether there is a user, and the document accepts changes of the comments from this client. */

@@ -12,18 +12,28 @@ import { anchorsOf } from "./shared.js";
 export interface HighlightOptions {
     /** The threads of the text that the editor shows. */
     readonly comments: Comments;
+    /** The internal threads of that text. The editor does not wait for a promise of them. */
+    readonly internal?: Comments | PromiseLike<Comments | undefined> | undefined;
     /** Is called when other open threads are at the selection, with the result of {@link threadsAt}. */
     readonly onSelect?: ((threadIds: readonly string[]) => void) | undefined;
 }
 
+export interface AddOptions extends CommentOptions {
+    /** Whether the thread is internal. The command then does not apply without internal threads. */
+    readonly internal?: boolean | undefined;
+}
+
 interface Highlights {
-    readonly comments: Comments;
+    /** The option `comments`, followed by the internal ones once they have arrived. */
+    readonly sources: readonly Comments[];
     readonly decorations: DecorationSet;
 }
 
 const key = new PluginKey<Highlights>("thalweg-comments");
-const STYLE = "background-color: var(--thalweg-comment, rgb(255 204 0 / 0.3))";
-const PICTURE_STYLE = "box-shadow: 0 0 0 4px var(--thalweg-comment, rgb(255 204 0 / 0.6))";
+
+const colorOf = ({ internal }: Comments, opacity: number) =>
+    `var(--thalweg-${internal ? "internal, rgb(150 90 255" : "comment, rgb(255 204 0"} / ${opacity}))`;
+const sourceOf = (sources: readonly Comments[], thread: string) => sources.findLast((each) => each.thread(thread)) ?? sources[0]!;
 
 const threadOf = (decoration: Decoration) => (decoration.spec as { thread: string }).thread;
 
@@ -38,13 +48,14 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
     const range = words && editorRange(state, words);
     const decorations: Decoration[] = [];
     if (range && range.from < range.to) {
-        const attributes = { nodeName: "span", class: "thalweg-comment", "data-thread": thread, style: STYLE };
+        const attributes = { nodeName: "span", class: `thalweg-comment${comments.internal ? " thalweg-internal" : ""}`, "data-thread": thread,
+            style: `background-color: ${colorOf(comments, 0.3)}` };
         state.doc.nodesBetween(range.from, range.to, (node, position) => {
             const [from, to] = [Math.max(range.from, position + 1), Math.min(range.to, position + node.nodeSize - 1)];
             if (node.inlineContent && from < to) {
                 decorations.push(Decoration.inline(from, to, attributes, { thread }));
             } else if (node.type.name === "image") {
-                decorations.push(Decoration.node(position, position + node.nodeSize, { ...attributes, nodeName: undefined, style: PICTURE_STYLE }, { thread }));
+                decorations.push(Decoration.node(position, position + node.nodeSize, { ...attributes, nodeName: undefined, style: `box-shadow: 0 0 0 4px ${colorOf(comments, 0.6)}` }, { thread }));
             }
             return !node.inlineContent;
         });
@@ -53,11 +64,11 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
 }
 
 /** Returns the decorations with those of some threads on their words, or undefined if they already are. */
-function corrected(state: EditorState, { comments, decorations }: Highlights, threads: ReadonlySet<string>): DecorationSet | undefined {
+function corrected(state: EditorState, { sources, decorations }: Highlights, threads: ReadonlySet<string>): DecorationSet | undefined {
     const wrong = new Set<string>();
     const added: Decoration[] = [];
     for (const thread of threads) {
-        const wanted = decorationsOf(state, comments, thread);
+        const wanted = decorationsOf(state, sourceOf(sources, thread), thread);
         const shown = wanted.length === 0 ? [] : decorations.find(wanted[0]!.from, wanted.at(-1)!.to, (spec) => spec.thread === thread);
         if (shown.length === 0 || shown.length !== wanted.length
             || !shown.every(({ from, to }) => wanted.some((each) => each.from === from && each.to === to))) {
@@ -73,16 +84,18 @@ function corrected(state: EditorState, { comments, decorations }: Highlights, th
  * Returns a plugin that highlights the words of open threads. The editor also needs the plugin `collaboration`.
  *
  * A highlight is a `span` with the class `thalweg-comment` and the id in `data-thread`. The CSS variable `--thalweg-comment`
- * sets its colour. A picture between paragraphs gets the class and the id itself.
+ * sets its colour. A picture between paragraphs gets the class and the id itself. An internal thread also has the class
+ * `thalweg-internal`, and the colour `--thalweg-internal`.
  */
-export function commentHighlights({ comments, onSelect }: HighlightOptions): Plugin {
+export function commentHighlights({ comments, internal, onSelect }: HighlightOptions): Plugin {
     const anchors = anchorsOf.get(comments);
     if (!anchors) {
         throw Object.assign(new TypeError(`comments must be an instance of Comments, was ${String(comments)}`), { code: "argument" });
     }
     /* The threads whose decorations may be wrong. All others follow the steps of the editor. */
     const suspect = new Set<string>();
-    const suspectAll = () => anchors.all().forEach(({ id }) => suspect.add(id));
+    const suspectAll = (source = comments) => anchorsOf.get(source)!.all().forEach(({ id }) => suspect.add(id));
+    const sources = [comments];
     const follow = (decorations: DecorationSet, tr: Transaction) => {
         tr.mapping.maps.forEach((map, i) => map.forEach((from, to) => {
             const back = i === 0 ? undefined : tr.mapping.slice(0, i).invert();
@@ -95,12 +108,12 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
         state: {
             init() {
                 suspectAll();
-                return { comments, decorations: DecorationSet.empty };
+                return { sources, decorations: DecorationSet.empty };
             },
             apply(tr, value) {
                 const given = tr.getMeta(key) as DecorationSet | undefined;
                 const isUnchanged = !given && (!tr.docChanged || value.decorations === DecorationSet.empty);
-                return isUnchanged ? value : { comments, decorations: given ?? follow(value.decorations, tr) };
+                return isUnchanged ? value : { sources, decorations: given ?? follow(value.decorations, tr) };
             },
         },
         props: {
@@ -128,13 +141,19 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
                     queueMicrotask(refresh);
                 }
             };
-            const unsubscribe = anchors.listen((threads) => {
-                threads.forEach((thread) => suspect.add(thread));
+            const stops: (() => void)[] = [];
+            const show = (source: Comments, ids: () => string[]) => {
+                stops.push(anchorsOf.get(source)!.listen((threads) => {
+                    threads.forEach((thread) => suspect.add(thread));
+                    schedule();
+                }));
+                suspectAll(source);
                 schedule();
-            });
-            suspectAll();
-            schedule();
-            const unregister = registerAdapter(view, { source: comments, text: anchors.text, ids: () => threadsAt(view.state) });
+                stops.push(registerAdapter(view, { source, text: anchors.text, ids }));
+            };
+            show(comments, () => threadsAt(view.state));
+            // A failure is reported to whoever has made the promise.
+            Promise.resolve(internal).then((arrived) => open && arrived && show(sources[1] = arrived, () => []), () => {});
             return {
                 update() {
                     schedule();
@@ -147,8 +166,7 @@ export function commentHighlights({ comments, onSelect }: HighlightOptions): Plu
                 },
                 destroy() {
                     open = false;
-                    unsubscribe();
-                    unregister();
+                    stops.forEach((stop) => stop());
                 },
             };
         },
@@ -165,9 +183,10 @@ export function threadsAt(state: EditorState, { from, to }: TextRange = state.se
  * Returns a command that adds a thread to the selection, also in a read-only editor. It applies if words are selected and the
  * user may comment. The body is checked only when the command is run.
  */
-export function addComment(body: string, options?: CommentOptions): Command {
+export function addComment(body: string, options?: AddOptions): Command {
     return (state, dispatch) => {
-        const comments = key.getState(state)?.comments;
+        const sources = key.getState(state)?.sources;
+        const comments = options?.internal ? sources?.find(({ internal }) => internal) : sources?.[0];
         const [from, to] = [toTextPosition(state, state.selection.from), toTextPosition(state, state.selection.to)];
         if (!comments?.canComment || from === undefined || to === undefined) {
             return false;
@@ -180,12 +199,19 @@ export function addComment(body: string, options?: CommentOptions): Command {
     };
 }
 
-/** Returns a command that selects the words of a thread and scrolls to them. It does not apply if they are gone. */
+/**
+ * Returns a command that selects the words of a thread and scrolls to them. It does not apply if they are gone. For an
+ * internal thread it only scrolls, because all users see a selection.
+ */
 export function selectThread(threadId: string): Command {
-    return (state, dispatch) => {
-        const words = key.getState(state)?.comments.range(threadId);
+    return (state, dispatch, view) => {
+        const comments = sourceOf(key.getState(state)?.sources ?? [], threadId) as Comments | undefined;
+        const words = comments?.range(threadId);
         const range = words && editorRange(state, words);
-        if (range) {
+        if (comments?.internal) {
+            const highlight = dispatch && view?.dom.querySelector(`[data-thread="${CSS.escape(threadId)}"]`);
+            highlight?.scrollIntoView({ block: "nearest" });
+        } else if (range) {
             dispatch?.(state.tr.setSelection(TextSelection.between(state.doc.resolve(range.from), state.doc.resolve(range.to))).scrollIntoView());
         }
         return range !== undefined;

@@ -1,11 +1,17 @@
 import type { JsonValue } from "../thalweg.js";
-import type { Anchors } from "./anchors.js";
+import type { Anchors, CommentedContainer } from "./anchors.js";
 import type { TextRange } from "./characters.js";
 import type { Author, CommentOptions } from "./index.js";
 import type { Targets } from "./targets.js";
 
 export const MAX_BODY = 10_000;
 export const MAX_QUOTE = 1000;
+
+/** How the id of an internal document begins. */
+export const INTERNAL = "thalweg#internal:";
+
+/** The shared document of each internal one. */
+export const sharedOf = new WeakMap<object, CommentedContainer>();
 
 export const invalid = (message: string): TypeError => Object.assign(new TypeError(message), { code: "argument" });
 

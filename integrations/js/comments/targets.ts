@@ -4,7 +4,7 @@ import type { SharedTree } from "../thalweg-tree.js";
 import type { CommentedContainer } from "./anchors.js";
 import type { Target, ThreadTarget } from "./index.js";
 import { isNode, Rows, treeOf } from "./rows.js";
-import { invalid } from "./shared.js";
+import { invalid, sharedOf } from "./shared.js";
 import { firstOf, TARGETS, type Store } from "./store.js";
 
 /** A thread, and whether its row is gone. */
@@ -66,7 +66,7 @@ export class Targets {
     }
 
     get #parts(): Record<string, { readonly id?: string; readonly structure?: { readonly id?: string } }> {
-        return this.container.initialObjects as never;
+        return (sharedOf.get(this.container) ?? this.container).initialObjects as never;
     }
 
     get(id: string): Targeted | undefined {

@@ -1,17 +1,16 @@
 // Shows the threads of a text in Tiptap, and adds one to the selection.
 
 import { Extension } from "@tiptap/core";
-import type { CommentOptions } from "./index.js";
-import { addComment, commentHighlights, selectThread, type HighlightOptions } from "./prosemirror.js";
+import { addComment, commentHighlights, selectThread, type AddOptions, type HighlightOptions } from "./prosemirror.js";
 
-export { threadsAt, type HighlightOptions } from "./prosemirror.js";
+export { threadsAt, type AddOptions, type HighlightOptions } from "./prosemirror.js";
 
 declare module "@tiptap/core" {
     interface Commands<ReturnType> {
         thalwegComments: {
             /** Adds a thread to the selection, also in a read-only editor. It applies if words are selected and the user may comment. */
-            addComment: (body: string, options?: CommentOptions) => ReturnType;
-            /** Selects the words of a thread and scrolls to them. It does not apply if they are gone. */
+            addComment: (body: string, options?: AddOptions) => ReturnType;
+            /** Selects the words of a thread and scrolls to them. It does not apply if they are gone. For an internal thread it only scrolls. */
             selectThread: (threadId: string) => ReturnType;
         };
     }
@@ -34,6 +33,6 @@ export const CommentHighlights = Extension.create<HighlightOptions>({
 
     addCommands: () => ({
         addComment: (body, options) => ({ state, dispatch }) => addComment(body, options)(state, dispatch),
-        selectThread: (threadId) => ({ state, dispatch }) => selectThread(threadId)(state, dispatch),
+        selectThread: (threadId) => ({ state, dispatch, view }) => selectThread(threadId)(state, dispatch, view),
     }),
 });

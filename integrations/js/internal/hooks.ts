@@ -38,6 +38,9 @@ export const setCreates = (node: object, next?: true): void => hookOf<(next?: tr
 
 // Containers and clients: JsStore and WorkHooks.
 
+/** Returns the option with which a client opens a reserved id, such as that of an internal document: JsClient. */
+export const reservedOpening = (): object => ({ [Symbol.for("thalweg.reserved")]: true });
+
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 
 /** Returns the beginning of a container's keys in the local storage, or undefined if it has no store. */

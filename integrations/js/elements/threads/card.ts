@@ -1,9 +1,10 @@
 // One item of the list. Its parts are kept while they are unchanged, so that the focus and selections in them stay.
 
-import type { Comment } from "../../comments/index.js";
+import type { Comment, Comments } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
 import { MARKER } from "../../internal/blocks.js";
 import type { Suggestion } from "../../suggestions/index.js";
+import { randomId } from "../../internal/hash.js";
 import { outcomeOf, type Outcome } from "../../suggestions/outcomes.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, type Child } from "../dom.js";
@@ -15,7 +16,7 @@ import type { Draft } from "./drafts.js";
 import { BIN, CHECK, PENCIL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
-import type { Subject } from "./subjects.js";
+import { forAudience, type Subject } from "./subjects.js";
 import type { FindUsers } from "./types.js";
 import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
 
@@ -30,6 +31,7 @@ export interface Context extends CommonProperties {
     readonly moderator: boolean;
     /** Differs from before if the user has other rights. Asking the document for each card would slow down typing. */
     readonly rights: string;
+    readonly sources: readonly Comments[];
     readonly users: FindUsers;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
@@ -152,12 +154,15 @@ export class Card {
             : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned : "";
         const action = subject && !fresh ? texts.startNewThread : resolved && thread?.resolved ? texts.replyAndReopen : texts.sendComment;
         [this.contents, this.isInUse] = [{}, drafts.length > 0 || this.#deleting !== undefined];
+        const isInternal = (fresh?.subject ?? this.item).comments?.internal === true;
         this.#parts.begin();
         setAttributes(this.element, {
+            "data-internal": isInternal,
             "aria-label": suggestion ? texts.suggestionBy(suggestion.author.name) : thread ? texts.threadBy(comments[0]!.author.name) : texts.newComment,
         });
         setChildren(this.element, [
             this.#header,
+            !fresh && (isInternal || drafts.length > 0) && this.#audience(isInternal),
             suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author)],
                 () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts)))
                 : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
@@ -165,9 +170,34 @@ export class Card {
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),
             ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
                 : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()))),
+            fresh && this.#audience(isInternal, fresh),
             ...replies.map((draft) => this.composerOf(draft).show(texts, fresh ? texts.newComment : texts.reply, action)),
             replies.length === 0 && this.#actions(),
         ]);
+    }
+
+    /* Says who sees the thread, or for a new one lets the user choose that. Users without internal threads get nothing. */
+    #audience(isInternal: boolean, draft?: Draft): HTMLElement | false {
+        const { texts, sources } = this.#context;
+        const labelOf = (internal: boolean) => (internal ? texts.internalThread : texts.sharedThread);
+        if (!draft || forAudience([draft.subject], !isInternal, sources).length === 0) {
+            return sources.some(({ internal }) => internal) && this.#keep("audience", [isInternal], () => h("div", "audience", {}, labelOf(isInternal)));
+        }
+        const group = this.#keep("audiences", [draft], () => {
+            const name = randomId();
+            return h("div", "audience", { "role": "radiogroup", "aria-label": texts.threadAudience }, ...[true, false].map((internal) => {
+                // The buttons belong to no form around the element, which would submit and reset them.
+                const input = h("input", "", { type: "radio", name, form: "" });
+                input.addEventListener("change", () => this.#context.act(() => {
+                    const choices = draft.choices!.map((each) => forAudience([each], internal, this.#context.sources)[0]);
+                    const subject = choices[draft.choices!.indexOf(draft.subject)];
+                    Object.assign(draft, subject && { subject, choices: choices.filter(Boolean), hasAudience: true });
+                }));
+                return h("label", "", {}, input, labelOf(internal));
+            }));
+        });
+        group.querySelectorAll("input")[isInternal ? 0 : 1]!.checked = true;
+        return group;
     }
 
     #labelOf({ quote, target }: Pick<Subject, "quote" | "target">): string {

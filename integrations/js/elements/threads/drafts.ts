@@ -22,6 +22,8 @@ export interface Draft {
     subject: Subject;
     /** For a new thread, the subjects among which the user can choose. */
     choices?: readonly Subject[];
+    /** Whether the user has chosen who sees it. */
+    hasAudience?: boolean;
     /** The comment that it replaces. */
     readonly commentId?: string | undefined;
     body: string;

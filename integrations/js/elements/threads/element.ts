@@ -18,7 +18,7 @@ import { Layout } from "./layout.js";
 import { PageLink } from "./link.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
-import { containerOf, holdTarget, holdWords, type Subject } from "./subjects.js";
+import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
 
@@ -184,7 +184,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             texts, language: this.language, avatarOf: this.avatarOf,
             // A template writes the attribute with an empty value, or with that of a boolean.
             moderator: String(this.moderator ?? false) !== "false",
-            rights: String([this.#places.sources.map(({ canComment }) => canComment), this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
+            sources: this.#places.sources,
+            rights: String([this.#places.sources.map(({ canComment, internal }) => [canComment, internal]), this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
             users: (query, signal) => (this.users ? this.users(query, signal) : knownUsers(this.#places.sources, query)),
             act: (change) => this.#act(change),
             finish: (card, change) => this.#act(() => this.#finish(card, change)),
@@ -357,7 +358,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const subject = target && comments?.canComment ? holdTarget(comments, target, target.quote ?? target.field ?? "") : undefined;
         const isOffered = ({ choices, subject: its }: Draft) => choices && same(its.target, subject?.target);
         const isOutdated = (draft: Draft) => !hasWords(draft) && !this.#items.some(({ key }) => key === draft.key)
-            && !(isOffered(draft) && draft.subject.quote === subject?.quote && !this.#drafts.all.some((other) => isOffered(other) && hasWords(other)));
+            && !(isOffered(draft) && draft.subject.quote === subject?.quote && (draft.hasAudience || draft.subject.comments === comments)
+                && !this.#drafts.all.some((other) => isOffered(other) && hasWords(other)));
         if (target) {
             this.#drafts.all.filter(isOutdated).forEach((draft) => this.#drafts.end(draft));
         }
@@ -368,7 +370,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     #start(): void {
         const { sources } = this.#places;
-        const choices = this.target ? [] : this.#link.choices(this.texts).filter(({ comments }) => comments.canComment);
+        const possible = this.target ? [] : this.#link.choices(this.texts).filter(({ comments }) => comments.canComment);
+        // Choosing another subject must not change who sees the thread.
+        const choices = sources.some(({ internal }) => internal) && possible[0] ? forAudience(possible, possible[0].comments.internal, sources) : possible;
         if (choices.length === 0) {
             this.#notice = this.target ? "" : sources.some(({ canComment }) => canComment) ? this.texts.selectWords : this.texts.commentNotAllowed;
             return;
@@ -376,7 +380,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const active = activeElement(this.ownerDocument);
         this.#origin = adaptersOf(active)[0] ?? active;
         this.#dropEmptyDrafts();
-        const lost = this.#drafts.all.find(({ key, subject }) => !subject.target && !subject.range?.() && !this.#items.some((item) => item.key === key));
+        const lost = this.#drafts.all.find(({ key, subject }) => !subject.target && !subject.range?.() && (choices[0]!.comments.internal || !subject.comments.internal)
+            && !this.#items.some((item) => item.key === key));
         const draft = lost ? Object.assign(lost, { subject: choices[0], choices, error: undefined }) : this.#newThread(choices);
         this.#select(undefined, draft.key);
         this.#focus(draft);

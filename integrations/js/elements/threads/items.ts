@@ -43,7 +43,7 @@ export function itemsOf(sources: readonly Comments[], suggested: readonly Sugges
         }
     }
     for (const suggestions of suggested) {
-        const comments = sources.find((each) => haveOneText(each, suggestions));
+        const comments = sources.find((each) => !each.internal && haveOneText(each, suggestions));
         for (const suggestion of suggestions.list()) {
             const key = prefixOf(suggestion.id);
             const discussed = items.get(key);

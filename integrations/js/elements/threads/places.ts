@@ -30,14 +30,14 @@ export const boundAt = (element: Element): Element | undefined => nearest(elemen
 /* A component of a library has its control inside. */
 const controlIn = (element: Element) => element.querySelector(":is(input, textarea, select, [role=combobox]):not([type=hidden], [aria-hidden=true])") ?? element;
 
-/* A row is named after its first text, because its position changes. */
-function labelOf(element: Element, texts: Messages): string {
+/* A row is named after its first text, because its position changes. A hidden field in it is no target, and must not be quoted. */
+function labelOf(element: Element, comments: Comments, texts: Messages): string {
     const row = rowOf(element);
     const field = element === row ? "" : originOf([element]).label ?? originOf([controlIn(element)]).label ?? editedBy.get(element)!.field!;
     if (!row) {
         return field;
     }
-    const first = (boundIn(row).filter((each) => !isRow(each)).map(controlIn) as HTMLInputElement[])
+    const first = (boundIn(row).filter((each) => !isRow(each) && holdTarget(comments, editedBy.get(each)!, "")).map(controlIn) as HTMLInputElement[])
         .find((each) => /^(?:text|output)/.test(each.type) && each.value !== "" && !originOf([each]).secret);
     const name = first ? shortened(first.value, MAX_ROW_NAME) : texts.rowLabel([...row.parentElement!.children].filter(isRow).indexOf(row) + 1);
     return field ? `${name} · ${field}` : name;
@@ -103,13 +103,19 @@ export class Places {
         return Math.max(...this.roots.map((root) => extentOf(root.lastElementChild ?? root)?.bottom ?? -Infinity));
     }
 
-    /** The comments on fields, rows and the document. */
+    /** The comments in which a thread on a field, a row or the document starts. */
     get ofTargets(): Comments | undefined {
-        return this.sources.find((comments) => !anchorsOf.has(comments));
+        return this.#startingIn(undefined);
     }
 
     #ofText(text: object | undefined): Comments | undefined {
-        return text && this.sources.find((comments) => anchorsOf.get(comments)?.text === text);
+        return text && this.#startingIn(text);
+    }
+
+    /* A thread is internal unless the user decides otherwise. */
+    #startingIn(text: object | undefined): Comments | undefined {
+        const all = this.sources.filter((comments) => anchorsOf.get(comments)?.text === text);
+        return all.find(({ internal, canComment }) => internal && canComment) ?? all.find(({ internal }) => !internal) ?? all[0];
     }
 
     /** Returns the selected words or picture of an editor. */
@@ -126,11 +132,11 @@ export class Places {
     }
 
     #findElements(): Map<unknown, Element> {
-        const [elements, comments] = [new Map<unknown, Element>(), this.ofTargets];
+        const [elements, sources] = [new Map<unknown, Element>(), this.sources.filter((each) => !anchorsOf.has(each) && each.threads().length > 0)];
         // A control comes after its row, and so takes the threads of its field.
         for (const element of boundIn(this.form)) {
             const edited = editedBy.get(element)!;
-            const threads = comments?.threads().length && holdTarget(comments, edited, "") ? comments.threads(edited) : [];
+            const threads = sources.flatMap((comments) => (holdTarget(comments, edited, "") ? comments.threads(edited) : []));
             [edited.text?.(), ...threads.map(({ id }) => id)].forEach((key) => key && elements.set(key, element));
         }
         return elements;
@@ -187,9 +193,11 @@ export class Places {
     focus(item: Item): boolean {
         const element = this.elementOf(item);
         const [adapter] = adaptersOf(element);
+        // All users see a caret and a focused field, which would tell what an internal thread is about.
+        const isInternal = item.comments?.internal;
         if (adapter) {
-            adapter.focus(item.range());
-        } else if (element) {
+            adapter.focus(isInternal ? undefined : item.range());
+        } else if (element && !isInternal) {
             (controlIn(element) as HTMLElement).focus();
         }
         return element?.matches(":focus-within") === true;
@@ -217,7 +225,7 @@ export class Places {
         const { ofTargets } = this;
         const bound = boundIn(this.form);
         const control = bound.find((each) => each === visited) as HTMLTextAreaElement | undefined;
-        const target = (element: Element | undefined) => element && ofTargets && holdTarget(ofTargets, editedBy.get(element)!, labelOf(element, texts), element);
+        const target = (element: Element | undefined) => element && ofTargets && holdTarget(ofTargets, editedBy.get(element)!, labelOf(element, ofTargets, texts), element);
         const ofControl = this.#ofText(control && editedBy.get(control)!.text?.());
         const selected = this.selectionIn(editor);
         const words = selected && holdWords(selected.comments, selected.words);

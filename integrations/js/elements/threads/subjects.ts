@@ -32,6 +32,14 @@ export function identityOf(comments: Comments): string {
     return JSON.stringify([tenantOf(container), container.id, user()?.id, anchors.part, anchors.url]);
 }
 
+/** Returns the subjects on which the user can comment for one audience. */
+export function forAudience(subjects: readonly Subject[], internal: boolean, sources: readonly Comments[]): Subject[] {
+    return subjects.flatMap((subject) => {
+        const comments = sources.find((each) => each.internal === internal && each.canComment && anchorsOf.get(each)?.text === anchorsOf.get(subject.comments)?.text);
+        return comments ? { ...subject, comments } : [];
+    });
+}
+
 /** Holds the words of a range through later edits. Returns undefined if it has none. */
 export function holdWords(comments: Comments, range: TextRange | undefined): Subject | undefined {
     const { characters, text: string } = anchorsOf.get(comments)!;
