@@ -35,7 +35,7 @@ final class ReplacementPages {
 
     CompletableFuture<List<String>> result() {
         if (failed.isEmpty()) {
-            return CompletableFuture.completedFuture(List.copyOf(changed));
+            return CompletableFuture.completedFuture(changed.stream().distinct().toList());
         }
         String message = "The user was replaced in all documents except " + failed + ". " + firstReason;
         return CompletableFuture.failedFuture(new ServiceException(

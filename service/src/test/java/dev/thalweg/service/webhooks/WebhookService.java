@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
@@ -27,6 +28,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -110,6 +112,11 @@ final class WebhookService implements AutoCloseable {
 
     ThalwegClient client() {
         return client("acme");
+    }
+
+    ThalwegClient staff() {
+        return ThalwegClient.at(ServiceEndpoint.at(server.address(), "acme"), new TokenIssuer("acme", TENANT_KEY)
+                .provider(JsonObject.of("id", JsonValue.of("ada")), List.of("doc:read", "doc:write", "doc:internal")));
     }
 
     ThalwegClient client(String tenant) {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Internal;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
@@ -81,6 +82,22 @@ class WebhooksTest {
             assertThat(service.call("GET", "/configured/webhooks", "").toJson()).contains(webhook.string("id"));
             assertThat(service.call("GET", "/configured/keys", "").string("message")).contains("--tenant");
             assertThat(service.call("GET", "", "").toJson()).doesNotContain("configured");
+        }
+    }
+
+    @Test
+    void anInternalDocumentCausesNoEvents() throws Exception {
+        try (Receiver receiver = new Receiver();
+                WebhookService service = service(WebhookService.OPTIONS);
+                ThalwegClient staff = service.staff()) {
+            service.register(receiver.url("hooks.example.org"));
+            SharedDocument<SharedCounter> shared = open(staff, "plan");
+            increment(Internal.open(staff, "plan", TYPE).get(60, TimeUnit.SECONDS), 1);
+            increment(shared, 1);
+
+            await().atMost(60, TimeUnit.SECONDS).until(() -> !receiver.calls(EventType.EDITED).isEmpty());
+            service.awaitResults();
+            assertThat(receiver.calls()).noneMatch(call -> call.body().contains("internal"));
         }
     }
 

@@ -9,6 +9,8 @@ import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -51,6 +53,47 @@ class DocumentTokensTest {
     @ValueSource(strings = {"", "__new__", "_objects"})
     void idsThatReachOtherDocumentsAreRefused(String id) {
         assertThat(refusal(EVERYONE, user("ada"), id).code()).isEqualTo(403);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"thalweg#internal:plan", "thalweg#other:plan"})
+    void anAuthorizerThatAdmitsEverybodyYieldsNoReservedToken(String id) {
+        assertThat(refusal(EVERYONE, user("ada"), id).code()).isEqualTo(403);
+    }
+
+    @Test
+    void staffNeedARoleInBothDocuments() throws Exception {
+        DocumentAuthorizer authorizer = DocumentAuthorizer
+                .of((user, id) -> Optional.of(DocumentRole.EDITOR).filter(role -> id.equals("plan")))
+                .withInternal((user, id) -> Optional.of(DocumentRole.VIEWER).filter(role -> user.getName().equals("ada")));
+
+        JsonObject claims = TestApplication.claims(tokens(authorizer).issue(user("ada"), null, "thalweg#internal:plan"));
+        assertThat(claims.string("documentId")).isEqualTo("thalweg#internal:plan");
+        assertThat(claims.array("scopes").strings()).containsExactly("doc:read", "doc:internal");
+        // Other users see the scopes in the shared document.
+        assertThat(TestApplication.claims(tokens(authorizer).issue(user("ada"), null, "plan")).array("scopes")
+                .strings()).doesNotContain("doc:internal");
+        assertThat(refusal(authorizer, user("bob"), "thalweg#internal:plan"))
+                .isEqualTo(refusal(authorizer, user("bob"), "other"))
+                .isEqualTo(refusal(authorizer, user("ada"), "thalweg#internal:other"));
+        assertThat(refusal(EVERYONE.withInternal(EVERYONE), user("ada"), "thalweg#internal:thalweg#internal:plan")
+                .code()).isEqualTo(403);
+    }
+
+    @Test
+    void withInternalKeepsAllOtherDecisionsAndTheTenant() throws Exception {
+        DocumentAuthorizer staff = DocumentAuthorizer.perTenant(tenant -> tenant.equals("north") ? EVERYONE
+                : (user, id) -> Optional.empty());
+        DocumentAuthorizer authorizer = DocumentAuthorizer.perTenant(tenant -> EVERYONE).withInternal(staff);
+
+        assertThat(authorizer.forTenant("north").internalRoleOf(user("ada"), "plan")).isPresent();
+        assertThat(authorizer.forTenant("south").internalRoleOf(user("ada"), "plan")).isEmpty();
+        for (Method method : DocumentAuthorizer.class.getMethods()) {
+            if (!Modifier.isStatic(method.getModifiers()) && !method.getName().equals("withInternal")) {
+                assertThat(authorizer.getClass().getMethod(method.getName(), method.getParameterTypes())
+                        .getDeclaringClass()).as(method.getName()).isEqualTo(authorizer.getClass());
+            }
+        }
     }
 
     @Test

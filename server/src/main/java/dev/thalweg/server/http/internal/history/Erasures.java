@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.ConnectError;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.server.http.internal.rest.AuthoredContent;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.LockCall;
@@ -30,7 +31,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -90,7 +93,8 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 .put("newId", Management.checked("newId", body.string("newId"))).put("newName", name(body)).build();
         boolean listsFailures = body.optionalBool("listFailures", false);
         long end = System.nanoTime() + PAGE_NANOS;
-        List<String> changed = new ArrayList<>();
+        // The id of an internal document is of no use to the caller.
+        Set<String> changed = new LinkedHashSet<>();
         List<Failed> failed = new ArrayList<>();
         List<DocumentKey> page = store.documents(new DocumentKey(tenant, after), PAGE);
         String next = null;
@@ -99,7 +103,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
                 break;
             }
             if (replaceUser(store, key, arguments, failed)) {
-                changed.add(key.documentId());
+                changed.add(ReservedIds.shared(key.documentId()));
             }
             if (System.nanoTime() - end > 0 || page.size() == PAGE && key.equals(page.getLast())) {
                 next = key.documentId();
@@ -112,7 +116,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
             throw new Refusal(first.status, first.message + (next == null ? "" : ". Continue after " + next)
                     + ". With listFailures, the response names all documents that fail", first.status == 503 ? 1 : 0);
         }
-        return JsonObject.builder().put("documents", JsonArray.ofStrings(changed))
+        return JsonObject.builder().put("documents", JsonArray.ofStrings(List.copyOf(changed)))
                 .putIfPresent("failures",
                         failed.isEmpty() ? null : new JsonArray(failed.stream().map(Failed::toJson).toList()))
                 .putIfPresent("next", next).build();
