@@ -55,6 +55,7 @@ const sidebar = [
       page("CodeMirror", "editors/codemirror"),
       page("Quill", "editors/quill"),
       page("Comments", "comments"),
+      page("Internal notes", "internal-notes"),
       page("Suggestions", "suggestions"),
       page("Word files", "word"),
       page("Options of editors", "editors"),

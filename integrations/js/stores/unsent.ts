@@ -1,6 +1,6 @@
 // Lists and sends the work in a store of a browser. docs/specifications/storage.md has the names that are read here.
 
-import { storesOf, type ClientStores } from "../internal/hooks.js";
+import { reservedOpening, storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, ThalwegClient } from "../thalweg.js";
 import { sendUntilShown } from "./senders.js";
@@ -114,7 +114,7 @@ class UnsentWork {
     }
 
     async #sendDocument(id: string, signal: AbortSignal): Promise<void> {
-        const container = await this.#client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, signal });
+        const container = await this.#client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, signal, ...reservedOpening() });
         try {
             // With a listener, the store keeps all rejected work until the user has seen it.
             container.watchReturnedWork(() => {});

@@ -3,8 +3,8 @@
 import type { Comment, Comments } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
 import { MARKER } from "../../internal/blocks.js";
-import type { Suggestion } from "../../suggestions/index.js";
 import { randomId } from "../../internal/hash.js";
+import type { Suggestion } from "../../suggestions/index.js";
 import { outcomeOf, type Outcome } from "../../suggestions/outcomes.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, type Child } from "../dom.js";

@@ -71,8 +71,9 @@ class InternalAccessTest {
             for (String protocol : Wire.PROTOCOLS) {
                 try (Wire refused = Wire.open(node, protocol, tenant.id, ID, others.getFirst());
                         Wire own = Wire.open(node, protocol, tenant.id, ID, staff)) {
-                    assertThat(refused.result()).as(protocol).isEqualTo("403");
-                    assertThat(own.result()).as(protocol).isEqualTo(protocol.endsWith("/ws") ? "403" : "write");
+                    String refusal = protocol.endsWith("/ws") ? "4403" : "403";
+                    assertThat(refused.result()).as(protocol).isEqualTo(refusal);
+                    assertThat(own.result()).as(protocol).isEqualTo(protocol.endsWith("/ws") ? refusal : "write");
                 }
             }
         }
