@@ -78,6 +78,12 @@ export class Places {
         return !container.disposed && container.canEdit("places");
     }
 
+    /* A request would only delay the threads. */
+    get #isOffline(): boolean {
+        const state = this.shared.connectionState;
+        return state === "disconnected" || state !== "connected" && globalThis.navigator?.onLine === false;
+    }
+
     #dropIfDeleted(id: string): void {
         if (!this.anchors.get(id) && this.#writable && this.map.has(id)) {
             this.map.delete(id);
@@ -146,11 +152,12 @@ export class Places {
         const { anchors, client, shared: { id: documentId } } = this;
         const { characters, store, url } = anchors;
         const present = characters.slice(0, characters.length);
-        const isOld = ({ point }: Place) => point < this.#unchangedSince!;
-        const needsHistory = [...places.values()].some(isOld);
         const unchangedSince = this.#unchangedSince!;
-        const oldest = !needsHistory ? 0 : this.shared.connectionState === "disconnected" ? await Promise.reject(new Error("offline"))
-            : (await client.history(documentId!, { limit: 1 })).oldest;
+        const needsHistory = [...places.values()].some(({ point }) => point < unchangedSince);
+        if (needsHistory && this.#isOffline) {
+            return;
+        }
+        const oldest = needsHistory ? (await client.history(documentId!, { limit: 1 })).oldest : 0;
         const kept = new Map([...places].filter(([, { point }]) => point >= Math.min(oldest, unchangedSince)));
         const first = [...kept.values()].reduce((least, { point }) => Math.min(least, point), now);
         const edits = first < unchangedSince ? await client.changes(documentId!, first, now) : [];

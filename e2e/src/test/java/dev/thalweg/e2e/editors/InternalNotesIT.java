@@ -92,7 +92,8 @@ class InternalNotesIT {
 
     @Test
     void inNode() throws IOException {
-        ProcessCommand.of("node", "--preserve-symlinks", "internal.test.mjs").folder(Samples.install("e2e/editors"))
+        ProcessCommand.of("node", "--preserve-symlinks", "--experimental-websocket", "internal.test.mjs")
+                .folder(Samples.install("e2e/editors"))
                 .environment(Map.of("SERVICE_URL", service.address(), "SERVICE_KEY", KEY))
                 .limit(Duration.ofMinutes(10)).run();
     }
@@ -149,7 +150,7 @@ class InternalNotesIT {
         assertThat(card(bob, "PUBLICwords")).containsText("PUBLICreply");
         assertThat(bob.locator(".thalweg-thread")).hasCount(2);
 
-        String history = (String) bob.evaluate("async () => { await container.summarize(); await container.stored();"
+        String history = (String) bob.evaluate("async () => { await container.stored();"
                 + " return JSON.stringify([await client.history(container.id),"
                 + " await client.changes(container.id, 0, container.sequenceNumber)]); }");
         List<byte[]> stored = ((List<?>) bob.evaluate("storage()")).stream()

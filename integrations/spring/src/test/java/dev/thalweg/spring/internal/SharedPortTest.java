@@ -14,6 +14,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Internal;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.spring.DocumentRole;
@@ -95,6 +96,25 @@ class SharedPortTest {
         assertThat(send(request(port, PATH + "/health").HEAD()).body()).isEmpty();
         assertThat(send(request(port, PATH + "/../actuator/metrics")).statusCode()).isEqualTo(404);
         assertThat(send(request(port, PATH + "x/health")).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void staffOpenAnInternalDocument() throws Exception {
+        String route = PATH + "/token?document=thalweg%23internal%3Aoffer";
+        try (ThalwegClient ada = client("ada", "offer")) {
+            ada.open("offer").get();
+        }
+        assertThat(get(port, "ada", route).statusCode()).isEqualTo(403);
+        application.roles.put("ada beside offer", DocumentRole.EDITOR);
+        String token = json(get(port, "ada", route).body()).string("token");
+        DocumentType<SharedMap> type = DocumentType.of(parts -> parts.object("costs", SharedMap.TYPE));
+        try (ThalwegClient ada = ThalwegClient.at(ServiceEndpoint.at("http://127.0.0.1:" + port + PATH, "test"),
+                (request, outcome) -> outcome.succeeded(token))) {
+            var internal = Internal.open(ada, "offer", type).get();
+            internal.edit(costs -> costs.set("tent", JsonValue.of(700)));
+            internal.synced().get();
+            assertThat(Internal.read(ada, "offer", type, SharedMap::keys).get()).containsExactly("tent");
+        }
     }
 
     @Test

@@ -46,7 +46,8 @@ class TestApplication {
 
     @Bean
     DocumentAuthorizer access() {
-        return (user, documentId) -> Optional.ofNullable(roles.get(user.getName() + " " + documentId));
+        return DocumentAuthorizer.of((user, id) -> Optional.ofNullable(roles.get(user.getName() + " " + id)))
+                .withInternal((user, id) -> Optional.ofNullable(roles.get(user.getName() + " beside " + id)));
     }
 
     /** It depends on the client, as an application's services do. */
