@@ -28,7 +28,7 @@ public record DocumentUrl(ServiceEndpoint endpoint, String documentId) {
      * Reads the id or the URL of a document.
      *
      * @param endpoint the service and the tenant of documents that are named by their id, or null if there are none
-     * @throws IllegalArgumentException like {@link #parse}, and for an id that is empty, reserved or without an endpoint
+     * @throws IllegalArgumentException like {@link #parse}, and for an empty or reserved id, and without an endpoint
      */
     public static DocumentUrl of(String idOrUrl, @Nullable ServiceEndpoint endpoint) {
         if (isUrl(idOrUrl)) {

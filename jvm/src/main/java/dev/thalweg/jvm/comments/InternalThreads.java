@@ -16,9 +16,9 @@ import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
 import java.time.Instant;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the threads of an {@linkplain Internal internal document}. */
@@ -75,7 +75,7 @@ public final class InternalThreads {
     private static List<CommentThread> locate(ThalwegClient client, String id, List<Stored> threads) {
         int now = client.pointAt(id, LATEST).join();
         int oldest = client.history(id, null, 1).join().oldest();
-        int first = threads.stream().map(Stored::place).filter(Objects::nonNull).mapToInt(Place::point)
+        int first = threads.stream().flatMap(thread -> Stream.ofNullable(thread.place())).mapToInt(Place::point)
                 .filter(point -> point >= oldest).min().orElse(now);
         List<StoredEdit> edits = first < now ? client.changes(id, first, now).join() : List.of();
         try (SharedDocument<DocumentObjects> shared = client.openAt(id, now, SHARED).join()) {
