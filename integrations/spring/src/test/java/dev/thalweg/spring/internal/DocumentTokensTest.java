@@ -65,9 +65,11 @@ class DocumentTokensTest {
     void staffNeedARoleInBothDocuments() throws Exception {
         DocumentAuthorizer authorizer = DocumentAuthorizer
                 .of((user, id) -> Optional.of(DocumentRole.EDITOR).filter(role -> id.equals("plan")))
-                .withInternal((user, id) -> Optional.of(DocumentRole.VIEWER).filter(role -> user.getName().equals("ada")));
+                .withInternal(
+                        (user, id) -> Optional.of(DocumentRole.VIEWER).filter(role -> user.getName().equals("ada")));
 
-        JsonObject claims = TestApplication.claims(tokens(authorizer).issue(user("ada"), null, "thalweg#internal:plan"));
+        JsonObject claims = TestApplication
+                .claims(tokens(authorizer).issue(user("ada"), null, "thalweg#internal:plan"));
         assertThat(claims.string("documentId")).isEqualTo("thalweg#internal:plan");
         assertThat(claims.array("scopes").strings()).containsExactly("doc:read", "doc:internal");
         // Other users see the scopes in the shared document.
