@@ -13,11 +13,14 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.core.SdkServiceClientConfiguration;
+import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
 import software.amazon.awssdk.core.exception.ApiCallTimeoutException;
 import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.S3ServiceClientConfiguration;
 import software.amazon.awssdk.services.s3.model.CopyObjectResult;
 import software.amazon.awssdk.services.s3.model.DeleteObjectResponse;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
@@ -74,10 +77,25 @@ public final class S3AttachmentStore implements AttachmentStore {
         try {
             // The server compares the checksum. Unlike fromBytes, this body does not copy the bytes.
             client.putObject(
-                    request -> request.bucket(bucket).key(prefix + key).contentMD5(Md5Utils.md5AsBase64(bytes)),
+                    request -> request.bucket(bucket).key(prefix + key).contentMD5(Md5Utils.md5AsBase64(bytes))
+                            .overrideConfiguration(call -> call.addPlugin(S3AttachmentStore::omitTrailer)),
                     RequestBody.fromContentProvider(() -> new ByteArrayInputStream(bytes), bytes.length, TYPE));
         } catch (SdkException | UncheckedIOException e) {
             throw failed(e);
+        }
+    }
+
+    /*
+     * By default, the SDK adds a second checksum in a trailer, which other servers than Amazon's can misread. SeaweedFS 4.18
+     * answers InvalidDigest to a correct upload if the trailer's signature arrives later than its checksum.
+     */
+    private static void omitTrailer(SdkServiceClientConfiguration.Builder configuration) {
+        try {
+            if (configuration instanceof S3ServiceClientConfiguration.Builder s3) {
+                s3.requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED);
+            }
+        } catch (LinkageError ignored) {
+            // The application has an SDK before 2.30, which has no such setting and adds no trailer.
         }
     }
 

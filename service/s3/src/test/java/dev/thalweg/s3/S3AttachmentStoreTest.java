@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import dev.thalweg.s3.internal.S3Settings;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.URI;
 import java.security.MessageDigest;
 import java.util.Base64;
 import java.util.List;
@@ -18,6 +19,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
+import software.amazon.awssdk.auth.credentials.StaticCredentialsProvider;
+import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
 /** Responses that S3 documents, but that a healthy server does not send. */
@@ -76,6 +80,22 @@ class S3AttachmentStoreTest {
         store.put("a", bytes);
         String checksum = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(bytes));
         assertThat(requests).hasSize(2).containsOnly("/files/app/a " + checksum + " weir");
+    }
+
+    @Test
+    void theClientOfAnApplicationSendsNoChecksumAfterTheBytes() throws Exception {
+        respond(503, error("SlowDown"));
+        respond(200, "");
+        byte[] bytes = "weir".getBytes(UTF_8);
+        try (S3Client own = S3Client.builder().region(Region.US_EAST_1).forcePathStyle(true)
+                .endpointOverride(URI.create("http://127.0.0.1:" + server.getAddress().getPort()))
+                .credentialsProvider(StaticCredentialsProvider.create(AwsBasicCredentials.create("test", "secret")))
+                .build()) {
+            new S3AttachmentStore(own, "files", "app").put("a", bytes);
+        }
+        String checksum = Base64.getEncoder().encodeToString(MessageDigest.getInstance("MD5").digest(bytes));
+        assertThat(requests).hasSize(2).allSatisfy(
+                request -> assertThat(request).contains(checksum, "weir").doesNotContain("x-amz-checksum"));
     }
 
     @Test
