@@ -191,12 +191,44 @@ class TenantsTest {
         }
     }
 
+    @Test
+    void theAttributeFilesOfMacOsAreNoDocuments() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            set(get(service.client("ada").open("plan")), "kept");
+            set(get(service.client("ada").open("._draft")), "kept");
+            type(get(service.client("ada").openText("notes")), "tide");
+            Tenant north = service.tenants().create("north");
+            north.importFrom(repack(export(service.tenants().get("acme")),
+                    List.of(name -> name, name -> name.replaceAll("[^/]+$", "._$0"))));
+            assertThat(north.usage().documents()).isEqualTo(2);
+            assertThat(get(north.client().read("._draft", SharedMap::keys))).containsExactly("kept");
+            assertThat(text(get(north.client().openText("notes")))).isEqualTo("tide");
+        }
+    }
+
+    @Test
+    void damagedBytesAreReportedWithTheirFile() throws Exception {
+        try (var service = builder().inMemory().multiTenant().start()) {
+            set(get(service.client("ada").open("plan")), "kept");
+            InputStream damaged = repack(export(service.tenants().get("acme")), List.of(name -> name),
+                    content -> new String(content, StandardCharsets.UTF_8).replace("\"base64\":\"", "\"base64\":\"?")
+                            .getBytes(StandardCharsets.UTF_8));
+            assertThatThrownBy(() -> service.tenants().create("north").importFrom(damaged))
+                    .isInstanceOf(IOException.class).hasMessageContaining("documents/plan.json: the file is damaged");
+        }
+    }
+
     private static InputStream repack(byte[] zip, List<UnaryOperator<String>> names) throws IOException {
+        return repack(zip, names, content -> content);
+    }
+
+    private static InputStream repack(byte[] zip, List<UnaryOperator<String>> names, UnaryOperator<byte[]> change)
+            throws IOException {
         ByteArrayOutputStream packed = new ByteArrayOutputStream();
         try (var input = new ZipInputStream(new ByteArrayInputStream(zip));
                 var output = new ZipOutputStream(packed, Charset.forName("IBM437"))) {
             for (ZipEntry entry = input.getNextEntry(); entry != null; entry = input.getNextEntry()) {
-                byte[] content = input.readAllBytes();
+                byte[] content = change.apply(input.readAllBytes());
                 for (UnaryOperator<String> name : names) {
                     output.putNextEntry(new ZipEntry(name.apply(entry.getName())));
                     output.write(content);

@@ -192,13 +192,21 @@ public final class ExportReader {
 
     private void addObject(String json) throws ProtocolException {
         JsonObject encoded = JsonCasts.object(JsonValue.parse(json, LIMITS), "object");
-        GitObject object = GitObject.read(encoded.string("kind"), Blobs.decode(encoded.string("base64")));
+        GitObject object = GitObject.read(encoded.string("kind"), decode(encoded.string("base64")));
         objects.add(object);
         checksum.addObject(object.id());
         graph.add(object);
         named.addAll(ObjectGraph.parts(object));
         if (object instanceof GitCommit commit) {
             named.addAll(commit.parents());
+        }
+    }
+
+    private static byte[] decode(String base64) throws ProtocolException {
+        try {
+            return Blobs.decode(base64);
+        } catch (IllegalArgumentException e) {
+            throw damaged("an object is no valid Base64: " + e.getMessage());
         }
     }
 

@@ -36,6 +36,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
@@ -196,6 +197,12 @@ public record TenantArchive(ManagedStore store, DocumentIndex index, String tena
         int expected = manifest.integer("documents", 0, Integer.MAX_VALUE);
         List<? extends ZipEntry> found = zip.stream().filter(each -> path(each).startsWith(folder)
                 && DOCUMENT.matcher(path(each).substring(folder.length())).matches()).toList();
+        if (found.size() > expected) {
+            // On drives of other systems, macOS keeps the attributes of a file in "._" and its name. Ids can begin so, too.
+            Set<String> attributes = found.stream().map(each -> path(each).replaceFirst("[^/]+$", "._$0"))
+                    .collect(Collectors.toSet());
+            found = found.stream().filter(each -> !attributes.contains(path(each))).toList();
+        }
         if (found.size() != expected) {
             throw new ProtocolException("the file must have " + expected + " documents, but has " + found.size());
         }
