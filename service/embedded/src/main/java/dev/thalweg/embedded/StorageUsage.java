@@ -28,8 +28,9 @@ public final class StorageUsage {
 
     /**
      * Returns how many of these bytes belong to attachments that only the history holds: neither a document nor a named
-     * version uses them. {@link dev.thalweg.jvm.Cleanup} removes them. The first call measures this, for which it loads
-     * each document that has attachments. The result is no part of {@link #equals}.
+     * version uses them. {@link dev.thalweg.jvm.Cleanup} removes them, but not in the first day after their upload.
+     * The first call measures this, for which it loads each document that has attachments. The result is no part of
+     * {@link #equals}.
      *
      * @throws dev.thalweg.jvm.ServiceException like {@link Tenant#usage()}
      */
