@@ -31,7 +31,8 @@ function colored(mark: Mark, colors: AuthorColors | undefined): Colored {
 
 /*
  * Browsers copy `text-decoration`, `background-color` and elements such as `del` to the text that replaces theirs, and the
- * editor would store that as formatting. They leave background images alone.
+ * editor would store that as formatting. They leave background images alone. But they drop these on paper and in contrast
+ * themes unless told otherwise, and struck words would then look like the agreed text.
  */
 function styleOf(mark: Colored): string {
     const { kind, color: own } = mark;
@@ -39,7 +40,8 @@ function styleOf(mark: Colored): string {
     const tint = layer(`color-mix(in srgb, ${colorOf(mark)} 16%, transparent)`);
     // In one colour, only the line distinguishes an insertion from a format.
     return `background-image: ${layer(colorOf(mark))}, ${tint}; background-size: 100% ${own && kind === "format" ? 0 : 2}px, auto; background-repeat: no-repeat; `
-        + `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0`;
+        + `background-position: 0 ${kind === "deletion" ? 58 : 100}%, 0 0; `
+        + "-webkit-print-color-adjust: exact; print-color-adjust: exact; forced-color-adjust: preserve-parent-color";
 }
 
 const labelsOf = ({ tag }: Mark) => ({ "data-suggestion": tag.id, "data-author": tag.name, title: tag.name });

@@ -8,6 +8,7 @@ import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.ForcedColors;
 import com.microsoft.playwright.options.Media;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.EditorPages;
@@ -95,6 +96,10 @@ class ReviewIT {
         page.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
         assertThat(page.locator(".thalweg-thread:visible")).hasCount(190);
         assertThat(page.locator("thalweg-threads button:visible")).hasCount(0);
+        // The line through struck words is a background, which browsers otherwise drop on paper and in contrast themes.
+        assertThat(page.locator(".thalweg-deletion").first()).hasCSS("-webkit-print-color-adjust", "exact");
+        page.emulateMedia(new Page.EmulateMediaOptions().setForcedColors(ForcedColors.ACTIVE));
+        assertThat(page.locator(".thalweg-deletion").first()).hasCSS("background-image", Pattern.compile("gradient"));
     }
 
     @Test
