@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
+import { JSDOM } from "jsdom";
 import { Comments } from "thalweg/comments";
+import { bindForm } from "thalweg/forms";
 import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
 import { Comments as ReleasedComments } from "./target/ff267fd4/comments/index.js";
 
@@ -97,6 +99,37 @@ test("typing does not search the tree for the row of an orphaned thread", async 
     assert.equal(ada.comments.threads(), threads);
     assert.ok(ada.comments.thread(id).orphaned);
     assert.ok(values.mock.callCount() < 10, "a search reads the fields of 400 objects");
+});
+
+test("threads and forms find their part among those that were added to the document", async (t) => {
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    await service.client("ada").open("old", { initialObjects: { comments: SharedMap } });
+    const schema = { initialObjects: { comments: SharedMap, text: SharedString, note: SharedTree, order: SharedTree, flags: SharedMap, settings: SharedMap } };
+    const [noteView, added] = [new TreeViewConfiguration({ schema: Note }), await service.client("ada").open("old", schema, { addMissing: true })];
+    added.initialObjects.note.viewWith(noteView).initialize({ text: "" });
+    added.initialObjects.order.viewWith(VIEW).initialize({ title: "Camp", items: [item("rope")], later: [], notes: [] });
+    await service.settled();
+
+    const container = await service.client("bob", { scopes: ["doc:read", "part:write:comments", "part:write:order", "part:write:settings"] }).open("old", schema);
+    const { flags, settings } = container.initialObjects;
+    const [note, order] = [container.initialObjects.note.viewWith(noteView).root, container.initialObjects.order.viewWith(VIEW).root];
+    const comments = new Comments({ container, user: BOB });
+    const threads = [note, order, order.items[0], settings].map((node) => comments.thread(comments.add({ node }, "Why?")));
+    assert.deepEqual(threads.map(({ target, orphaned }) => [target.part, orphaned]), [["note", false], ["order", false], ["order", false], ["settings", false]]);
+
+    const { document, MutationObserver, AbortController } = new JSDOM().window;
+    const before = { document: undefined, MutationObserver: undefined, AbortController: globalThis.AbortController };
+    Object.assign(globalThis, { document, MutationObserver, AbortController });
+    t.after(() => Object.assign(globalThis, before));
+    const isDisabled = ([value, name]) => {
+        document.body.innerHTML = `<form><input name="${name}"></form>`;
+        const unbind = bindForm(document.forms[0], { container, value });
+        const { disabled } = document.querySelector("input");
+        unbind();
+        return disabled;
+    };
+    assert.deepEqual([[note, "text"], [order, "title"], [flags, "mode"], [settings, "mode"]].map(isDisabled), [true, false, true, false]);
 });
 
 test("targets are stored as Java stores them", async (t) => {

@@ -18,8 +18,6 @@ export interface Node extends Placed<Node> {
 }
 
 export const isNode = (value: unknown): value is Node => isTreeNode(value);
-/** Returns the id of the tree of a node, unless that is new. */
-export const treeOf = (node: Node): string | undefined => placeOf(node).tree;
 
 /* A field can have the name "constructor". */
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;

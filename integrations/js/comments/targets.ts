@@ -1,9 +1,10 @@
 // The threads that are about fields, rows or the whole document.
 
+import { partOf } from "../internal/owners.js";
 import type { SharedTree } from "../thalweg-tree.js";
 import type { CommentedContainer } from "./anchors.js";
 import type { Target, ThreadTarget } from "./index.js";
-import { isNode, Rows, treeOf } from "./rows.js";
+import { isNode, Rows } from "./rows.js";
 import { invalid, sharedOf } from "./shared.js";
 import { firstOf, TARGETS, type Store } from "./store.js";
 
@@ -100,8 +101,7 @@ export class Targets {
             return [{ part: "", node, field }];
         }
         const parts = this.#parts;
-        const part = typeof node === "string" ? target.part : Object.keys(parts)
-            .find((name) => (isNode(node) ? treeOf(node) !== undefined && parts[name]!.id === treeOf(node) : parts[name] === node));
+        const part = typeof node === "string" ? target.part : isNode(node) ? partOf(parts, node) : Object.keys(parts).find((name) => parts[name] === node);
         if (part === undefined || !Object.hasOwn(parts, part)) {
             throw invalid(typeof node === "string" ? `the part of a target must be an initial object, was ${String(part)}`
                 : "the node of a target must be an initial object, or a node in one that is a tree");

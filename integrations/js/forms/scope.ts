@@ -1,3 +1,4 @@
+import { partOf } from "../internal/owners.js";
 import type { Container } from "../thalweg.js";
 import type { FormOptions, Problem } from "./options.js";
 import { pageOf, type Page } from "./page.js";
@@ -15,12 +16,6 @@ export function checkOptions(options: Pick<FormOptions, "container" | "part">): 
     }
 }
 
-/* A subdirectory has no id, and the initial object of a typed view is that view. */
-function partOf(container: Container, structure: string): string | undefined {
-    return Object.entries(container.initialObjects as Record<string, { id?: string; structure?: { id?: string } }>)
-        .find(([, object]) => (object.structure ?? object).id === structure)?.[0];
-}
-
 /** The value that a form or a single field edits, and the rights to do so. */
 export abstract class Scope {
     readonly container: Container;
@@ -36,7 +31,7 @@ export abstract class Scope {
      */
     constructor(readonly source: Source, readonly options: Omit<FormOptions, "value">, outer?: Scope) {
         this.container = outer?.container ?? options.container;
-        this.part = outer ? outer.part : options.part ?? partOf(this.container, source.structure);
+        this.part = outer ? outer.part : options.part ?? partOf(this.container.initialObjects, source.value);
         this.page = pageOf(this.container);
     }
 
