@@ -93,7 +93,8 @@ function withoutSharedMarks(nodes: readonly SuggestedNode[], replaced: readonly 
 }
 
 export function changeOf({ insertedNodes, deletedNodes, formats }: Suggestion, texts: Messages): HTMLElement {
-    const removed = nodesInWords(withoutSharedMarks(deletedNodes, insertedNodes), texts);
+    // A deletion says nothing about the marks that all its words have.
+    const removed = nodesInWords(withoutSharedMarks(deletedNodes, insertedNodes.length > 0 ? insertedNodes : deletedNodes), texts);
     const added = nodesInWords(withoutSharedMarks(insertedNodes, deletedNodes), texts);
     // One sentence has all changes of the same words, such as "heading, level 2".
     const byText = new Map<string, SuggestedFormat[]>();

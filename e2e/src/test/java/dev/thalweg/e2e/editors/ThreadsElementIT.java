@@ -220,6 +220,16 @@ class ThreadsElementIT {
     }
 
     @Test
+    void aDeletionDoesNotNameTheFormatOfAllItsWords() {
+        page.evaluate("""
+                () => {
+                    bob.suggestions.accept(bob.suggest("all", { retain: 3, attributes: { italic: true } }));
+                    bob.suggest("all", { delete: 3 });
+                }""");
+        assertThat(cards().locator(".thalweg-body")).hasText("Delete all");
+    }
+
+    @Test
     void suggestions() {
         page.evaluate("""
                 () => {
