@@ -148,7 +148,7 @@ class Problems {
             returnedValues.length > 0 && {
                 key: "values",
                 title: texts.noticeNotSaved,
-                text: texts.reasonFieldChanged,
+                text: workOf(this.container).shown ? texts.reasonFieldChanged : texts.reasonLeft,
                 words: returnedValues.map(({ name, label, text }) => ({ label: label ?? inWords(name), text })),
                 dismiss: () => returnedValues.forEach((value) => value.dismiss()),
             },

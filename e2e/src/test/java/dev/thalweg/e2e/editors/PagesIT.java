@@ -102,6 +102,19 @@ class PagesIT {
     }
 
     @Test
+    void anInvalidValueOfALeftDocumentIsGivenBack() {
+        open("vue", "");
+        Locator field = page.locator("[name=a]");
+        field.evaluate("input => { input.type = 'email'; }");
+        field.fill("m1z");
+
+        go("page-2");
+
+        assertThat(status).containsText("In “Page 1”You left the document before this could be saved.");
+        assertThat(status).containsText("m1z");
+    }
+
+    @Test
     void theWorkOfALeftDocumentIsNamedAndGivenBack() throws IOException {
         open("vue", "");
         go("page-2");
