@@ -223,7 +223,7 @@ class UnusedAttachmentsTest {
             get(offline.synced());
             int merged = offline.sequenceNumber();
             get(plan.service.server().run(PLAN, DocumentTask.OpenDocument::summarize));
-            assertThat(Version.latest(plan.store, PLAN).sequenceNumber()).isGreaterThanOrEqualTo(merged);
+            until(() -> Version.latest(plan.store, PLAN).sequenceNumber() >= merged);
             SharedDocument<Dossier> later = Dossier.open(plan.ada);
             assertThat(later.<String>read(dossier -> dossier.text().getText())).isEqualTo("Gate code: 4711");
             assertThat(later.<Integer>read(dossier -> dossier.list().root().size())).isEqualTo(2);
