@@ -1,3 +1,4 @@
+import { INTERNAL } from "../../comments/shared.js";
 import { isTemporary } from "../../stores/cache.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
@@ -131,7 +132,8 @@ export class StatusElement extends BaseElement implements StatusProperties {
     }
 
     #nameOf({ work: { id } }: Covered): string | undefined {
-        return id === undefined ? undefined : this.titleOf?.(id) || id;
+        const titleOf = (each: string) => this.titleOf?.(each) || each;
+        return id?.startsWith(INTERNAL) ? `${this.texts.internalThread} · ${titleOf(id.slice(INTERNAL.length))}` : id && titleOf(id);
     }
 
     /* The connection and the rights are those of the main document, but the work is that of all. */

@@ -32,7 +32,8 @@ export interface Context extends CommonProperties {
     /** Differs from before if the user has other rights. Asking the document for each card would slow down typing. */
     readonly rights: string;
     readonly sources: readonly Comments[];
-    readonly users: FindUsers;
+    /** Returns who can be mentioned in a thread of these comments. */
+    usersOf(comments: Comments): FindUsers;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
     /** Runs a change after which the item needs no more attention, and goes on to the next one. */
@@ -100,7 +101,8 @@ export class Card {
     }
 
     composerOf(draft: Draft): Composer {
-        const { users, avatarOf, send, cancel } = this.#context;
+        const { usersOf, avatarOf, send, cancel } = this.#context;
+        const users: FindUsers = (query, signal) => usersOf(draft.subject.comments)(query, signal);
         return this.#parts.keep(draft, [], () => new Composer(draft, { users, avatarOf, send: () => send(this.item, draft), cancel: () => cancel(draft) }));
     }
 

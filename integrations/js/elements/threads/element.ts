@@ -186,7 +186,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             moderator: String(this.moderator ?? false) !== "false",
             sources: this.#places.sources,
             rights: String([this.#places.sources.map(({ canComment, internal }) => [canComment, internal]), this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
-            users: (query, signal) => (this.users ? this.users(query, signal) : knownUsers(this.#places.sources, query)),
+            // The users of the shared document may be customers, who cannot read an internal thread.
+            usersOf: ({ internal }) => (query, signal) =>
+                (this.users ? this.users(query, signal) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
             act: (change) => this.#act(change),
             finish: (card, change) => this.#act(() => this.#finish(card, change)),
             write: (item, comment) => this.#write(item, comment),
