@@ -211,6 +211,31 @@ class InternalNotesIT {
     }
 
     @Test
+    void anInternalDraftOffersNoCustomerAndIsNamedInTheStatus() {
+        browser.expect("404");
+        open(visit(), "bob", Scopes.ALL);
+        open(visit(), "bea", STAFF);
+        Page ada = visit();
+        open(ada, "ada", STAFF);
+        ada.waitForFunction("[container, beside.container].every(each =>"
+                + " each.audience.members().some(member => member.id === 'bea'))");
+        ada.evaluate("() => document.body.append(Object.assign(document.createElement('thalweg-status'),"
+                + " { container, titleOf: id => id === container.id ? 'Camp' : undefined }))");
+        Locator offered = ada.locator(".thalweg-picker [role=option]");
+
+        comment(ada, "900 euros");
+        ada.keyboard().type("@b");
+        assertThat(offered).containsText(new String[] {"bea"});
+        assertThat(offered).hasCount(1);
+        assertThat(ada.locator("thalweg-status")).containsText("Unsaved: Internal · Camp");
+
+        radio(ada, "Everyone").check();
+        ada.locator("textarea").fill("");
+        ada.keyboard().type("@b");
+        assertThat(offered).containsText(new String[] {"bea", "bob"});
+    }
+
+    @Test
     void offlineAllThreadsAreListedAndNewOnesAreSentLater() {
         browser.expect("404|ERR_INTERNET_DISCONNECTED|WebSocket");
         Page ada = visit();
