@@ -106,6 +106,10 @@ class InternalNotesIT {
         bob.onWebSocket(socket -> socket.onFrameReceived(
                 frame -> frames.add(frame.text() == null ? frame.binary() : frame.text().getBytes(UTF_8))));
         bob.onRequestFinished(requests::add);
+        // These events sometimes lack a response that the page has read, so the page keeps a copy of each.
+        bob.evaluate("() => { const original = fetch; window.bodies = []; window.fetch = async (...args) => {"
+                + " const response = await original(...args);"
+                + " bodies.push(response.clone().text().catch(String)); return response; }; }");
         browser.expect("404");
         open(bob, "bob", Scopes.ALL);
         Page ada = visit();
@@ -155,9 +159,13 @@ class InternalNotesIT {
                 + " await client.changes(container.id, 0, container.sequenceNumber)]); }");
         List<byte[]> stored = ((List<?>) bob.evaluate("storage()")).stream()
                 .map(each -> Base64.getDecoder().decode((String) each)).toList();
-        List<byte[]> responses = requests.stream().filter(request -> request.url().startsWith(service.address()))
+        List<byte[]> responses = new ArrayList<>();
+        List.copyOf(requests).stream().filter(request -> request.url().startsWith(service.address()))
                 .map(Request::response).filter(response -> response.status() == 200)
-                .map(response -> (response.url() + response.text()).getBytes(UTF_8)).toList();
+                .forEach(response -> responses.add((response.url() + response.text()).getBytes(UTF_8)));
+        String bodies = (String) bob.evaluate("async () => (await Promise.all(bodies)).join()");
+        assertThat(bodies).contains("PUBLICreply");
+        responses.add(bodies.getBytes(UTF_8));
         byte[] word = WordFiles.of(Offer.TYPE, Offer::text).withComments(Offer::comments).export(backend, id).join()
                 .bytes();
         List<CommentThread> internal = InternalThreads.read(backend, id).join();
