@@ -71,8 +71,9 @@ class CommentsTest {
                 .containsExactly("\uFFFC", 0, 1);
         assertThatThrownBy(() -> ada.edit(page -> page.comments().add(page.body(), page.body().getLength() - 2,
                 page.body().getLength(), ADA, "Empty"))).isInstanceOf(IllegalArgumentException.class);
+        assertThat(shown()).hasSize(1);
         bob.edit(page -> page.body().removeText(0, 2));
-        assertThat(first().orphaned()).isTrue();
+        assertThat(shown()).containsExactly("gone \uFFFC: [Ada Old]");
     }
 
     @Test
