@@ -174,7 +174,7 @@ class WordReviewTest extends WordFixture {
     void aCounterOfferGivesItsWordsWhicheverIsDecidedFirst(boolean declinesFirst) {
         write("Pay within 30 days.");
         suggest("Pay within 45 weeks.");
-        review(edited(export(), ">45<", ">60<"));
+        review(edited(export(), ">45", ">60"));
         if (declinesFirst) {
             decline("Ada");
         }
@@ -217,7 +217,7 @@ class WordReviewTest extends WordFixture {
     void anAcceptedCounterOfferIsReportedWithTheOldAndTheNewWords() {
         write("Pay within 30 days.");
         suggest("Pay within 45 days.");
-        review(edited(export(), ">45<", ">60<"));
+        review(edited(export(), ">45", ">60"));
         byte[] clean = edited(export(), "<w:del .*<w:ins [^>]*>(.*?)</w:ins>", "$1");
         assertThat(describe(review(clean).omissions())).containsExactly("decision: accepted: 30 → 60");
     }
