@@ -43,7 +43,7 @@ function hasScope(token: string): boolean {
     return (JSON.parse(claims) as { scopes: string[] }).scopes.some((scope) => SCOPES.includes(scope));
 }
 
-/* Returns whether the user has access, or undefined if the backend does not tell. The service never hears of a user without. */
+/* Returns whether the user has access, or undefined if the backend does not tell. A user without access sends the service no request. */
 async function hasAccess(client: ThalwegClient, documentId: string, store: string | undefined): Promise<boolean | undefined> {
     const [options, tenantId] = storesOf(client) ?? [];
     if (!options) {

@@ -152,7 +152,7 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                 stops.push(registerAdapter(view, { source, text: anchors.text, ids }));
             };
             show(comments, () => threadsAt(view.state));
-            // A failure is reported to whoever has made the promise.
+            // The code that has made the promise reports its failure.
             Promise.resolve(internal).then((arrived) => open && arrived && show(sources[1] = arrived, () => []), () => {});
             return {
                 update() {
