@@ -44,7 +44,7 @@ class ReviewIT {
     static void start() throws Exception {
         service = EmbeddedService.builder().inMemory().tenant("tinylicious", KEY).port(0)
                 .rule(Comments.rule("comments", each -> each.startsWith("ruled"))).start();
-        pages = EditorPages.serve("review");
+        pages = EditorPages.serve("margin");
     }
 
     @AfterAll
@@ -291,7 +291,7 @@ class ReviewIT {
     }
 
     private void visit(int width, int clauses, String store) {
-        page = browser.visit(pages.address("/review.html"),
+        page = browser.visit(pages.address("/margin.html"),
                 new Browser.NewContextOptions().setViewportSize(width, 800).setHasTouch(width < 500));
         open(clauses, "Ada", store);
     }
