@@ -19,8 +19,8 @@ class GuideClassesTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java spring\n(.*?)```");
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments.md", "forms.md", "many-documents.md", "operating/object-storage.md", "tenants.md",
-        "word.md"})
+    @ValueSource(strings = {"comments.md", "forms.md", "internal-notes.md", "many-documents.md",
+        "operating/object-storage.md", "quotas.md", "tenants.md", "word.md"})
     void compile(String guide, @TempDir Path folder) throws IOException {
         String text = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", guide));
         List<String> blocks = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
