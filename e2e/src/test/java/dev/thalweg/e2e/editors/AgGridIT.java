@@ -128,6 +128,8 @@ class AgGridIT {
 
     private void discussAndBreakTheRule() {
         cell(ada, 2, "count").click();
+        // The grid reports its focus in a later task.
+        ada.waitForFunction("() => document.querySelector('thalweg-threads').target.field === 'count'");
         ada.locator("thalweg-threads textarea").pressSequentially("Too few?\n");
         assertThat(bob.locator(".discussed")).hasText("20");
         assertThat(bob.locator("thalweg-threads")).not().containsText("Too few?");
