@@ -10,6 +10,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.BlockingJournal;
@@ -17,6 +18,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.sync.internal.Replica;
@@ -43,6 +45,10 @@ final class DocumentOpener {
     static final DocumentType<SharedMap> ROOT = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
 
     private static final int MAX_VERSIONS = 100;
+
+    static {
+        FileDocuments.register(DocumentOpener::openFiles);
+    }
 
     private final JvmPlatform platform;
     private final ClientSettings settings;
@@ -118,6 +124,19 @@ final class DocumentOpener {
                     }
                     outcome.succeeded(document);
                 }))));
+    }
+
+    private static <T> CompletableFuture<SharedDocument<T>> openFiles(ThalwegClient client, String id,
+            DocumentType<T> type, FileDocuments.Mode mode) {
+        DocumentOpener own = client.documents;
+        DocumentUrl shared = own.settings.locate(id);
+        DocumentUrl url = new DocumentUrl(shared.endpoint(), ReservedIds.FILES + shared.documentId());
+        return switch (mode) {
+            case READ -> own.ask(outcome -> own.versionsOf(url).openLatest(type.schema(),
+                    Outcome.then(outcome, container -> outcome.succeeded(own.opened(container, type)))));
+            case EDIT -> own.open(url, type, null, null);
+            case CREATE -> own.open(url, type, created -> {}, null);
+        };
     }
 
     /* A service document continues online without its store. */

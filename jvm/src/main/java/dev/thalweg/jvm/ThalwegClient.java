@@ -516,7 +516,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
 
     /**
      * Permanently erases the history of a document before a point, with the earlier named versions and all that had been
-     * deleted by then. Its clients reconnect. This needs the scope {@code doc:manage}.
+     * deleted by then, and deletes its stored Word files. Its clients reconnect. This needs the scope {@code doc:manage}.
      *
      * @return fails with a {@link ServiceException}. After the code 503, repeat the request. The code 409 means that later
      *         edits change or repeat deleted content; the message names the first point that erases it

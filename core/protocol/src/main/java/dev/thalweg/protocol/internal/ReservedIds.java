@@ -20,8 +20,10 @@ public final class ReservedIds {
     public static final String RESERVED = "thalweg#";
     /** The prefix of internal documents. */
     public static final String INTERNAL = RESERVED + "internal:";
+    /** The prefix of the documents that keep the Word files that were received and sent. */
+    public static final String FILES = RESERVED + "files:";
 
-    private static final String[] PREFIXES = {INTERNAL};
+    private static final String[] PREFIXES = {INTERNAL, FILES};
 
     private ReservedIds() {}
 

@@ -24,6 +24,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.Commits;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
 import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.storage.GitCommit;
@@ -51,6 +52,7 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     private static final String ALL = "all";
     private static final String INCOMPLETE = " has not been changed completely. Repeat the request;"
             + " the log of the service has the cause";
+    private static final String DELETED = "The document is being deleted";
     private static final int MAX_NAME = 256;
     private static final int PAGE = 1000;
     /* A request for a tenant begins no further document after this time. */
@@ -64,7 +66,32 @@ public record Erasures(DocumentStorage documents, Replicas replicas, DocumentHos
     JsonObject erase(DocumentKey key, int point, int latest) throws Refusal, StoreException, ProtocolException {
         JsonObject result = ask(key, JsonObject.of(POINT, JsonValue.of(point), ALL, JsonValue.of(point >= latest)));
         // Not in the rewrite, during which the document is closed.
-        return purge(key, result);
+        return purge(List.of(key, deleteFiles(key)), result);
+    }
+
+    /* The stored Word files have the erased text, too. Returns the key of their document. */
+    private DocumentKey deleteFiles(DocumentKey shared) throws Refusal, StoreException {
+        DocumentKey key = new DocumentKey(shared.tenantId(), ReservedIds.FILES + shared.documentId());
+        if (documents.store() instanceof ManagedStore store && store.header(key) != null) {
+            try {
+                delete(store, key);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new StoreException("interrupted", e);
+            }
+            if (store instanceof LogRewrite.Store files) {
+                files.overwriteJournals();
+            }
+        }
+        return key;
+    }
+
+    /** Closes a service document and deletes it, without those beside it. */
+    public void delete(ManagedStore store, DocumentKey key) throws Refusal, StoreException, InterruptedException {
+        Management.await(host.close(key, DELETED));
+        store.delete(key);
+        // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
+        Management.await(host.close(key, DELETED));
     }
 
     /** Deletes the bytes of a document's deleted attachments from the bucket, and adds to a response what remains. */

@@ -54,7 +54,6 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
     private static final int MAX_LIMIT = 1000;
     /* The users of earlier messages are not reported, so that a new feed does not read every log. */
     private static final int MESSAGES_FOR_USERS = 10_000;
-    private static final String DELETED = "The document is being deleted";
 
     /**
      * Performs a request.
@@ -188,7 +187,7 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
         authority.revoke(Revocation.Target.everybody(key.tenantId(), key.documentId()));
         // First, so that a repetition finds the shared document, and last, because one may be created meanwhile.
         deleteBeside(store, key);
-        closeAndDelete(store, key);
+        history.erasures().delete(store, key);
         deleteBeside(store, key);
         if (localFirst || index.hasLocalFirst(key)) {
             await(deleteLocalFirst.apply(key));
@@ -201,17 +200,9 @@ public record Management(DocumentIndex index, DocumentHost host, Authority autho
             throws Refusal, StoreException, InterruptedException {
         for (DocumentKey key : DocumentIndex.beside(shared)) {
             if (store.header(key) != null) {
-                closeAndDelete(store, key);
+                history.erasures().delete(store, key);
             }
         }
-    }
-
-    private void closeAndDelete(ManagedStore store, DocumentKey key)
-            throws Refusal, StoreException, InterruptedException {
-        await(host.close(key, DELETED));
-        store.delete(key);
-        // A client that has connected meanwhile would keep the document in memory, even after its id is used again.
-        await(host.close(key, DELETED));
     }
 
     /* A repetition finds no document, but the keys of its attachments. */
