@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /** What an application has chosen in {@link WordFiles}, for documents that are opened as containers. */
 record Settings(DocumentType<Container> type, Function<Container, SharedString> text,
         @Nullable Function<Container, Comments> comments, Function<String, Author> authors, boolean suggestions,
-        Template template) {
+        Template template, boolean originals) {
     /** Returns a function that asks the application once for each name. */
     Function<String, Author> cachedAuthors() {
         Map<String, Author> known = new HashMap<>();

@@ -120,7 +120,7 @@ public final class WordFiles<T> {
         Objects.requireNonNull(text, "text");
         return new WordFiles<>(type,
                 new Settings(DocumentType.of(type.schema()), container -> text.apply(type.in(container)),
-                        null, name -> new Author("word:" + name, name), true, Template.STANDARD));
+                        null, name -> new Author("word:" + name, name), true, Template.STANDARD, false));
     }
 
     /**
@@ -158,10 +158,21 @@ public final class WordFiles<T> {
         return with(settings.comments(), settings.authors(), settings.suggestions(), new Template(template));
     }
 
+    /**
+     * Returns these files for a negotiation with the other side's own file. The received and the sent files are stored
+     * where only the scope {@code doc:manage} reads them, so the client needs that scope. Clause numbers, references and
+     * notes are computed instead of being typed, which an editor must be able to show.
+     */
+    public WordFiles<T> withOriginals() {
+        return new WordFiles<>(type, new Settings(settings.type(), settings.text(), settings.comments(),
+                settings.authors(), settings.suggestions(), settings.template(), true));
+    }
+
     private WordFiles<T> with(@Nullable Function<Container, Comments> comments, Function<String, Author> authors,
             boolean suggestions, Template template) {
         return new WordFiles<>(type,
-                new Settings(settings.type(), settings.text(), comments, authors, suggestions, template));
+                new Settings(settings.type(), settings.text(), comments, authors, suggestions, template,
+                        settings.originals()));
     }
 
     /**
