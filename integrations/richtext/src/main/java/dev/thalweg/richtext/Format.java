@@ -32,15 +32,15 @@ enum Format {
     }
 
     /**
-     * Leaves out paragraphs that only stand for unknown content, and in Markdown all blank ones. No container becomes
-     * empty by that.
+     * Leaves out notes without an embed, paragraphs that only stand for unknown content, and in Markdown all blank ones.
+     * No container becomes empty by the latter two.
      */
     List<Block> expressible(List<Block> blocks) {
         if (this == JSON) {
             return blocks;
         }
         List<Block> kept = new ArrayList<>();
-        collect(blocks, 0, kept);
+        collect(blocks.stream().filter(block -> !block.isOrphan()).toList(), 0, kept);
         return kept;
     }
 

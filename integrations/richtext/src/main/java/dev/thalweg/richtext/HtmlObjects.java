@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.Locale;
@@ -36,6 +37,9 @@ final class HtmlObjects {
                 ? DATA_TYPES.get(element.attr("data-type")) : null;
         if (type != null) {
             JsonObject values = values(type, element, "data-");
+            if (ComputedLabels.isLabelled(type)) {
+                values = values.with("label", JsonValue.of(InputLimits.wellFormed(element.wholeText())));
+            }
             // Other programs use such names for elements that have their content inside.
             return values.size() > 0 || type.equals("mention") || !element.hasText() && element.childrenSize() == 0
                     ? new Found(type, values) : null;

@@ -8,6 +8,7 @@ import dev.thalweg.richtext.TrackedText.Kind;
 import dev.thalweg.richtext.TrackedText.Trace;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
@@ -232,7 +233,8 @@ final class HtmlWriter {
     private void openObject(String tag, String type, JsonObject values) {
         html.append('<').append(tag);
         attribute("data-type", JsonValue.of(HtmlObjects.hyphenated(type)));
-        Schema.names(type).forEach(name -> attribute("data-" + HtmlObjects.hyphenated(name), values.get(name)));
+        Schema.names(type).stream().filter(name -> !name.equals("label") || !ComputedLabels.isLabelled(type))
+                .forEach(name -> attribute("data-" + HtmlObjects.hyphenated(name), values.get(name)));
         html.append('>');
     }
 
@@ -265,6 +267,12 @@ final class HtmlWriter {
         List<Run> runs = block.shownRuns().stream().map(this::expressed).toList();
         String text = String.join("", runs.stream().map(Run::text).toList());
         open(tag, block, SIGNIFICANT_SPACE.matcher(text).find() || text.equals("\u00A0"));
+        String label = block.label();
+        if (!label.isEmpty()) {
+            html.append("<span data-type=\"thalweg-label\">");
+            escape(label, false);
+            html.append("</span>").append(block.prefix().substring(label.length()));
+        }
         spans(Span.nest(runs));
         end(block, runs, () -> html.append("<br>"));
         close(tag);
@@ -330,8 +338,10 @@ final class HtmlWriter {
             image(attributes);
         } else if (run.isMarker()) {
             openObject("span", run.embed(), attributes);
-            escape(run.label(), false);
-            close("span");
+            boolean note = run.embed().equals(ComputedLabels.NOTE);
+            html.append(note ? "<sup>" : "");
+            escape(note ? Attributes.string(attributes, "label", "") : run.label(), false);
+            html.append(note ? "</sup></span>" : "</span>");
         } else {
             escape(run.text(), false);
         }

@@ -3,6 +3,7 @@ package dev.thalweg.richtext;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ record MarkdownInline(boolean tags, boolean oneLine) {
         }
         // White space in runs of its own.
         List<Run> parts = new ArrayList<>();
-        for (Run run : block.isBlank() ? List.<Run>of() : block.shownRuns()) {
+        for (Run run : block.isBlank() ? List.<Run>of() : block.withLabelAsText().shownRuns()) {
             JsonObject marks = marks(run);
             if (run.embed().equals("image")) {
                 parts.add(new Run(Schema.MARKER,
@@ -132,9 +133,11 @@ record MarkdownInline(boolean tags, boolean oneLine) {
         for (Span span : spans) {
             switch (span) {
                 case Span.Leaf(Run run) when run.isMarker() && !run.embed().equals("image") -> {
-                    parent.appendChild(html(HtmlWriter.startTag(run)));
-                    parent.appendChild(new Text(run.label()));
-                    parent.appendChild(html("</span>"));
+                    boolean note = run.embed().equals(ComputedLabels.NOTE);
+                    parent.appendChild(html(HtmlWriter.startTag(run) + (note ? "<sup>" : "")));
+                    parent.appendChild(new Text(
+                            note ? Attributes.string(run.attributes(), ComputedLabels.LABEL, "") : run.label()));
+                    parent.appendChild(html(note ? "</sup></span>" : "</span>"));
                 }
                 case Span.Leaf(Run run) -> parent.appendChild(leaf(run));
                 case Span.Mark mark -> mark(mark, parent);

@@ -18,7 +18,7 @@ import java.util.Set;
 final class ReplacedObjects {
     /* The attributes that say what an object is, unlike its size or alignment. */
     private static final Set<String> CONTENT = Set.of(Schema.BLOCK, Schema.EMBED, "$.src", "$.id", "$.label", "$.name",
-            "$.latex", "$.value");
+            "$.latex", "$.value", "$.target");
 
     private ReplacedObjects() {}
 

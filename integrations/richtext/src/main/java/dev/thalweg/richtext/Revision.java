@@ -205,7 +205,7 @@ final class Revision {
     }
 
     private boolean isOmitted(PlannedBlock planned) {
-        return planned.source != null && omitted.contains(planned.source);
+        return planned.source != null && omitted.contains(planned.source) && !planned.source.isOrphan();
     }
 
     /* An omitted block must neither keep a deleted container alive nor divide one. */

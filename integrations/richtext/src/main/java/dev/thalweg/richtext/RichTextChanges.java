@@ -17,6 +17,7 @@ import dev.thalweg.richtext.TrackedText.Piece;
 import dev.thalweg.richtext.TrackedText.Stamp;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
@@ -132,8 +133,11 @@ public final class RichTextChanges {
         List<Piece> pieces = text.pieces();
         List<TextEdit> contents = new ArrayList<>();
         pieces.forEach(piece -> contents.add(piece.content()));
-        return HtmlWriter.write(Format.HTML.expressible(BlockReader.read(Schema.STANDARD, contents)),
-                new Traces(pieces));
+        Traces traces = new Traces(pieces);
+        ComputedLabels labels = ComputedLabels.ofChanges(contents,
+                (at, attributes) -> traces.is(TrackedText.Kind.INSERTED, at) ? null : attributes,
+                (at, attributes) -> traces.is(TrackedText.Kind.DELETED, at) ? null : attributes);
+        return HtmlWriter.write(Format.HTML.expressible(BlockReader.read(Schema.STANDARD, contents, labels)), traces);
     }
 
     /* An edit has the changes of a string once for each place that refers to it. */

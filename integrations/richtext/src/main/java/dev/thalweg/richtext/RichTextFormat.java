@@ -155,8 +155,9 @@ public final class RichTextFormat {
         // The format omits the same things from both versions, so they are no differences and stay stored.
         Version before = original == null ? read(format.write(stored), allowed, InputLimits.NONE)
                 : read(original, allowed, stored);
+        ExportedLabels versions = new ExportedLabels(format, before.blocks(), after.blocks(), stored);
         List<TextEdit> edits = EditWriter.write(contents,
-                new Revision(format, before.blocks(), after.blocks(), stored).plan());
+                ExportedLabels.completed(new Revision(format, versions.original, versions.revised, stored).plan()));
         if (!edits.isEmpty()) {
             text.apply(base.translate(images.withPaths(edits), Editing.DIRECT));
         }

@@ -39,11 +39,11 @@ public final class RichTexts {
     /**
      * Returns the text without formatting, for example for searching. {@code \n} separates blocks and lines. A mention
      * is its label after {@code @}, and an image is its alternative text. A raised number after another follows
-     * {@code ^}, and a lowered one {@code _}.
+     * {@code ^}, and a lowered one {@code _}. Clauses and references have their numbers, and notes theirs in brackets.
      */
     public static String toPlainText(CollaborativeText text) {
-        return BlockReader.read(Schema.STANDARD, text.contents()).stream().map(Block::plainText)
-                .collect(Collectors.joining("\n"));
+        return BlockReader.read(Schema.STANDARD, text.contents()).stream().filter(block -> !block.isOrphan())
+                .map(Block::plainText).collect(Collectors.joining("\n"));
     }
 
     /** Returns an HTML fragment. All text is escaped, and only links and images with safe URLs are included. */

@@ -63,6 +63,12 @@ final class Traces {
                 : end;
     }
 
+    /** Returns whether a character has been inserted, deleted or formatted. */
+    boolean is(Kind kind, int position) {
+        Trace trace = at(position);
+        return trace != null && trace.kind() == kind;
+    }
+
     private @Nullable Trace whole(Block block) {
         Trace start = at(block.markerAt == Run.NOT_STORED ? block.newlineAt : block.markerAt);
         return start != null && start.kind() != Kind.FORMATTED && block.runs.stream().map(this::of)

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Container;
@@ -22,7 +23,10 @@ final class TreeWriter {
         for (List<Block> child : Block.children(blocks, depth)) {
             Block first = child.getFirst();
             if (first.path.size() == depth) {
-                nodes.add(node(first.type, first.attributes(), inline(first), JsonObject.EMPTY));
+                String label = first.labels.at(first.markerAt);
+                JsonObject values = label.isEmpty() ? first.attributes()
+                        : first.attributes().with(ExportedLabels.LABEL, JsonValue.of(label));
+                nodes.add(node(first.type, values, inline(first), JsonObject.EMPTY));
             } else {
                 Container container = first.path.get(depth);
                 nodes.add(node(container.type(), container.attributes(), children(child, depth + 1), JsonObject.EMPTY));

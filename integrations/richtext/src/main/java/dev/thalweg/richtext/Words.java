@@ -78,8 +78,8 @@ final class Words {
     }
 
     static String embedKey(JsonObject attributes) {
-        return Stream.of("src", "id", "name", "latex", "value").map(name -> Attributes.string(attributes, name, ""))
-                .collect(Collectors.joining(":", "\uFFFC:", ""));
+        return Stream.of("src", "id", "name", "latex", "value", "target")
+                .map(name -> Attributes.string(attributes, name, "")).collect(Collectors.joining(":", "\uFFFC:", ""));
     }
 
     /* Scripts without spaces between words are compared by character. */

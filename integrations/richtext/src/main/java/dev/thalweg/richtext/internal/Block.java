@@ -5,12 +5,15 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Container.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A paragraph, heading, image or other block with its containers. A document is a list of these. */
 public final class Block {
     public static final JsonObject PARAGRAPH = JsonObject.of(Schema.BLOCK, JsonValue.of("paragraph"));
     public static final JsonObject SUMMARY = JsonObject.of(Schema.BLOCK, JsonValue.of(Schema.SUMMARY));
+
+    private static final Pattern LINE_ENDS = Pattern.compile("[\\n\\r\\u2028\\uFFFC]");
 
     /** An unknown entry of {@code $in}, inside {@code depth} known containers. */
     public record Unknown(int depth, JsonObject entry) {}
@@ -31,6 +34,8 @@ public final class Block {
     public int newlineAt = Run.NOT_STORED;
     /** The block that it follows in the stored text, if {@link MergedCells} shows it elsewhere. */
     public @Nullable Block storedAfter;
+    /** Those of the text that the block was read from. */
+    public ComputedLabels labels = ComputedLabels.NONE;
 
     public Block(Schema schema, JsonObject marker, List<Container> path) {
         this.schema = schema;
@@ -71,6 +76,42 @@ public final class Block {
         return Schema.ATOMS.contains(type);
     }
 
+    public boolean isInNote() {
+        return ComputedLabels.noteOf(marker) != null;
+    }
+
+    /** Returns whether this is part of a note that the text no longer refers to. */
+    public boolean isOrphan() {
+        String note = ComputedLabels.noteOf(marker);
+        return note != null && markerAt != Run.NOT_STORED && !labels.hasNote(note);
+    }
+
+    /** Returns the number of the clause or the note that this begins, as exports show it, or the empty string. */
+    public String label() {
+        String label = Clause.TYPES.contains(type) ? oneLine(labels.at(markerAt)) : "";
+        return isInNote() && !label.isEmpty() ? "[" + label + "]" : label;
+    }
+
+    /** Returns the label with the space that separates it from the content. */
+    public String prefix() {
+        String label = label();
+        Clause clause = label.isEmpty() || isInNote() ? null : Clause.of(marker);
+        return label.isEmpty() || runs.isEmpty() || isSpace(runs.getFirst().text().charAt(0))
+                && !runs.getFirst().isLineBreak() || clause != null && clause.format().tight() ? label : label + " ";
+    }
+
+    /** Returns a block whose content begins with the label of this one. */
+    public Block withLabelAsText() {
+        if (label().isEmpty()) {
+            return this;
+        }
+        Block block = new Block(schema, marker, path);
+        block.labels = labels;
+        block.runs.add(new Run(prefix(), JsonObject.EMPTY));
+        block.runs.addAll(runs);
+        return block;
+    }
+
     public boolean shows(Run run) {
         return !run.isMarker() || !isCode() && !type.equals(Schema.SUMMARY) && schema.showsEmbed(run);
     }
@@ -86,6 +127,9 @@ public final class Block {
             return new Run(run.text(), marks, run.at());
         }
         JsonObject embed = schema.marker(Schema.EMBED, run.embed(), run.embedAttributes());
+        if (ComputedLabels.isLabelled(run.embed()) && run.at() != Run.NOT_STORED) {
+            embed = embed.with(ComputedLabels.LABEL, JsonValue.of(oneLine(labels.at(run.at()))));
+        }
         return new Run(run.text(), Attributes.builder(Attributes.merge(JsonObject.EMPTY, embed, marks))
                 .putIfPresent(Schema.TEXT, schema.open() ? Attributes.string(run.attributes(), Schema.TEXT) : null)
                 .build(), run.at());
@@ -93,7 +137,7 @@ public final class Block {
 
     /** Returns whether this is a paragraph that shows at most white space. */
     public boolean isBlank() {
-        return type.equals("paragraph")
+        return type.equals("paragraph") && label().isEmpty()
                 && runs.stream().allMatch(run -> !shows(run) || run.text().chars().allMatch(Block::isSpace));
     }
 
@@ -106,7 +150,7 @@ public final class Block {
     }
 
     public String plainText() {
-        StringBuilder text = new StringBuilder(isAtom() ? label(type, attributes()) : "");
+        StringBuilder text = new StringBuilder(isAtom() ? label(type, attributes()) : prefix());
         JsonObject previous = JsonObject.EMPTY;
         for (Run run : shownRuns()) {
             // Raised or lowered digits must not become part of the number before them.
@@ -132,12 +176,17 @@ public final class Block {
         String label = switch (type) {
             case "mention" -> Attributes.string(values, "mentionSuggestionChar", "@")
                     + Attributes.string(values, "label", Attributes.string(values, "id", ""));
+            case ComputedLabels.REFERENCE -> Attributes.string(values, "label", "");
+            case ComputedLabels.NOTE -> Attributes.string(values, "label", "").replaceFirst("(?s).+", "[$0]");
             case "emoji" -> ":" + Attributes.string(values, "name", "") + ":";
             case "inlineMath", "blockMath" -> Attributes.string(values, "latex", "");
             default -> Attributes.string(values, "value", Attributes.string(values, "src", ""));
         };
-        return label.isBlank() && type.equals("mention") ? "@"
-                : InputLimits.wellFormed(label).replaceAll("[\\n\\r\\u2028\\uFFFC]", " ");
+        return label.isBlank() && type.equals("mention") ? "@" : oneLine(label);
+    }
+
+    private static String oneLine(String label) {
+        return label.isEmpty() ? label : LINE_ENDS.matcher(InputLimits.wellFormed(label)).replaceAll(" ");
     }
 
     /**

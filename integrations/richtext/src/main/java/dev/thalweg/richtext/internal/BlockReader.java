@@ -24,6 +24,11 @@ public final class BlockReader {
 
     /** Reads the base of some contents. The positions of the blocks do not count suggested insertions. */
     public static List<Block> read(Schema schema, List<TextEdit> contents) {
+        return read(schema, contents, ComputedLabels.of(SuggestionKeys.base(contents)));
+    }
+
+    /** Does the same with given labels, for a text that shows changes. */
+    public static List<Block> read(Schema schema, List<TextEdit> contents, ComputedLabels labels) {
         BlockReader reader = new BlockReader(schema);
         int position = 0;
         for (TextEdit edit : SuggestionKeys.base(contents)) {
@@ -31,6 +36,7 @@ public final class BlockReader {
             reader.read(insert.text(), Parts.combine(insert.attributes()), position);
             position += insert.text().length();
         }
+        reader.blocks.forEach(block -> block.labels = labels);
         return Repairs.apply(schema, MergedCells.shown(reader.blocks), InputLimits.NONE, true);
     }
 

@@ -39,6 +39,17 @@ public final class PlannedBlock {
         return planned;
     }
 
+    /** Returns this block with another start marker. */
+    public PlannedBlock with(JsonObject other) {
+        if (other.equals(marker)) {
+            return this;
+        }
+        PlannedBlock planned = new PlannedBlock(source, other, path);
+        planned.runs.addAll(runs);
+        planned.newlineAt = newlineAt;
+        return planned;
+    }
+
     public boolean isCode() {
         return "codeBlock".equals(Attributes.string(marker, Schema.BLOCK));
     }

@@ -45,7 +45,8 @@ public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
     /** Blocks without content. */
     public static final Set<String> ATOMS = Set.of("horizontalRule", "image", "blockMath", "youtube", "twitch",
             "audio");
-    public static final Set<String> EMBEDS = Set.of("image", "mention", "emoji", "inlineMath", "formula", "video");
+    public static final Set<String> EMBEDS = Set.of("image", "mention", "emoji", "inlineMath", "formula", "video",
+            ComputedLabels.REFERENCE, ComputedLabels.NOTE);
     /** In the order of Tiptap. */
     public static final List<String> MARKS = List.of("link", "textStyle", "bold", "code", "italic", "strike",
             "underline",
@@ -68,9 +69,11 @@ public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
                     && widths.values().stream().allMatch(JsonNumber.class::isInstance), null),
             oneOf("align", "left", "center", "right"));
 
+    private static final Attribute NUMBER = new Attribute("thalwegNumber", JsonObject.class::isInstance, null);
+
     private static final Map<String, List<Attribute>> ATTRIBUTES = Map.ofEntries(
-            entry("paragraph", withLayout()),
-            entry("heading", withLayout(integer("level", 1, 6, ONE))),
+            entry("paragraph", withLayout(NUMBER, string("thalwegId"))),
+            entry("heading", withLayout(integer("level", 1, 6, ONE), NUMBER, string("thalwegId"))),
             entry("codeBlock", withLayout(string("language"))),
             entry("image", withLayout(string("src"), string("alt"), string("title"), size("width"), size("height"))),
             entry("blockMath", List.of(string("latex"))),
@@ -84,6 +87,10 @@ public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
             entry("inlineMath", List.of(string("latex"))),
             entry("formula", List.of(string("value"))),
             entry("video", List.of(string("value"))),
+            entry(ComputedLabels.REFERENCE, List.of(string("target"), oneOf("form", "relative", "own", "note", "full"),
+                    flag("numeric"), string("label"))),
+            entry(ComputedLabels.NOTE, List.of(string("id"), flag("endnote"), string("style"),
+                    integer("start", 0, Clause.MAX_START, null), flag("custom"), string("label"))),
             entry("orderedList", List.of(integer("start", Integer.MIN_VALUE, Integer.MAX_VALUE, ONE), string("type"))),
             entry("taskItem", List.of(new Attribute("checked", JsonBoolean.class::isInstance, JsonValue.of(false)))),
             entry("details", List.of(new Attribute("open", JsonBoolean.class::isInstance, JsonValue.of(false)))),
@@ -100,7 +107,7 @@ public record Schema(Set<String> schemes, boolean open, Set<String> sources) {
 
     private static List<Attribute> withLayout(Attribute... own) {
         return Stream.concat(Stream.of(own), Stream.of(size("textAlign"), oneOf("dir", "ltr", "rtl", "auto"),
-                integer("indent", 0, 1_000, null))).toList();
+                integer("indent", 0, 1_000, null), string("thalwegNoteId"))).toList();
     }
 
     private static Attribute string(String name) {
