@@ -119,6 +119,7 @@ final class BodyReader {
             return;
         }
         int start = text.length();
+        content.places.reading = paragraph;
         content.add(Schema.MARKER, Block.PARAGRAPH);
         // Word processors neither show nor count the number of a paragraph that only ends a section.
         Numbers numbers = properties.child("sectPr").exists() && !paragraph.first("r").exists() ? Numbers.NONE
@@ -151,6 +152,7 @@ final class BodyReader {
         for (int label = start + 1; label < words; label++) {
             text.setAttributes(label, Attributes.changed(ofLabel, text.attributes(label)));
         }
+        content.places.reading = paragraph;
         content.add("\n", Attributes.changed(tags, mark));
         text.setSource(start, paragraph.integer(BodyWriter.SOURCE, FlatText.NONE));
         text.setSource(text.length() - 1, paragraph.integer(BodyWriter.LAST_SOURCE, FlatText.NONE));
@@ -192,6 +194,7 @@ final class BodyReader {
         content.truncate(text.length() - 1);
         JsonObject mark = readContent(paragraph, style, tags);
         content.lost.reportParagraph(properties, false, text.words(runIn, text.length()));
+        content.places.reading = paragraph;
         content.add("\n", Attributes.changed(tags, mark));
         carried = Tags.insertsOrDeletes(text.attributes(runIn)) ? JsonObject.EMPTY : mark;
         runIn = hasHiddenMark(properties, style) ? runIn : FlatText.NONE;

@@ -15,13 +15,18 @@ import java.util.stream.Stream;
  * An element of XML. Names have no namespace, so the strict and the transitional form of ECMA-376 read alike.
  *
  * @param attributes names and values in turn
+ * @param index      how many elements begin before it in its part, or -1 if it is in none
  */
-record Element(String name, List<String> attributes, List<Element> children, String text) {
+record Element(String name, List<String> attributes, List<Element> children, String text, int index) {
     /** Stands for a missing element. */
     static final Element NONE = new Element("", List.of(), List.of(), "");
 
     private static final Set<String> OFF = Set.of("0", "false", "off", "none");
     private static final Pattern INTEGER = Pattern.compile("(-?\\d{1,9})(?:\\.\\d*)?");
+
+    Element(String name, List<String> attributes, List<Element> children, String text) {
+        this(name, attributes, children, text, -1);
+    }
 
     boolean exists() {
         return !name.isEmpty();

@@ -43,6 +43,7 @@ final class FileContent {
     final Set<String> unturned = new HashSet<>();
     final LostChanges lost = new LostChanges(omissions);
     final Notes notes = new Notes();
+    final Places places = new Places();
     private long storedLength;
 
     /** @param purpose chooses it by the styles of the file */
@@ -68,6 +69,7 @@ final class FileContent {
             storedLength += INSERTION_LENGTH;
             count(attributes);
         }
+        places.add(text.length(), characters.length());
         text.add(characters, continues ? previous : attributes);
     }
 

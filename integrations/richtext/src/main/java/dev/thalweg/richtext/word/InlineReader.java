@@ -39,6 +39,7 @@ final class InlineReader {
     private @Nullable NoteReference note;
     /* The attributes of a page break, which only matters between two words. */
     private @Nullable JsonObject pageBreak;
+    private Element lastBreak = Element.NONE;
 
     InlineReader(FileContent content) {
         this.content = content;
@@ -51,6 +52,7 @@ final class InlineReader {
     void enter(String part, @Nullable NoteReference next) {
         fields.endAll();
         objects.part = part;
+        content.places.enter(part, content.text.length());
         note = next;
     }
 
@@ -107,6 +109,7 @@ final class InlineReader {
     }
 
     private void read(Element element, JsonObject attributes) {
+        content.places.reading = element;
         switch (element.name()) {
             case "r" -> run(element, attributes);
             case "t", "delText" -> add(Xml.allowed(element.text()), attributes);
@@ -120,6 +123,7 @@ final class InlineReader {
                 } else {
                     content.lost.report(attributes, "a " + element.get("type") + " break");
                     pageBreak = content.text.startsBlock(content.text.length() - 1) ? null : attributes;
+                    lastBreak = element;
                 }
             }
             case "hyperlink" -> children(element, linked(attributes,
@@ -170,7 +174,10 @@ final class InlineReader {
     private void add(String text, JsonObject attributes) {
         if (!text.isEmpty() && !fields.addToInstruction(text)) {
             if (pageBreak != null) {
+                Element reading = content.places.reading;
+                content.places.reading = lastBreak;
                 content.add(Schema.LINE_BREAK, pageBreak);
+                content.places.reading = reading;
                 pageBreak = null;
             }
             content.add(text, linked(attributes, fields.link()));

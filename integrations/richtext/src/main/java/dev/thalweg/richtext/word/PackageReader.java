@@ -158,6 +158,7 @@ final class PackageReader {
         private final @Nullable Consumer<Element> blocks;
         /* The reader keeps each name that it has seen. */
         private final Set<String> names = new HashSet<>();
+        private int elements;
 
         Parser(Archive.Content content, @Nullable Consumer<Element> blocks) throws XMLStreamException, IOException {
             this.content = content;
@@ -214,6 +215,7 @@ final class PackageReader {
         private Element element(int depth) throws XMLStreamException {
             InputLimits.checkElementDepth(depth);
             hold(0);
+            int index = elements++;
             String name = name(reader.getPrefix(), reader.getLocalName());
             List<String> attributes = attributes();
             List<Element> children = new ArrayList<>();
@@ -232,7 +234,7 @@ final class PackageReader {
                     text.append(reader.getTextCharacters(), reader.getTextStart(), reader.getTextLength());
                 }
             }
-            return new Element(name, attributes, List.copyOf(children), text.isEmpty() ? "" : text.toString());
+            return new Element(name, attributes, List.copyOf(children), text.isEmpty() ? "" : text.toString(), index);
         }
     }
 }
