@@ -1,9 +1,12 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.InputLimits;
+import dev.thalweg.richtext.internal.NumberStyles;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.FileContent.Purpose;
 import dev.thalweg.richtext.word.Labels.Format;
@@ -48,6 +51,9 @@ final class BodyReader {
         reader.notes("footnote");
         reader.notes("endnote");
         reader.inline.enter(file.main, null);
+        if (content.live.enabled) {
+            content.live.finish(file.related("settings"));
+        }
         for (PackageReader.Relationship part : file.relationships(file.main).values()) {
             if (!part.external() && (part.kind().equals("header") || part.kind().equals("footer"))) {
                 Element root = file.read(part.target());
@@ -65,11 +71,14 @@ final class BodyReader {
         for (InlineReader.NoteReference reference : inline.references(kind)) {
             Element note = notes.remove(reference.id());
             if (note != null) {
-                content.omissions.add("footnote", reference.label());
+                if (!content.live.enabled) {
+                    content.omissions.add("footnote", reference.label());
+                }
                 inline.enter(part, reference);
                 int start = text.length();
                 blocks(note.children(), List.of(), reference.tags());
                 content.notes.addContent(reference.note(), start, text.length());
+                content.live.addNote(kind.equals("endnote"), reference.id(), start);
             }
         }
         notes.values().forEach(note -> content.omissions.addUnlessBlank("footnote", note.words()));
@@ -89,13 +98,19 @@ final class BodyReader {
 
     private void block(Element element, BlockMarkers markers, JsonObject tags) {
         switch (element.name()) {
-            case "p" -> paragraph(element, markers, tags);
+            case "p" -> {
+                paragraph(element, markers, tags);
+                content.live.endSection(element.child("pPr").child("sectPr"));
+            }
             case "r" -> paragraph(new Element("p", List.of(), List.of(element), ""), markers, tags);
             case "tbl" -> {
                 markers.endLists();
                 table(element, markers.outer, tags);
             }
-            case "sectPr" -> content.lost.reportLayout(element, "a section");
+            case "sectPr" -> {
+                content.lost.reportLayout(element, "a section");
+                content.live.endSection(element);
+            }
             case "altChunk", "oMath", "oMathPara" -> inline.omit(element, tags);
             case "t", "delText" -> content.omissions.addUnlessBlank("element", element.text());
             case "tcPr", "sdtPr", "sdtEndPr" -> {
@@ -122,20 +137,28 @@ final class BodyReader {
         content.places.reading = paragraph;
         content.add(Schema.MARKER, Block.PARAGRAPH);
         // Word processors neither show nor count the number of a paragraph that only ends a section.
-        Numbers numbers = properties.child("sectPr").exists() && !paragraph.first("r").exists() ? Numbers.NONE
+        boolean counts = !properties.child("sectPr").exists() || paragraph.first("r").exists();
+        Clause clause = counts ? labels.clause(format) : null;
+        Numbers numbers = !counts ? Numbers.NONE
                 : labels.next(old, format, change.exists() ? Tags.read(change, "") : null, expected);
         int words = text.length();
         JsonObject mark = readContent(paragraph, format.style(), tags);
         boolean hidden = paragraph.exists() && hasHiddenMark(properties, format.style());
         if (hidden && text.length() == words && carried.size() == 0) {
             // Word adds such paragraphs to advance the numbers of a list.
-            content.lost.report(mark, "a hidden paragraph");
-            content.truncate(start);
-            return;
+            if (clause == null || !LiveContent.hasLabel(clause)) {
+                content.lost.report(mark, "a hidden paragraph");
+                content.truncate(start);
+                return;
+            }
+            clause = clause.at(clause.level(), true);
+            hidden = false;
         }
         boolean empty = text.length() == start + 1;
-        JsonObject before = change.exists() ? marker(markers.copy(), old, numbers.before(), empty) : null;
-        JsonObject marker = marker(markers, format, numbers.after(), empty);
+        JsonObject before = !change.exists() ? null
+                : numbered(marker(markers.copy(), old, numbers.before(), empty), old,
+                        counts ? labels.clause(old) : null);
+        JsonObject marker = numbered(marker(markers, format, numbers.after(), empty), format, clause);
         JsonObject own = Attributes.changed(tags, startTags(mark, words));
         own = Attributes.changed(own, Attributes.filter(numbers.tags(), own::has));
         JsonObject cause = markers.cause();
@@ -213,11 +236,30 @@ final class BodyReader {
                 || (content.purpose == Purpose.IMPORT
                         && !Headlines.isHeadline(paragraph, style, labels.isNumbered(properties, style),
                                 content.styles)));
+        // Only paragraphs and headings can have numbers.
+        clause |= (style.role() == Role.CODE || style.role() == Role.RULE)
+                && labels.clause(new Format(properties, style)) instanceof Clause own && LiveContent.hasLabel(own);
         return new Format(properties, clause ? style.asBodyText() : style);
     }
 
     private JsonObject marker(BlockMarkers markers, Format format, @Nullable Listed item, boolean empty) {
         return markers.next(format.properties(), format.style(), content.usual(format.style()), item, empty);
+    }
+
+    /* The format of its level indents a clause, so that it moves when its level changes. */
+    private JsonObject numbered(JsonObject marker, Format format, @Nullable Clause clause) {
+        if (clause == null || !Clause.TYPES.contains(Attributes.string(marker, Schema.BLOCK, ""))) {
+            return marker;
+        } else if (!LiveContent.hasLabel(clause)) {
+            return marker.with(Clause.NUMBER, content.live.value(clause));
+        }
+        if (!NumberStyles.KNOWN.contains(clause.format().style())) {
+            content.omissions.add("numbering", clause.format().style());
+        }
+        int indent = content.purpose == Purpose.IMPORT ? 0
+                : Numbering.labelIndent(format.properties().child("ind")) - clause.format().indent();
+        return (indent > 0 ? marker.with("$.indent", JsonValue.of(indent)) : Attributes.without(marker, "$.indent"))
+                .with(Clause.NUMBER, content.live.value(clause));
     }
 
     /*

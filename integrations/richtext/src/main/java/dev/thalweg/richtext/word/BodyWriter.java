@@ -7,6 +7,8 @@ import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Container.Kind;
 import dev.thalweg.richtext.internal.Run;
@@ -22,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -71,30 +74,58 @@ final class BodyWriter {
 
     /** Returns what is read of an unchanged export. Its sources are positions of {@link Snapshot#shown}. */
     static FileContent readBack(Snapshot snapshot, Template template, Function<String, byte[]> attachments,
-            FileContent.Purpose purpose) {
+            FileContent.Purpose purpose, boolean live) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         BodyWriter writer = new BodyWriter(snapshot, template, attachments, file, true);
         writer.file(snapshot);
-        FileContent content = new FileContent(new PackageReader(file.toByteArray()), styles -> purpose);
+        FileContent content = new FileContent(new PackageReader(file.toByteArray()), styles -> purpose, live);
         content.pictures.putAll(writer.pictures.leftOut);
         return BodyReader.read(content);
     }
 
     private List<Omission> file(Snapshot snapshot) {
         xml.append("<w:body>");
-        List<Block> blocks = BlockReader.read(Schema.STANDARD, text.contents(Tags::without));
-        typedNumbers = TypedNumbers.areIn(blocks);
-        blocks(blocks, 0, template.textWidth());
-        separateTable();
-        xml.append(template.section()).append("</w:body>");
+        List<Block> blocks = BlockReader.read(Schema.STANDARD, text.contents(Tags::without),
+                ComputedLabels.withSuggestions(text.contents(attributes -> attributes)));
+        typedNumbers = TypedNumbers.areIn(blocks)
+                || blocks.stream().anyMatch(block -> Clause.of(block.marker) != null);
+        runs.references.prepare(blocks);
+        textAndNotes(blocks);
+        xml.append(template.section(runs.references.properties(false))).append("</w:body>");
         out.add(PackageWriter.MAIN, PackageWriter.WORD_TYPE + "document.main+xml", Xml.root("w:document", xml));
         out.relate("", "officeDocument", PackageWriter.MAIN);
-        template.write(out, lists.toXml());
+        template.write(out, lists.toXml(), runs.references.properties(true));
+        runs.references.write(out);
         runs.comments.write(out);
         snapshot.origin.write(out);
         out.finish();
         snapshot.unplaced.forEach(thread -> thread.comments().forEach(each -> omissions.add("comment", each.body())));
         return omissions.list();
+    }
+
+    /* The blocks of notes are written in their order, like all others, and then moved out of the text. */
+    private void textAndNotes(List<Block> blocks) {
+        for (int from = 0, to = 1; from < blocks.size(); from = to++) {
+            String note = ComputedLabels.noteOf(blocks.get(from).marker);
+            while (to < blocks.size() && (Objects.equals(note, ComputedLabels.noteOf(blocks.get(to).marker))
+                    || shareTable(blocks.get(to - 1), blocks.get(to)))) {
+                to++;
+            }
+            StringBuilder body = note == null ? xml : runs.references.body(note);
+            int start = xml.length();
+            if (body != null) {
+                blocks(blocks.subList(from, to), 0, template.textWidth());
+                separateTable();
+            }
+            if (body != null && note != null) {
+                body.append(xml, start, xml.length());
+                xml.setLength(start);
+            }
+        }
+    }
+
+    private static boolean shareTable(Block one, Block other) {
+        return one.path.stream().anyMatch(container -> container.kind == Kind.TABLE && other.path.contains(container));
     }
 
     private void blocks(List<Block> blocks, int depth, int room) {
@@ -122,8 +153,10 @@ final class BodyWriter {
         block.unknown.forEach(container -> omissions.add("element", Entries.type(container.entry())));
         JsonObject start = text.attributes(block.markerAt);
         JsonObject end = block.newlineAt == Run.NOT_STORED ? start : text.attributes(block.newlineAt);
-        String properties = properties(block, !block.path.isEmpty() && begun.add(block.path.getLast()))
-                + Xml.optional("w:rPr", changes(Tags.insertion(end), Tags.deletion(end)));
+        boolean hidden = block.runs.isEmpty() && Clause.of(block.marker) instanceof Clause clause && clause.hidden()
+                && !clause.format().isBullet();
+        String properties = properties(block, !block.path.isEmpty() && begun.add(block.path.getLast())) + Xml
+                .optional("w:rPr", changes(Tags.insertion(end), Tags.deletion(end)) + (hidden ? "<w:vanish/>" : ""));
         JsonObject format = Tags.first(start, SuggestionKeys.FORMAT);
         if (format != null) {
             properties += runs.tracked("w:pPrChange", format, Xml.element("w:pPr", earlierProperties(block, start)));
@@ -131,7 +164,8 @@ final class BodyWriter {
         int indent = BlockMarkers.INDENT * (int) block.path.stream()
                 .filter(container -> container.kind == Kind.LIST || container.kind == Kind.QUOTE).count();
         xml.append(runs.located("w:p", Xml.optional("w:pPr", properties)
-                + runs.content(block, Math.max(room / 4, room - indent)), block.markerAt, block.newlineAt));
+                + runs.references.paragraph(block, runs.content(block, Math.max(room / 4, room - indent))),
+                block.markerAt, block.newlineAt));
         afterTable = false;
     }
 
@@ -164,16 +198,20 @@ final class BodyWriter {
             case "heading" -> "Heading" + Attributes.integer(values, "level", 1);
             case "codeBlock" -> "SourceCode";
             case "horizontalRule" -> "HorizontalLine";
-            default -> quotes > 0 ? "Quote" : item ? "ListParagraph" : levels > 0 ? "ListContinue" : cellStyle(cell);
+            default -> quotes > 0 ? "Quote" : item ? "ListParagraph" : levels > 0 ? "ListContinue"
+                    : cell == null ? runs.references.style(block) : cellStyle(cell);
         };
         StringBuilder properties = new StringBuilder(
                 style.isEmpty() ? "" : Xml.property("w:pStyle", template.style(style)));
-        properties.append(item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
+        Clause clause = Clause.of(block.marker);
+        properties.append(clause != null ? lists.item(clause) : item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
                 : typedNumbers && template.numbers(style) ? Xml.element("w:numPr", Xml.property("w:numId", 0)) : "");
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");
         int indent = Math.min(Numbering.LEVELS, levels + quotes + Attributes.integer(values, "indent", 0));
-        if (item && quotes > 0) {
+        if (clause != null && !item && LiveContent.hasLabel(clause)) {
+            properties.append(indent > 0 ? ClauseLists.indent(clause.format(), indent) : "");
+        } else if (item && (quotes > 0 || clause != null)) {
             int hanging = BlockMarkers.INDENT / 2;
             properties
                     .append(Xml.empty("w:ind", "w:left", indent * BlockMarkers.INDENT - hanging, "w:hanging", hanging));
@@ -191,8 +229,8 @@ final class BodyWriter {
         };
     }
 
-    private static String cellStyle(@Nullable Container cell) {
-        return cell == null ? "" : isHeader(cell) ? "TableHeading" : "TableContents";
+    private static String cellStyle(Container cell) {
+        return isHeader(cell) ? "TableHeading" : "TableContents";
     }
 
     private static boolean isHeader(Container cell) {

@@ -23,11 +23,12 @@ record Exports(Settings settings, ThalwegClient client, String id) {
     /** Returns the sent text, read in the same way as a returned file. */
     FileContent readBack(Snapshot snapshot, FileContent returned) {
         if (returned.pictures.isEmpty()) {
-            return BodyWriter.readBack(snapshot, settings.template(), path -> new byte[0], returned.purpose);
+            return BodyWriter.readBack(snapshot, settings.template(), path -> new byte[0], returned.purpose,
+                    returned.live.enabled);
         }
         try (SharedDocument<Container> document = client.openAt(id, snapshot.origin.point(), settings.type()).join()) {
             return BodyWriter.readBack(snapshot, settings.template(), path -> Settings.attachment(document, path),
-                    returned.purpose);
+                    returned.purpose, returned.live.enabled);
         }
     }
 

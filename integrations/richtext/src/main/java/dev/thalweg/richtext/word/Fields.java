@@ -21,17 +21,28 @@ final class Fields {
         boolean inResult;
         @Nullable
         JsonValue link;
+        Element element = Element.NONE;
+        JsonObject begin = JsonObject.EMPTY;
     }
 
     private final Omissions omissions;
     private final List<Field> open = new ArrayList<>();
+    private final boolean live;
+    /* The reference whose result is being read, and the number of fields around it. */
+    private @Nullable ReferenceField reference;
+    private int referenceDepth;
 
-    Fields(Omissions omissions) {
+    /** @param live whether references become embeds */
+    Fields(Omissions omissions, boolean live) {
         this.omissions = omissions;
+        this.live = live;
     }
 
-    void begin() {
+    /** @param attributes those of the run that begins it */
+    void begin(Element element, JsonObject attributes) {
         Field field = new Field();
+        field.element = element;
+        field.begin = attributes;
         field.link = link();
         open.add(field);
         InputLimits.checkElementDepth(open.size());
@@ -56,6 +67,13 @@ final class Fields {
         field.inResult = true;
         List<String> words = ARGUMENT.matcher(field.instruction).results().limit(16)
                 .map(found -> found.group(found.group(1) == null ? 0 : 1)).toList();
+        if (live && reference == null && open.stream().allMatch(each -> each.inResult)) {
+            reference = ReferenceField.of(words, field.element, field.begin);
+            referenceDepth = open.size() - 1;
+            if (reference != null) {
+                return;
+            }
+        }
         if (words.size() < 2 || !words.getFirst().equalsIgnoreCase("HYPERLINK")) {
             omissions.addUnlessBlank("field", field.instruction.toString().strip());
             return;
@@ -70,11 +88,30 @@ final class Fields {
                 arguments.getOrDefault("\\o", ""));
     }
 
-    void end() {
+    /** Adds text to the result of a reference, and returns whether there is one. */
+    boolean addToReference(String text, JsonObject attributes) {
+        if (reference != null) {
+            reference.add(text, attributes);
+        }
+        return reference != null;
+    }
+
+    /** Ends the innermost field, and returns it if it is a reference. */
+    @Nullable
+    ReferenceField end() {
         beginResult();
         if (!open.isEmpty()) {
             open.removeLast();
         }
+        return open.size() == referenceDepth ? takeReference() : null;
+    }
+
+    /** Returns the open reference, if there is one. The rest of its result is ordinary text. */
+    @Nullable
+    ReferenceField takeReference() {
+        ReferenceField taken = reference;
+        reference = null;
+        return taken;
     }
 
     void endAll() {

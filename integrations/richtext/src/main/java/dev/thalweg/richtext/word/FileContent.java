@@ -44,10 +44,17 @@ final class FileContent {
     final LostChanges lost = new LostChanges(omissions);
     final Notes notes = new Notes();
     final Places places = new Places();
+    final LiveContent live;
     private long storedLength;
 
     /** @param purpose chooses it by the styles of the file */
     FileContent(PackageReader file, Function<StyleSheet, Purpose> purpose) {
+        this(file, purpose, false);
+    }
+
+    /** @param live whether numbers, references and notes are read as in docs/specifications/numbering.md */
+    FileContent(PackageReader file, Function<StyleSheet, Purpose> purpose, boolean live) {
+        this.live = new LiveContent(text, live);
         this.file = file;
         Element definitions = file.related("styles");
         styles = new StyleSheet(definitions);

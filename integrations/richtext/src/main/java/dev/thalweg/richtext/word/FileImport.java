@@ -22,8 +22,8 @@ final class FileImport {
     private FileImport() {}
 
     static List<Omission> run(Settings settings, ThalwegClient client, String id, byte[] bytes) {
-        FileContent content = BodyReader
-                .read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT));
+        FileContent content = BodyReader.read(
+                new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, settings.originals()));
         FlatText text = NewText.withBlockImages(content.text);
         Function<String, Author> authors = settings.cachedAuthors();
         int[] positions = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(),

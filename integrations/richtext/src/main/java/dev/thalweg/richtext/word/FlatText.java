@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** A text in the stored form, with direct access to each character and its attributes. */
 final class FlatText {
@@ -68,6 +69,11 @@ final class FlatText {
 
     boolean startsBlock(int at) {
         return at >= 0 && at < length() && charAt(at) == '\uFFFC' && attributes(at).has(Schema.BLOCK);
+    }
+
+    /** Returns the positions of the start markers and the embeds. */
+    List<Integer> markers() {
+        return IntStream.range(0, length()).filter(at -> charAt(at) == '\uFFFC').boxed().toList();
     }
 
     /** Returns whether a character is the start or the end of a block. */

@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.StyleSheet.Role;
@@ -43,7 +44,7 @@ final class InlineReader {
 
     InlineReader(FileContent content) {
         this.content = content;
-        fields = new Fields(content.omissions);
+        fields = new Fields(content.omissions, content.live.enabled);
         objects = new ObjectReader(content);
         style = content.styles.paragraph("");
     }
@@ -67,6 +68,7 @@ final class InlineReader {
         fill = background;
         pageBreak = null;
         children(paragraph, tags);
+        add(fields.takeReference());
         content.omissions.addUnlessBlank("hidden text", hidden.toString().strip());
         hidden.setLength(0);
     }
@@ -92,6 +94,7 @@ final class InlineReader {
         switch (element.name()) {
             case "commentRangeStart" -> place(content.commentStarts, element);
             case "commentRangeEnd", "commentReference" -> place(content.commentEnds, element);
+            case "bookmarkStart" -> content.live.addBookmark(element.get("name"));
             case "moveFromRangeStart", "moveToRangeStart" ->
                     moves.put(element.name().replace("RangeStart", ""), Xml.printable(element.get("name")));
             default -> {
@@ -135,15 +138,15 @@ final class InlineReader {
                 }
             }
             case "fldSimple" -> {
-                fields.begin();
+                fields.begin(element, attributes);
                 fields.addToInstruction(element.get("instr"));
                 fields.beginResult();
                 children(element, attributes);
-                fields.end();
+                add(fields.end());
             }
             case "footnoteReference", "endnoteReference" -> reference(element, attributes);
             case "footnoteRef", "endnoteRef" -> {
-                if (note != null) {
+                if (note != null && !content.live.enabled) {
                     addLabel(note, attributes);
                 }
             }
@@ -172,7 +175,7 @@ final class InlineReader {
     }
 
     private void add(String text, JsonObject attributes) {
-        if (!text.isEmpty() && !fields.addToInstruction(text)) {
+        if (!text.isEmpty() && !fields.addToInstruction(text) && !fields.addToReference(text, attributes)) {
             if (pageBreak != null) {
                 Element reading = content.places.reading;
                 content.places.reading = lastBreak;
@@ -181,6 +184,14 @@ final class InlineReader {
                 pageBreak = null;
             }
             content.add(text, linked(attributes, fields.link()));
+        }
+    }
+
+    /* A reference among hidden words has no result that is shown. */
+    private void add(@Nullable ReferenceField reference) {
+        if (reference != null && (!reference.isEmpty() || hidden.isEmpty())) {
+            content.places.reading = reference.element;
+            add(Schema.MARKER, reference.attributes());
         }
     }
 
@@ -235,7 +246,8 @@ final class InlineReader {
     }
 
     private void drawing(Element element, JsonObject attributes) {
-        JsonObject kept = linked(Attributes.filter(attributes, key -> key.equals("link") || isInsertionOrDeletion(key)),
+        JsonObject kept = linked(
+                Attributes.filter(attributes, key -> key.equals("link") || Tags.isInsertionOrDeletion(key)),
                 fields.linkTo(objects.target(element.first("hlinkClick").get("id")), "", ""));
         List<JsonObject> images = objects.images(element);
         images.forEach(image -> add(Schema.MARKER, Attributes.changed(kept, image)));
@@ -244,10 +256,6 @@ final class InlineReader {
         }
         content.lost.reportAll(element, "a text box");
         element.visit(this::range);
-    }
-
-    private static boolean isInsertionOrDeletion(String key) {
-        return key.equals(SuggestionKeys.INSERTION) || key.startsWith(SuggestionKeys.DELETION);
     }
 
     private void symbol(Element element, JsonObject attributes) {
@@ -280,10 +288,10 @@ final class InlineReader {
                 list.all("listEntry").stream().skip(Math.max(0, list.value("result", list.value("default", 0))))
                         .limit(1)
                         .forEach(entry -> add(Xml.allowed(entry.get("val")), attributes));
-                fields.begin();
+                fields.begin(element, attributes);
             }
             case "separate" -> fields.beginResult();
-            default -> fields.end();
+            default -> add(fields.end());
         }
     }
 
@@ -295,12 +303,22 @@ final class InlineReader {
         String label = element.get("customMarkFollows").matches("1|true|on") ? ""
                 : Numbering.format(noteCounts.merge(element.name(), 1, Integer::sum), target.format());
         // A tracked note and its reference are one suggestion.
-        JsonObject tags = Attributes.filter(attributes, InlineReader::isInsertionOrDeletion);
+        JsonObject tags = Attributes.filter(attributes, Tags::isInsertionOrDeletion);
         for (String key : Attributes.names(tags)) {
             tags = tags.with(key, Attributes.object(tags, key).with("id", JsonValue.of(target.id())));
         }
         ofKind.add(new NoteReference(element.get("id"), target, label, tags));
-        addLabel(ofKind.getLast(), Attributes.changed(attributes, tags));
+        if (!content.live.enabled) {
+            addLabel(ofKind.getLast(), Attributes.changed(attributes, tags));
+            return;
+        }
+        boolean endnote = element.is("endnoteReference");
+        JsonObject embed = Schema.STANDARD.marker(Schema.EMBED, ComputedLabels.NOTE,
+                JsonObject.builder().put("id", LiveContent.provisionalId(endnote, element.get("id")))
+                        .putIfPresent("endnote", endnote ? Attributes.TRUE : null)
+                        .putIfPresent("custom", label.isEmpty() ? Attributes.TRUE : null).build());
+        JsonObject marks = Attributes.filter(attributes, key -> !key.endsWith("superscript"));
+        add(Schema.MARKER, Attributes.changed(Attributes.changed(marks, tags), embed));
     }
 
     private void addLabel(NoteReference reference, JsonObject attributes) {

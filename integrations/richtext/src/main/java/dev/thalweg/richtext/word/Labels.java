@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.word.FileContent.Purpose;
 import dev.thalweg.richtext.word.Numbering.Item;
 import dev.thalweg.richtext.word.StyleSheet.Role;
@@ -66,6 +67,18 @@ final class Labels {
         return all.next(properties, style, false) != null;
     }
 
+    /** Returns the clause that a paragraph is if labels are computed, or null. */
+    @Nullable
+    Clause clause(Format format) {
+        Clause clause = content.live.enabled ? all.clause(format.properties, format.style, content.styles) : null;
+        if (clause == null || content.purpose == Purpose.IMPORT) {
+            return clause;
+        }
+        // An export also has ordinary lists, and headings that its template numbers.
+        Clause ofStyle = all.clause(Element.NONE, format.style, content.styles);
+        return all.isListItem(clause) || (ofStyle != null && ofStyle.list().equals(clause.list())) ? null : clause;
+    }
+
     /**
      * Counts the paragraph whose start the text ends with, and adds its label unless a list shows that.
      *
@@ -75,10 +88,10 @@ final class Labels {
     Numbers next(Format old, Format format, @Nullable JsonObject change, JsonObject tags) {
         Item oldItem = change == null ? null : all.next(old.properties, old.style, false);
         Item item = all.next(format.properties, format.style, true);
-        if (content.purpose == Purpose.IMPORT) {
+        if (content.purpose == Purpose.IMPORT && !content.live.enabled) {
             return imported(old, format, item, change, tags);
         }
-        if (item != null && !isListed(item, format)) {
+        if (item != null && !isListed(item, format) && clause(format) == null) {
             content.unlisted.put(content.text.length() - 1, item);
         }
         return new Numbers(isListed(oldItem, old) ? Listed.untracked(Objects.requireNonNull(oldItem)) : null,
@@ -123,7 +136,8 @@ final class Labels {
     }
 
     private boolean isListed(@Nullable Item item, Format format) {
-        return item != null && format.style.role() != Role.HEADING
+        Clause clause = clause(format);
+        return item != null && format.style.role() != Role.HEADING && (clause == null || clause.hidden())
                 && (item.simple() || content.purpose == Purpose.REVIEW);
     }
 

@@ -16,6 +16,7 @@ enum Limit {
     TEMPLATE_PARTS(200, "parts in the headers and footers of a template"),
     STORED(10_000_000, "characters in the stored form of its paragraphs and formats"),
     LISTS(50_000, "definitions of lists"),
+    BOOKMARKS(200_000, "bookmarks"),
     COMMENTS(10_000, "comments"),
     COMMENT_TEXT(4_000_000, "characters in comments"),
     OMISSIONS(4_000_000, "characters that would be left out");

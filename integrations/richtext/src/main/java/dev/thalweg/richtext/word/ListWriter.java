@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Container;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ final class ListWriter {
     private final StringBuilder instances = new StringBuilder();
     private final Map<String, Integer> abstractIds = new HashMap<>();
     private final Map<List<?>, Integer> instanceIds = new HashMap<>();
+    /* The first clause of each list, which defines it. */
+    private final Map<String, Clause> clauseLists = new HashMap<>();
     private final int firstId;
 
     ListWriter(int firstId) {
@@ -38,6 +41,20 @@ final class ListWriter {
             return firstId + instanceIds.size();
         });
         return Xml.element("w:numPr", Xml.property("w:ilvl", level) + Xml.property("w:numId", id));
+    }
+
+    /** Returns the property that makes a paragraph a clause. */
+    String item(Clause clause) {
+        Clause first = clauseLists.computeIfAbsent(clause.list(), absent -> clause);
+        int definition = abstractIds.computeIfAbsent("list " + clause.list(), key -> {
+            abstracts.append(ClauseLists.definition(clause, firstId + abstractIds.size()));
+            return firstId + abstractIds.size();
+        });
+        int id = instanceIds.computeIfAbsent(List.of(clause.at(0, false)), key -> {
+            instances.append(ClauseLists.instance(clause, firstId + instanceIds.size(), first, definition));
+            return firstId + instanceIds.size();
+        });
+        return Xml.element("w:numPr", Xml.property("w:ilvl", clause.level()) + Xml.property("w:numId", id));
     }
 
     /* The format is that of the numbers, or else has the bullets of the levels. */

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
@@ -23,8 +24,8 @@ final class NewText {
     static boolean isBlockImage(FlatText text, int at) {
         JsonObject marker = text.attributes(at);
         JsonObject image = text.attributes(at + 1);
-        return "paragraph".equals(Attributes.string(marker, Schema.BLOCK)) && image.has(Schema.EMBED)
-                && !image.has("link")
+        return "paragraph".equals(Attributes.string(marker, Schema.BLOCK)) && LiveContent.isEmbed(image, "image")
+                && !image.has("link") && !marker.has(Clause.ID)
                 && text.charAt(at + 2) == '\n' && Tags.first(marker, SuggestionKeys.FORMAT) == null
                 && (Tags.insertion(marker) == null) == (Tags.insertion(image) == null)
                 && (Tags.deletion(marker) == null) == (Tags.deletion(image) == null);

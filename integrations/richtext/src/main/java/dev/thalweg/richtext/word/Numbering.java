@@ -1,17 +1,20 @@
 package dev.thalweg.richtext.word;
 
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.CountedClause;
+import dev.thalweg.richtext.internal.NumberStyles;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Counts the numbered paragraphs of a file, by section 17.9 of ECMA-376. */
 final class Numbering {
-    static final int LEVELS = 9;
+    static final int LEVELS = Clause.LEVELS;
     static final String UNCHECKED = "\u2610";
     static final String CHECKED = "\u2612";
     /** The attribute {@code type} of an ordered list for each format of numbers. */
@@ -21,7 +24,6 @@ final class Numbering {
     private static final int NOT_BEGUN = Integer.MIN_VALUE;
     /* After "aa", Word continues with "bb", and a list in a page with "ab". */
     private static final int LAST_COMMON_LETTER = 27;
-    private static final Pattern PLACEHOLDER = Pattern.compile("%([1-9])");
     private static final Pattern SIMPLE = Pattern.compile("\\(?%[1-9][.)]?");
 
     /**
@@ -50,13 +52,13 @@ final class Numbering {
     }
 
     private record Level(String format, String text, int start, int restartAfter, String style, boolean legal,
-            String suffix) {
-        static final Level NONE = new Level("none", "", 0, LEVELS, "", false, " ");
+            String suffix, Element element) {
+        static final Level NONE = new Level("none", "", 0, LEVELS, "", false, " ", Element.NONE);
 
         static Level of(Element level) {
             return new Level(level.first("numFmt").get("val"), Xml.printable(level.value("lvlText")),
                     level.value("start", 0), level.value("lvlRestart", LEVELS), level.value("pStyle"),
-                    level.child("isLgl").isOn(), level.value("suff").equals("nothing") ? "" : " ");
+                    level.child("isLgl").isOn(), level.value("suff").equals("nothing") ? "" : " ", level);
         }
     }
 
@@ -65,7 +67,10 @@ final class Numbering {
         final Map<Integer, Level> levels = new HashMap<>();
         /* The numbers with which levels begin anew when this list first uses them. */
         final Map<Integer, Integer> restarts = new HashMap<>();
+        final Map<Integer, Integer> starts = new HashMap<>();
         String shared = "";
+        /* Empty until a clause needs them. */
+        List<Clause.Format> formats = List.of();
         int[] counters = IntStream.generate(() -> NOT_BEGUN).limit(LEVELS).toArray();
 
         Level level(int index) {
@@ -102,12 +107,76 @@ final class Numbering {
                 override.all("lvl").forEach(level -> list.levels.put(index(override), Level.of(level)));
                 override.all("startOverride").forEach(at -> list.restarts.put(index(override), at.integer("val", 0)));
             }
+            list.starts.putAll(list.restarts);
             lists.put(element.get("numId"), list);
         }
     }
 
     private static int index(Element level) {
         return Math.clamp(level.integer("ilvl", 0), 0, LEVELS - 1);
+    }
+
+    private static String listId(Element properties, StyleSheet.Style style) {
+        Element own = properties.child("numPr");
+        return own.child("numId").exists() ? own.value("numId") : style.list();
+    }
+
+    private static int levelOf(Definition list, Element properties, StyleSheet.Style style) {
+        String styleId = properties.value("pStyle");
+        return Math.clamp(properties.child("numPr").value("ilvl", IntStream.range(0, LEVELS)
+                .filter(i -> !styleId.isEmpty() && list.level(i).style.equals(styleId)).findFirst()
+                .orElse(style.listLevel())), 0, LEVELS - 1);
+    }
+
+    /** Returns the clause that a paragraph is, with the ids of the file, or null. A bullet is a hidden one. */
+    @Nullable
+    Clause clause(Element properties, StyleSheet.Style style, StyleSheet styles) {
+        String id = listId(properties, style);
+        Definition list = lists.get(id);
+        if (list == null) {
+            return null;
+        }
+        if (list.formats.isEmpty()) {
+            list.formats = IntStream.rangeClosed(0, list.levels.keySet().stream().reduce(0, Math::max))
+                    .mapToObj(index -> format(list, index, styles)).toList();
+        }
+        Clause clause = new Clause(list.shared.isEmpty() ? "num" + id : list.shared, id,
+                levelOf(list, properties, style), list.formats, false);
+        return clause.at(clause.level(), clause.format().isBullet());
+    }
+
+    private static Clause.Format format(Definition list, int index, StyleSheet styles) {
+        Level level = list.level(index);
+        String text = level.text.replaceAll("\\h+$", "");
+        boolean tight = level.suffix.isEmpty() && !level.element.value("lvlText").matches(".*\\h");
+        boolean shown = !level.format.equals("bullet") && !level.element.child("rPr").child("vanish").isOn()
+                && !CountedClause.PLACEHOLDER.matcher(text).replaceAll(found -> {
+                    int other = found.group(1).charAt(0) - '1';
+                    return other > index || (list.level(other).format.equals("none") && !level.legal) ? "" : "1";
+                }).isBlank();
+        Element linked = level.style.isEmpty() ? Element.NONE : styles.paragraph(level.style).paragraph();
+        return new Clause.Format(shown ? Xml.cut(text, Clause.MAX_TEXT) : "",
+                level.format.isEmpty() ? "decimal" : Xml.printable(level.format),
+                Math.clamp(list.starts.getOrDefault(index, level.start), 0, Clause.MAX_START),
+                list.starts.containsKey(index),
+                level.restartAfter >= 0 && level.restartAfter < index ? level.restartAfter : LEVELS,
+                shown && level.legal, shown && tight,
+                shown ? labelIndent(linked.child("ind").or(level.element.child("pPr").child("ind"))) : 0);
+    }
+
+    /** Returns the steps by which a {@code w:ind} indents the first line. */
+    static int labelIndent(Element indent) {
+        int left = indent.integer("left", indent.integer("start", 0));
+        int first = left - indent.integer("hanging", -indent.integer("firstLine", 0));
+        return Math.clamp(Math.round(first / (float) BlockMarkers.INDENT), 0, Clause.MAX_INDENT);
+    }
+
+    /** Returns whether a clause has the form that exports and word processors give to the items of ordinary lists. */
+    boolean isListItem(Clause clause) {
+        Level level = Objects.requireNonNull(lists.get(clause.instance())).level(clause.level());
+        return SIMPLE.matcher(level.text).matches() && !level.format.endsWith("Text")
+                && level.element.child("pPr").child("ind").integer("hanging", 0) < BlockMarkers.INDENT
+                && level.suffix.equals(" ");
     }
 
     /**
@@ -117,16 +186,12 @@ final class Numbering {
      */
     @Nullable
     Item next(Element properties, StyleSheet.Style style, boolean counts) {
-        Element own = properties.child("numPr");
-        String id = own.child("numId").exists() ? own.value("numId") : style.list();
+        String id = listId(properties, style);
         Definition list = lists.get(id);
         if (list == null) {
             return null;
         }
-        String styleId = properties.value("pStyle");
-        int index = Math.clamp(own.value("ilvl", IntStream.range(0, LEVELS)
-                .filter(i -> !styleId.isEmpty() && list.level(i).style.equals(styleId)).findFirst()
-                .orElse(style.listLevel())), 0, LEVELS - 1);
+        int index = levelOf(list, properties, style);
         int[] counters = counts ? list.counters : list.counters.clone();
         Level level = list.level(index);
         Integer restart = counts ? list.restarts.remove(index) : list.restarts.get(index);
@@ -138,7 +203,7 @@ final class Numbering {
                 counters[other] = list.level(other).start;
             }
         }
-        String label = PLACEHOLDER.matcher(level.text).replaceAll(found -> {
+        String label = CountedClause.PLACEHOLDER.matcher(level.text).replaceAll(found -> {
             int other = Integer.parseInt(found.group(1)) - 1;
             String kind = list.level(other).format;
             return other > index ? ""
@@ -151,25 +216,10 @@ final class Numbering {
                 Arrays.stream(counters, 0, index + 1).boxed().toList());
     }
 
+    /** Returns a label that becomes text. Only some styles are kept there. */
     static String format(int number, String format) {
-        String text = switch (format.equals("none") || (number > 0 && number < 4_000) ? format : "decimal") {
-            case "none", "bullet" -> "";
-            case "lowerLetter", "upperLetter" -> Character.toString('a' + (number - 1) % 26).repeat((number + 25) / 26);
-            case "lowerRoman", "upperRoman" -> roman(number);
-            case "decimalZero" -> (number < 10 ? "0" : "") + number;
-            default -> Integer.toString(number);
-        };
-        return format.startsWith("upper") ? text.toUpperCase(Locale.ROOT) : text;
-    }
-
-    private static String roman(int number) {
-        int[] values = {1000, 900, 500, 400, 100, 90, 50, 40, 10, 9, 5, 4, 1};
-        String[] digits = {"m", "cm", "d", "cd", "c", "xc", "l", "xl", "x", "ix", "v", "iv", "i"};
-        StringBuilder text = new StringBuilder();
-        for (int i = 0, rest = number; rest > 0; i++) {
-            text.append(digits[i].repeat(rest / values[i]));
-            rest %= values[i];
-        }
-        return text.toString();
+        boolean kept = TYPES.containsKey(format) || format.equals("bullet") || format.equals("decimalZero");
+        return NumberStyles.format(number,
+                format.equals("none") || (kept && number > 0 && number < 4_000) ? format : "decimal");
     }
 }

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -15,9 +18,13 @@ final class PackageWriter {
     static final String WORD_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.";
     static final String MAIN = "word/document.xml";
 
+    private static final Pattern RELATIONSHIP = Pattern.compile(" r:(?:id|embed)=\"(\\w++)\"");
+
     private final ZipOutputStream zip;
     private final StringBuilder types = new StringBuilder();
     private final Map<String, StringBuilder> relationships = new TreeMap<>();
+    /* Those of the text to links and pictures. */
+    private final Map<String, PackageReader.Relationship> shareable = new HashMap<>();
     private int ids;
 
     PackageWriter(OutputStream out) {
@@ -43,10 +50,19 @@ final class PackageWriter {
     /** @param kind the end of a type of the standard, or a whole other type */
     String relate(String part, String kind, String target) {
         String id = "rId" + ++ids;
-        relate(part, id,
-                new PackageReader.Relationship(kind.contains("/") ? kind : Xml.RELATIONSHIPS + "/" + kind, target,
-                        kind.equals("hyperlink")));
+        PackageReader.Relationship to = new PackageReader.Relationship(
+                kind.contains("/") ? kind : Xml.RELATIONSHIPS + "/" + kind, target, kind.equals("hyperlink"));
+        relate(part, id, to);
+        if (kind.equals("hyperlink") || kind.equals("image")) {
+            shareable.put(id, to);
+        }
         return id;
+    }
+
+    /** Gives a part beside the text those of the text's relationships that its content uses. */
+    void shareRelationships(String part, String xml) {
+        RELATIONSHIP.matcher(xml).results().map(found -> found.group(1)).distinct()
+                .forEach(id -> relate(part, id, Objects.requireNonNull(shareable.get(id))));
     }
 
     void relate(String part, String id, PackageReader.Relationship to) {

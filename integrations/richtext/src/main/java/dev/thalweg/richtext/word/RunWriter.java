@@ -4,12 +4,15 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the content of paragraphs, with its suggestions as tracked changes and the ranges of its threads. */
@@ -22,6 +25,7 @@ final class RunWriter {
     private final boolean withSources;
     private final Map<String, String> links = new HashMap<>();
     final CommentWriter comments;
+    final ReferenceWriter references;
     /* Comments and tracked changes share their numbers. */
     private int annotations;
 
@@ -35,6 +39,7 @@ final class RunWriter {
         this.withSources = withSources;
         comments = new CommentWriter(snapshot.threads, template);
         annotations = comments.count();
+        references = new ReferenceWriter(text, () -> annotations++);
     }
 
     /** Returns a tracked change around some content, or only the content without a tag. */
@@ -64,6 +69,8 @@ final class RunWriter {
                 if (!block.shows(run)) {
                     omissions.add("element",
                             (run.embed() + " " + Attributes.string(run.attributes(), Schema.TEXT, "")).strip());
+                } else if (ComputedLabels.isLabelled(run.embed())) {
+                    xml.append(labelled(block.shown(run), marks));
                 } else if (run.isMarker()) {
                     xml.append(object(run.embed(), block.shown(run).embedAttributes(), marks, from, room));
                 } else {
@@ -78,6 +85,36 @@ final class RunWriter {
 
     private String words(String words, int at) {
         return Xml.text(Tags.deletion(text.attributes(at)) == null ? "w:t" : "w:delText", words);
+    }
+
+    private String labelled(Run embed, JsonObject marks) {
+        int at = embed.at();
+        JsonObject shown = embed.embed().equals(ComputedLabels.NOTE) ? marks.with("superscript", Attributes.TRUE)
+                : marks;
+        String note = references.note(at);
+        if (note != null) {
+            return references.marked(Attributes.string(embed.attributes(), ComputedLabels.ID, ""),
+                    run(note, shown, at, at + 1));
+        }
+        String label = Attributes.string(embed.attributes(), ComputedLabels.LABEL, "");
+        String instruction = references.instruction(embed.attributes());
+        if (label.equals(ComputedLabels.DANGLING)) {
+            omissions.add("reference", text.words(text.lineStart(at), text.lineEnd(at)));
+        }
+        if (instruction == null) {
+            return run(words(label, at), shown, at, at + 1);
+        }
+        // A link must enclose the whole field.
+        JsonObject unlinked = Attributes.without(shown, "link");
+        String field = Stream.of(fieldCharacter("begin"),
+                Xml.text(Tags.deletion(text.attributes(at)) == null ? "w:instrText" : "w:delInstrText", instruction),
+                fieldCharacter("separate"), words(label, at), fieldCharacter("end"))
+                .map(part -> run(part, unlinked, at, at + 1)).collect(Collectors.joining());
+        return shown.has("link") ? link(field, Attributes.object(shown, "link")) : field;
+    }
+
+    private static String fieldCharacter(String type) {
+        return Xml.empty("w:fldChar", "w:fldCharType", type);
     }
 
     private String object(String type, JsonObject values, JsonObject marks, int at, int room) {

@@ -79,6 +79,10 @@ final class Tags {
         return insertion(attributes) != null || deletion(attributes) != null;
     }
 
+    static boolean isInsertionOrDeletion(String key) {
+        return key.equals(SuggestionKeys.INSERTION) || key.startsWith(SuggestionKeys.DELETION);
+    }
+
     /** Returns the first pending tag whose key begins with a prefix. */
     static @Nullable JsonObject first(JsonObject attributes, String prefix) {
         for (int i = 0; i < attributes.size(); i++) {

@@ -180,17 +180,21 @@ final class Template {
         return textWidth;
     }
 
-    String section() {
-        return Xml.element("w:sectPr", section);
+    /** @param notes the properties of notes, which follow the references to headers and footers */
+    String section(String notes) {
+        return Xml.element("w:sectPr", section.replaceFirst("^(?:<w:\\w+Reference [^>]*+>)*+", "$0" + notes));
     }
 
-    /** @param lists abstract definitions, followed by their instances */
-    void write(PackageWriter out, String lists) {
+    /**
+     * @param lists abstract definitions, followed by their instances
+     * @param notes the settings of notes
+     */
+    void write(PackageWriter out, String lists, String notes) {
         copies.forEach(copy -> copy.accept(out));
         out.addRelated("styles", styles);
         out.addRelated("numbering", String.join(lists, numbering));
         out.addRelated("settings", Xml.root("w:settings", "<w:trackRevisions/>"
-                + (evenAndOddHeaders ? "<w:evenAndOddHeaders/>" : "")
+                + (evenAndOddHeaders ? "<w:evenAndOddHeaders/>" : "") + notes
                 + Xml.element("w:compat", Xml.empty("w:compatSetting",
                         "w:name", "compatibilityMode", "w:uri", "http://schemas.microsoft.com/office/word", "w:val",
                         15))
