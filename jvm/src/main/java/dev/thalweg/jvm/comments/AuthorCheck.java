@@ -109,6 +109,9 @@ final class AuthorCheck {
         if (reason == null) {
             reason = StoredComment.invalidBody(after.comment().body());
         }
+        if (reason == null) {
+            reason = Proposals.check(after, change.before(), change.after());
+        }
         if (reason != null || before != null && before.quotation().equals(after.quotation())) {
             return reason;
         }

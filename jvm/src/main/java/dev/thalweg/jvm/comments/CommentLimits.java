@@ -24,7 +24,7 @@ final class CommentLimits {
     private static final double MAX_TIME = 8.64e15;
     /* The rule compares the author and the name with the token. */
     private static final Set<String> OF_COMMENT = Set.of("author", "name", "body", "created", "edited", "order", "text",
-            "quote", "mentions");
+            "quote", "mentions", Proposals.MEMBER);
 
     private CommentLimits() {}
 

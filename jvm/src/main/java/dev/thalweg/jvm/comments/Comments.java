@@ -63,6 +63,14 @@ public final class Comments {
             .thenComparingInt(CommentThread::from).thenComparing(thread -> thread.comments().getFirst().created())
             .thenComparing(CommentThread::id);
 
+    /**
+     * A value that a thread proposes for its {@linkplain CommentThread#target target}. Both values have the stored form,
+     * and JSON's null stands for none.
+     *
+     * @param from what the field had then
+     */
+    public record Proposal(JsonValue from, JsonValue to) {}
+
     private final SharedMap map;
     private final DocumentObjects objects;
     private final String label;
@@ -153,6 +161,12 @@ public final class Comments {
 
     /** Like {@link #add(Target, String, Author, String)}, with mentions. */
     public String add(Target target, String quote, Author author, String body, List<Author> mentions) {
+        String id = newId();
+        write(id, author, body, 0, quotation(target, quote), mentions);
+        return id;
+    }
+
+    private Quotation quotation(Target target, String quote) {
         if (!rows.has(target, new HashSet<>())) {
             throw new IllegalArgumentException("the document does not have " + target);
         }
@@ -160,9 +174,33 @@ public final class Comments {
             throw new IllegalArgumentException(
                     "a label has " + quote.length() + " characters, the limit is " + Quotation.MAX_QUOTE);
         }
-        String id = newId();
-        write(id, author, body, 0, new Quotation(target.handle(), quote, null), mentions);
-        return id;
+        return new Quotation(target.handle(), quote, null);
+    }
+
+    /**
+     * Starts a thread that proposes a value for a field, which a person can apply. Otherwise like
+     * {@link #add(Target, String, Author, String)}.
+     *
+     * @param from the present value in its stored form, or JSON's null if there is none
+     * @param to   the same for the new value
+     * @throws IllegalArgumentException also for the whole document, and if the values have a handle or more than 10,000
+     *                                  characters
+     */
+    public String propose(Target target, String quote, Author author, String body, JsonValue from, JsonValue to) {
+        JsonObject proposal = JsonObject.of("from", from, "to", to);
+        String reason = Proposals.invalid(target, proposal);
+        if (reason != null) {
+            throw new IllegalArgumentException(reason);
+        }
+        StoredComment first = comment(newId(), author, body, 0, quotation(target, quote), List.of());
+        map.set(first.key(), first.toJson().with(Proposals.MEMBER, proposal));
+        return first.thread();
+    }
+
+    /** Returns the value that a thread proposes, if it exists and does so. */
+    public Optional<Proposal> proposal(String threadId) {
+        return Optional.ofNullable(stored(threadId::equals).get(threadId)).map(List::getFirst)
+                .map(first -> Proposals.read(Target.read(first.quotation().text()), map.get(first.key())));
     }
 
     /**
@@ -402,11 +440,16 @@ public final class Comments {
 
     private String write(String threadId, Author author, String body, double order, Quotation quotation,
             List<Author> mentions) {
-        requireBody(body);
-        StoredComment stored = new StoredComment(threadId, new Comment(newId(), author, body, Instant.now(), null),
-                order, quotation, mentions);
+        StoredComment stored = comment(threadId, author, body, order, quotation, mentions);
         map.set(stored.key(), stored.toJson());
         return stored.comment().id();
+    }
+
+    private static StoredComment comment(String threadId, Author author, String body, double order,
+            Quotation quotation, List<Author> mentions) {
+        requireBody(body);
+        return new StoredComment(threadId, new Comment(newId(), author, body, Instant.now(), null), order, quotation,
+                mentions);
     }
 
     private void removeResolution(String threadId) {
