@@ -42,6 +42,7 @@
     <module>jvm/journals</module>
     <module>jvm/cluster</module>
     <module>integrations/richtext</module>
+    <module>integrations/agents</module>
     <module>integrations/jackson</module>
     <module>server</module>
     <module>service/cluster</module>
@@ -895,6 +896,7 @@
         <module>integrations/webjar</module>
         <module>samples/approval</module>
         <module>e2e/instances</module>
+        <module>e2e/agents</module>
       </modules>
       <properties>
         <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes,game</thalweg.web.groups>

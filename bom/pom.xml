@@ -96,6 +96,11 @@
       </dependency>
       <dependency>
         <groupId>dev.thalweg</groupId>
+        <artifactId>thalweg-agents</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.thalweg</groupId>
         <artifactId>thalweg-jackson</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -45,6 +45,11 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-agents</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-jackson</artifactId>
       <scope>test</scope>
     </dependency>

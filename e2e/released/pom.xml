@@ -52,6 +52,11 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-agents</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-s3</artifactId>
       <scope>test</scope>
     </dependency>

@@ -19,6 +19,7 @@
          Gradle projects. tools/scripts/test-spring-boot tests both lines. -->
     <spring-boot-3.version>3.5.16</spring-boot-3.version>
     <spring-boot-4.version>4.2.1</spring-boot-4.version>
+    <spring-ai.version>2.0.2</spring-ai.version>
     <!-- Those of Spring Boot 3. -->
     <flyway.version>11.7.2</flyway.version>
     <hikari.version>6.3.3</hikari.version>
@@ -68,6 +69,24 @@
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-s3</artifactId>
       <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-agents</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <!-- Only its interfaces for tools are used, which do not need Spring Boot 4. -->
+      <groupId>org.springframework.ai</groupId>
+      <artifactId>spring-ai-model</artifactId>
+      <version>${spring-ai.version}</version>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

@@ -326,6 +326,11 @@
         </dependency>
         <dependency>
           <groupId>dev.thalweg</groupId>
+          <artifactId>thalweg-agents</artifactId>
+          <version>${project.version}</version>
+        </dependency>
+        <dependency>
+          <groupId>dev.thalweg</groupId>
           <artifactId>thalweg-service-cluster</artifactId>
           <version>${project.version}</version>
         </dependency>

@@ -1,6 +1,7 @@
 package dev.thalweg.spring;
 
 import dev.thalweg.spring.internal.ActuatorBeans;
+import dev.thalweg.spring.internal.AgentBeans;
 import dev.thalweg.spring.internal.ServiceBeans;
 import dev.thalweg.spring.internal.WebBeans;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -13,7 +14,7 @@ import org.springframework.context.annotation.Import;
  * client and the revoker.
  */
 @AutoConfiguration
-@Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class})
+@Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class, AgentBeans.class})
 public final class ThalwegAutoConfiguration {
     ThalwegAutoConfiguration() {}
 }

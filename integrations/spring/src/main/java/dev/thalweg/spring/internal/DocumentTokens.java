@@ -85,14 +85,26 @@ public final class DocumentTokens {
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
         try {
-            return sign(requireLogin(user), tenantId, documentId);
+            Grant grant = grant(user, tenantId, documentId);
+            String token = grant.signer().sign(documentId, grant.user(), grant.scopes());
+            issued.increment();
+            return token;
         } catch (Refusal refusal) {
             refused.increment();
             throw refusal;
         }
     }
 
-    private String sign(Authentication user, @Nullable String tenantId, String requested) throws Refusal {
+    /**
+     * What a token would say.
+     *
+     * @param tenantId null if the application has only one
+     */
+    record Grant(@Nullable String tenantId, JsonObject user, List<String> scopes, TokenIssuer signer) {}
+
+    /** Decides like {@link #issue}. */
+    Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested) throws Refusal {
+        Authentication user = requireLogin(login);
         boolean internal = requested.startsWith(ReservedIds.INTERNAL);
         // The application is asked only about the ids that it knows.
         String documentId = internal ? ReservedIds.shared(requested) : requested;
@@ -152,9 +164,7 @@ public final class DocumentTokens {
             // The page may still show the tenant from which its user has switched.
             scopes.add(SyncRequests.SERVICE_ONLY);
         }
-        String token = limited.sign(requested, claim, scopes);
-        issued.increment();
-        return token;
+        return new Grant(tenant == null ? null : tenant.id(), claim, scopes, limited);
     }
 
     private static List<String> viewerScopes(DocumentAuthorizer authorizer, Authentication user, String documentId) {

@@ -8,6 +8,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -181,6 +183,12 @@ final class LocalService implements Service {
     @Override
     public ThalwegClient client() {
         return client;
+    }
+
+    @Override
+    public ThalwegClient client(DocumentTokens.Grant grant) {
+        return service.client(new DocumentAccess(Objects.requireNonNullElse(grant.tenantId(), service.tenant()),
+                grant.user(), grant.scopes()));
     }
 
     @Override

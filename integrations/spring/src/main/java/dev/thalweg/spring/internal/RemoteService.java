@@ -57,6 +57,11 @@ final class RemoteService implements Service {
     }
 
     @Override
+    public ThalwegClient client(DocumentTokens.Grant grant) {
+        return ThalwegClient.at(ServiceEndpoint.at(url, tenant), grant.signer().provider(grant.user(), grant.scopes()));
+    }
+
+    @Override
     public void revoke(String userId, @Nullable String documentId) {
         String body = JsonObject.builder().put("user", userId).putIfPresent("document", documentId).build().toJson();
         String path = "/api/accounts/tenants/" + UriUtils.encode(tenant, StandardCharsets.UTF_8) + "/revocations";

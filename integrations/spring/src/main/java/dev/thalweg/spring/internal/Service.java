@@ -39,6 +39,9 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
     /** Returns the client of the backend, which is closed with this object. */
     ThalwegClient client();
 
+    /** Returns a new client of a user, which may do only what some scopes permit. The caller closes it. */
+    ThalwegClient client(DocumentTokens.Grant grant);
+
     /**
      * @param userId     empty for all users of the document
      * @param documentId null for all documents

@@ -1,0 +1,45 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.thalweg</groupId>
+    <artifactId>thalweg</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>thalweg-agents</artifactId>
+  <name>Thalweg: tools for agents</name>
+  <description>Tools with which AI agents read and change documents with the rights of their users.</description>
+
+  <properties>
+    <thalweg.module>dev.thalweg.agents</thalweg.module>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-jvm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-richtext</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.jspecify</groupId>
+      <artifactId>jspecify</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.assertj</groupId>
+      <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+</project>

@@ -1,0 +1,111 @@
+package dev.thalweg.agents;
+
+import static dev.thalweg.agents.Errors.require;
+
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.schema.DocumentType;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Turns a type of documents into three tools for a language model: {@code read_NAME}, {@code change_NAME} and
+ * {@code undo_NAME}. Instances are immutable. The Spring Boot starter offers each such bean to Spring AI.
+ *
+ * <pre>{@code
+ * AgentTools.of("order", Order.TYPE, id -> id.startsWith("order-"))
+ *         .describe("A purchase order with its terms")
+ *         .comments("comments")
+ *         .richText("terms", "order.items.note");
+ * }</pre>
+ *
+ * <p>By default an agent only proposes: it suggests changes of rich texts, comments, and proposes values for fields.
+ */
+public final class AgentTools {
+    private final String name;
+    private final Predicate<String> documents;
+    private final String description;
+    private final Layout layout;
+
+    private AgentTools(String name, Predicate<String> documents, String description, Layout layout) {
+        this.name = name;
+        this.documents = documents;
+        this.description = description;
+        this.layout = layout;
+    }
+
+    /**
+     * Returns the tools for a type.
+     *
+     * @param name      ends the names of the tools: 1 to 50 ASCII letters, digits, {@code _} and {@code -}
+     * @param type      agents see only the parts that it declares
+     * @param documents selects the documents of this type by their ids
+     * @throws IllegalArgumentException if the name is invalid, or the type has only the schema of a container
+     */
+    public static AgentTools of(String name, DocumentType<?> type, Predicate<String> documents) {
+        require(name.matches("[A-Za-z0-9_-]{1,50}"),
+                "the name of tools must have 1 to 50 ASCII letters, digits, _ and -, was \"%s\"", name);
+        require(Layout.TYPES.parts(type) != null, "the type must declare its parts, but has only a container's schema");
+        return new AgentTools(name, Objects.requireNonNull(documents, "documents"), "",
+                new Layout(type, null, Set.of(), Set.of()));
+    }
+
+    /** Returns a copy that tells the model what these documents are, and what else it should know about them. */
+    public AgentTools describe(String text) {
+        return new AgentTools(name, documents, text.strip(), layout);
+    }
+
+    /**
+     * Returns a copy whose agents read and write comments, and propose values in them.
+     *
+     * @param part the one that {@link dev.thalweg.jvm.comments.Comments#in} declares
+     * @throws IllegalArgumentException if the type has no such map
+     */
+    public AgentTools comments(String part) {
+        require(Layout.is(layout.part(part), SharedMap.TYPE), "the part \"%s\" is no map of comments", part);
+        return with(new Layout(layout.type(), part, layout.richTexts(), layout.editable()));
+    }
+
+    /**
+     * Returns a copy whose agents read some texts as Markdown, and suggest changes of them. Other strings are plain text.
+     *
+     * @param fields each is a part that is a string, or leads to handles of strings: the part and the stored keys of the
+     *               fields, with points between them, and without the indexes of lists and the keys of maps
+     * @throws IllegalArgumentException if the type has no such part or field
+     */
+    public AgentTools richText(String... fields) {
+        List.of(fields).forEach(layout::requireText);
+        return with(new Layout(layout.type(), layout.comments(), union(layout.richTexts(), fields), layout.editable()));
+    }
+
+    /**
+     * Returns a copy whose agents directly edit the fields, lists and plain texts of some parts, if their users may.
+     * Instructions in a document can make a model do that, so permit only what rules protect or people can take back.
+     *
+     * @throws IllegalArgumentException if the type lacks one of the parts
+     */
+    public AgentTools mayEdit(String... parts) {
+        List.of(parts).forEach(layout::part);
+        return with(new Layout(layout.type(), layout.comments(), layout.richTexts(), union(layout.editable(), parts)));
+    }
+
+    /** Returns the tools for reading, changing and undoing, in this order. */
+    public List<AgentTool> tools() {
+        Definitions definitions = new Definitions(name, description, layout);
+        return List.of(new AgentTool(definitions.read(), documents, layout, Reading::run),
+                new AgentTool(definitions.change(), documents, layout, Changes::run),
+                new AgentTool(definitions.undo(), documents, layout, Undo::run));
+    }
+
+    private AgentTools with(Layout other) {
+        return new AgentTools(name, documents, description, other);
+    }
+
+    private static Set<String> union(Set<String> names, String... more) {
+        Set<String> all = new HashSet<>(names);
+        all.addAll(List.of(more));
+        return Set.copyOf(all);
+    }
+}

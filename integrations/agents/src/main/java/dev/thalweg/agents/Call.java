@@ -1,0 +1,87 @@
+package dev.thalweg.agents;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.EditingPeriod;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.StoredEdit;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.schema.DocumentType;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+/**
+ * One call of a tool: an agent, and its client for one document.
+ *
+ * @param scopes those of the client, which the service enforces
+ */
+record Call(Layout layout, ThalwegClient client, String id, Author agent, List<String> scopes) {
+    private static final int WAIT_SECONDS = 60;
+    /* The end of the latest call that edits, by the ids of its user and its document. */
+    private static final Map<List<String>, CompletableFuture<Boolean>> EDITING = new ConcurrentHashMap<>();
+
+    /** Opens the latest state. */
+    Draft<Container> draft() {
+        return prepared(await(client.draft(id, DocumentType.of(layout.type().schema()))));
+    }
+
+    Draft<Container> draft(int point) {
+        return prepared(await(client.draft(id, point, DocumentType.of(layout.type().schema()))));
+    }
+
+    /* The type gives trees their initial values. */
+    private Draft<Container> prepared(Draft<Container> draft) {
+        boolean unused = draft.read(container -> layout.type().in(container) != null);
+        return draft;
+    }
+
+    Comments comments(Container document) {
+        String part = layout.comments();
+        if (part == null) {
+            throw Errors.invalid("These documents have no comments.");
+        }
+        return DocumentType.of(parts -> Comments.in(parts, part)).in(document);
+    }
+
+    /** Returns the edits after a point. */
+    List<StoredEdit> editsSince(int point) {
+        int latest = await(client.history(id, null, 1)).periods().stream().mapToInt(EditingPeriod::sequenceNumber).max()
+                .orElse(point);
+        return latest <= point ? List.of() : await(client.changes(id, point, latest));
+    }
+
+    /** Waits for the agent's other edits of the document in this process. Otherwise an early retry would not see them. */
+    String inTurn(Supplier<String> edit) {
+        List<String> key = List.of(agent.id(), id);
+        CompletableFuture<Boolean> end = new CompletableFuture<>();
+        CompletableFuture<Boolean> previous = EDITING.put(key, end);
+        try {
+            boolean unused = previous == null || previous.join();
+            return edit.get();
+        } finally {
+            EDITING.remove(key, end);
+            end.complete(true);
+        }
+    }
+
+    static <T> T await(CompletableFuture<T> future) {
+        try {
+            return future.orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
+        } catch (CompletionException e) {
+            if (e.getCause() instanceof TimeoutException) {
+                throw new ServiceException(Failure.temporary(0, "The service has not answered within " + WAIT_SECONDS
+                        + " seconds, so an edit may have been stored. Repeat the same call, which doubles nothing."));
+            }
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
+    }
+}
