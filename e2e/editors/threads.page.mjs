@@ -64,6 +64,11 @@ async function join(url, id, token) {
         container, text, note, words, notes, fields, suggestions, rangeOf,
         order: order.viewWith(VIEW).root,
         comment: (some, body, options) => words.add(rangeOf(some), body, options),
+        propose(target, proposal, quote) {
+            const [id, map] = [fields.add(target, "Why not?", { quote }), container.initialObjects.comments];
+            const key = `${id}/${fields.thread(id).comments[0].id}`;
+            map.set(key, { ...map.get(key), proposal });
+        },
         suggest: (before, ...edits) => suggestions.suggest([{ retain: rangeOf(before).from }, ...edits]),
         remove: (some) => text.removeText(rangeOf(some).from, rangeOf(some).to),
     };

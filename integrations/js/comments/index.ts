@@ -62,6 +62,12 @@ export interface ThreadOptions extends CommentOptions {
     readonly quote?: string | undefined;
 }
 
+/** A new value for a field. Both are stored values, with null for none. Any commenter can have written them. */
+export interface Proposal {
+    readonly from: JsonValue;
+    readonly to: JsonValue;
+}
+
 /** A thread at one moment. It is the same object until the thread changes. */
 export interface Thread {
     readonly id: string;
@@ -69,6 +75,8 @@ export interface Thread {
     readonly quote: string;
     /** Missing if the thread is about words. */
     readonly target?: ThreadTarget;
+    /** What the first comment proposes for the target; missing if nothing. */
+    readonly proposal?: Proposal;
     /** Whether the words are gone from the text, or the row from its tree. They can come back, for example by undo. */
     readonly orphaned: boolean;
     readonly resolved: { readonly author: Author; readonly time: number } | undefined;
@@ -350,10 +358,12 @@ export class Comments {
         const stored = this.#anchors.store.thread(this.#anchors.url, id);
         if (stored && snapshots.get(stored)?.orphaned !== gone) {
             const { resolved } = stored;
+            const { from, to } = firstOf(stored).proposal ?? {};
             snapshots.set(stored, {
                 id,
                 quote: firstOf(stored).quote.replaceAll(/\n+/g, "\n"),
                 ...(target && { target }),
+                ...(target && from !== undefined && to !== undefined && { proposal: { from, to } }),
                 orphaned: gone,
                 resolved: resolved && { author: { id: resolved.author, name: resolved.name }, time: resolved.time },
                 comments: stored.comments.map(([commentId, comment]) => {

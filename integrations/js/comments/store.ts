@@ -28,6 +28,8 @@ export interface StoredComment extends Quotation {
     readonly mentions?: JsonValue;
     /** What the suggestion was that the comment has started a thread on. Not checked yet. */
     readonly suggestion?: JsonValue;
+    /** Not checked yet. */
+    readonly proposal?: { readonly from?: JsonValue; readonly to?: JsonValue } | null;
 }
 
 export interface StoredResolution {

@@ -6,6 +6,7 @@ import { Field, type Interrupted } from "./field.js";
 import type { Form } from "./form.js";
 import { guard } from "./guards.js";
 import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
+import { offerOf } from "./proposals.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
@@ -52,8 +53,8 @@ export class ControlField extends Field {
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
         const chosen = fresh.some(isChosenEarly) ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) } : undefined;
         controls.forEach((control) => this.#listen(control));
-        this.#closed.signal.addEventListener("abort",
-            markThreads(controls, { node: form.source.value, field: name, text: () => this.#text?.text }, form.options.comments));
+        this.#closed.signal.addEventListener("abort", markThreads(controls,
+            { node: form.source.value, field: name, text: () => this.#text?.text, offer: offerOf.bind(undefined, this, controls) }, form.options.comments));
         this.#closed.signal.addEventListener("abort", form.source.watch(name, () => this.refresh()));
         this.#keepsEarlyText = early !== undefined;
         this.refresh();

@@ -1,7 +1,7 @@
 import { isActive, refocus } from "../internal/focus.js";
 import { sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
-import { competes, INITIAL, isOutdated, next, type Effect, type EntryEvent } from "./entry.js";
+import { competes, INITIAL, isOutdated, next, type Effect, type EntryEvent, type EntryState } from "./entry.js";
 import { currentEvent, Visit } from "./focus.js";
 import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
@@ -33,6 +33,8 @@ export abstract class Field {
     /** Whether an edit of this field is running. */
     protected writing = false;
     #visit: Visit | undefined;
+    /* With the state that each has seen. */
+    readonly #watchers = new Map<() => void, EntryState>();
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
     /** The text of the controls when they last showed the stored value. */
@@ -193,6 +195,18 @@ export abstract class Field {
         const { problem, scope } = this;
         this.showState(this.#state.enabled, problem ? scope.describe(problem) : "");
         scope.page.unsaved.track(this);
+        for (const [listener, { enabled, stored }] of this.#watchers) {
+            if (enabled !== this.#state.enabled || !sameJson(stored, this.#state.stored)) {
+                this.#watchers.delete(listener);
+                listener();
+            }
+        }
+    }
+
+    /** Returns whether the user may edit the field. The listener is called once, when that or the stored value changes. */
+    watchOnce(listener: () => void): boolean {
+        this.#watchers.set(listener, this.#state);
+        return this.#state.enabled;
     }
 
     /** Call it when the user has finished a value without asking for it to be written. */
@@ -343,6 +357,16 @@ export abstract class Field {
             this.#advance({ type: "chosen", problem: this.#write(slot, parse(slot), this.text) });
             this.refresh();
         }
+    }
+
+    /** Writes a value that did not come from the controls, and returns whether it could. A rejection does not put it into them. */
+    adopt(slot: Slot, value: unknown): boolean {
+        const problem = this.edit(() => this.#store(slot, value), undefined);
+        this.discard();
+        if (problem) {
+            this.complain(problem);
+        }
+        return !problem;
     }
 
     #write(slot: Slot, parsed: Parsed, text: string): Problem | undefined {

@@ -10,7 +10,7 @@ function wordsIn(node: Node | null | undefined): string {
             ? Array.from(node.childNodes, wordsIn).join("") : "";
 }
 
-function labelOf(element: Element): string {
+export function labelOf(element: Element): string {
     const references = element.getAttribute("aria-labelledby")?.split(/\s+/).map((id) => wordsIn(element.ownerDocument.getElementById(id)));
     const text = references?.join(" ").trim() || element.getAttribute("aria-label")
         || wordsIn((element as HTMLInputElement).labels?.[0] ?? element.querySelector(":scope > legend"));

@@ -10,6 +10,7 @@ import { guard } from "./guards.js";
 import type { Kept } from "./kept.js";
 import type { BoundField, FieldOptions } from "./options.js";
 import { INVALID } from "./problems.js";
+import { offerOf } from "./proposals.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
 import { isNode, valueSource, type Slot } from "./sources.js";
 import { markThreads } from "./threads.js";
@@ -310,7 +311,8 @@ export class SingleField extends Scope {
         const [control, { comments }] = [this.#field && this.#control, this.options];
         if (control !== this.#marked?.control || comments !== this.#marked?.comments) {
             this.#marked?.end();
-            this.#marked = control && { control, comments, end: markThreads([control], { node: this.source.value, field: this.#name }, comments) };
+            const edited = { node: this.source.value, field: this.#name, offer: offerOf.bind(undefined, this.#field!, []) };
+            this.#marked = control && { control, comments, end: markThreads([control], edited, comments) };
             if (control) {
                 announce(control);
             }

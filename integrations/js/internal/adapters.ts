@@ -1,6 +1,7 @@
 // What editors and forms tell thalweg-threads. It is apart from all three, so that none of them loads the others.
 
 import type { TextRange } from "../comments/characters.js";
+import type { Proposal } from "../comments/index.js";
 import type { SharedString } from "../thalweg-string.js";
 
 /** One plugin of an editor. Its ranges have the positions of the text. */
@@ -21,6 +22,16 @@ export interface EditorAdapter {
     focus(words?: TextRange): void;
 }
 
+/** A proposed value for a bound field, with both values as its control shows them. */
+export interface Offer {
+    readonly from: string | boolean;
+    readonly to: string | boolean;
+    /** Why it cannot be applied: the field has another value, the user may not edit it, or could not enter the value. */
+    readonly obstacle: "stale" | "blocked" | "invalid" | undefined;
+    /** Writes the value unless there is an obstacle, and returns whether it has. */
+    apply(): boolean;
+}
+
 /** What a bound control or a row edits. */
 export interface Edited {
     readonly node: object;
@@ -28,6 +39,8 @@ export interface Edited {
     readonly field?: string;
     /** Returns the string into which the user types, if there is one. */
     readonly text?: () => SharedString | undefined;
+    /** @param changed is called once, when the result may differ */
+    readonly offer?: (proposal: Proposal, changed: () => void) => Offer | undefined;
 }
 
 /** By the editable elements. */

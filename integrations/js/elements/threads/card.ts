@@ -16,6 +16,7 @@ import type { Draft } from "./drafts.js";
 import { BIN, CHECK, PENCIL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
+import type { ShownProposal } from "./proposal.js";
 import { forAudience, type Subject } from "./subjects.js";
 import type { FindUsers } from "./types.js";
 import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
@@ -23,6 +24,8 @@ import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
 /* A longer thread shows its first comment and its last two. */
 const MAX_UNFOLDED = 4;
 const MAX_OPTION = 60;
+
+const resolve = ({ comments, thread }: Item) => comments!.resolve(thread!.id);
 
 /** What all cards of an element share during one update. */
 export interface Context extends CommonProperties {
@@ -34,6 +37,7 @@ export interface Context extends CommonProperties {
     readonly sources: readonly Comments[];
     /** Returns who can be mentioned in a thread of these comments. */
     usersOf(comments: Comments): FindUsers;
+    proposalOf(item: Item): ShownProposal | undefined;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
     /** Runs a change after which the item needs no more attention, and goes on to the next one. */
@@ -53,6 +57,7 @@ export class Card {
     isInUse = false;
     #context!: Context;
     #drafts: readonly Draft[] = [];
+    #proposal: ShownProposal | undefined;
     #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
@@ -66,11 +71,12 @@ export class Card {
         const { thread, suggestion, comments, decided } = item;
         const { avatarOf } = context;
         const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
+        const proposal = this.#proposal = context.proposalOf(item);
         this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
         this.#whole.keep(this, [
             thread, suggestion, comments, context.rights, context.language, context.moderator, this.#folded, this.#deleting, decided, outcome?.decision,
-            suggestion && avatarOf?.(suggestion.author),
+            suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject]),
         ], () => this.#render(drafts, outcome));
@@ -125,10 +131,10 @@ export class Card {
     }
 
     /* A button that ends the work on the item. */
-    #decision(label: string, key: string, change: (item: Item) => unknown, classes = "quiet", strokes?: string): HTMLElement {
-        return this.#keep(`button ${label}`, [], () => {
+    #decision(label: string, key: string, change: (item: Item) => unknown, classes = "quiet", strokes?: string, disabled = false): HTMLElement {
+        return this.#keep(`button ${label}`, [key, disabled], () => {
             const element = h("button", `button ${classes}`.trim(), {
-                "type": "button", "aria-keyshortcuts": `Control+${key}`, "title": `${label} (${this.#context.texts.controlKey}+${key})`,
+                "type": "button", disabled, "aria-keyshortcuts": `Control+${key}`, "title": `${label} (${this.#context.texts.controlKey}+${key})`,
             }, strokes && icon(strokes), label);
             element.addEventListener("click", (event) => {
                 // The click must not select this card again.
@@ -145,7 +151,7 @@ export class Card {
     #render(drafts: readonly Draft[], outcome: Outcome | undefined): void {
         const { thread, suggestion, subject, resolved, decided, key } = this.item;
         const { texts, avatarOf } = this.#context;
-        const comments = thread?.comments ?? [];
+        const [comments, proposal] = [thread?.comments ?? [], this.#proposal];
         const edits = new Map(comments.map((comment) => [comment, drafts.find(({ commentId }) => commentId === comment.id)]));
         const replies = drafts.filter((draft) => ![...edits.values()].includes(draft));
         const fresh = drafts.find(({ choices }) => choices);
@@ -153,7 +159,8 @@ export class Card {
         const decision = !suggestion && (decided || !thread && isOfSuggestion(key))
             && { accepted: texts.suggestionAccepted, declined: texts.suggestionDeclined, unknown: texts.suggestionDecided }[outcome?.decision ?? "unknown"];
         const note = suggestion || fresh ? "" : thread?.resolved ? texts.resolvedBy(thread.resolved.author.name)
-            : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned : "";
+            : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned
+                : proposal?.obstacle === "stale" ? texts.proposalStale : proposal?.obstacle === "invalid" ? texts.proposalInvalid : "";
         const action = subject && !fresh ? texts.startNewThread : resolved && thread?.resolved ? texts.replyAndReopen : texts.sendComment;
         [this.contents, this.isInUse] = [{}, drafts.length > 0 || this.#deleting !== undefined];
         const isInternal = (fresh?.subject ?? this.item).comments?.internal === true;
@@ -168,6 +175,7 @@ export class Card {
             suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author)],
                 () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts)))
                 : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
+            proposal && this.#keep("proposal", [proposal.from, proposal.to], () => h("div", "outcome", {}, replacementOf(proposal.from, proposal.to, texts))),
             decision !== false && this.#keep("decision", [decision], () => h("div", "muted", {}, decision)),
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),
             ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
@@ -215,7 +223,7 @@ export class Card {
         }
         // The quotation of a suggestion has both its old and its new words.
         const words = decided ? range() : undefined;
-        const label = shortened(this.#labelOf(words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!), MAX_QUOTE);
+        const label = shortened(this.#proposal?.label ?? this.#labelOf(words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!), MAX_QUOTE);
         return this.#keep("quote", [label], () => h("div", "quote", {}, h("bdi", "", {}, label)));
     }
 
@@ -263,15 +271,18 @@ export class Card {
 
     #actions(): HTMLElement {
         const { thread, suggestion, suggestions, comments, resolved } = this.item;
-        const { texts, write } = this.#context;
+        const { texts, write, proposalOf } = this.#context;
         const may = comments?.canComment;
+        const isProposal = !resolved && this.#proposal?.apply !== undefined;
         return this.#group("actions", "actions", [
             may && !resolved && this.#button(texts.reply, (item) => write(item), "quiet reply", "Enter"),
             ...suggestion ? [
                 suggestions!.canDecline(suggestion.id) && this.#decision(texts.declineSuggestion, "Backspace", (item) => item.suggestions!.decline(item.suggestion!.id)),
                 suggestions!.canEdit && this.#decision(texts.acceptSuggestion, "Enter", (item) => item.suggestions!.accept(item.suggestion!.id), "", CHECK),
             ] : [
-                may && !resolved && this.#decision(texts.resolveThread, "Enter", (item) => item.comments!.resolve(item.thread!.id), "quiet", CHECK),
+                may && !resolved && this.#decision(texts.resolveThread, isProposal ? "Backspace" : "Enter", resolve, "quiet", isProposal ? undefined : CHECK),
+                // Both happen in one turn, so a rule that rejects the value also opens the thread again.
+                isProposal && this.#decision(texts.applyProposal, "Enter", (item) => proposalOf(item)?.apply?.() && resolve(item), "", CHECK, !may || this.#proposal!.obstacle !== undefined),
                 may && thread?.resolved && this.#button(texts.reopenThread, (item) => item.comments!.reopen(item.thread!.id)),
             ],
         ]);

@@ -18,6 +18,7 @@ import { Layout } from "./layout.js";
 import { PageLink } from "./link.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
+import { proposalOf } from "./proposal.js";
 import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
@@ -189,6 +190,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             // The users of the shared document may be customers, who cannot read an internal thread.
             usersOf: ({ internal }) => (query, signal) =>
                 (this.users ? this.users(query, signal) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
+            proposalOf: (item) => proposalOf(item, this.#places, texts, this.update),
             act: (change) => this.#act(change),
             finish: (card, change) => this.#act(() => this.#finish(card, change)),
             write: (item, comment) => this.#write(item, comment),

@@ -31,7 +31,7 @@ export const boundAt = (element: Element): Element | undefined => nearest(elemen
 const controlIn = (element: Element) => element.querySelector(":is(input, textarea, select, [role=combobox]):not([type=hidden], [aria-hidden=true])") ?? element;
 
 /* A row is named after its first text, because its position changes. A hidden field in it is no target, and must not be quoted. */
-function labelOf(element: Element, comments: Comments, texts: Messages): string {
+export function labelOf(element: Element, comments: Comments, texts: Messages): string {
     const row = rowOf(element);
     const field = element === row ? "" : originOf([element]).label ?? originOf([controlIn(element)]).label ?? editedBy.get(element)!.field!;
     if (!row) {

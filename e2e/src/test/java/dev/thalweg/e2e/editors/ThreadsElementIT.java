@@ -51,7 +51,8 @@ class ThreadsElementIT {
         DocumentType<Comments> type = DocumentType.of(parts -> Comments.in(parts, "comments"));
         service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0)
                 .rule(EditRule.of(type, each -> each.startsWith("polite"), ThreadsElementIT::check))
-                .rule(Comments.rule("comments", each -> true)).start();
+                .rule(EditRule.of(type, each -> each.startsWith("fixed"), ThreadsElementIT::fixOrder))
+                .rule(Comments.rule("comments", each -> !each.startsWith("unchecked"))).start();
         pages = EditorPages.serve("threads");
     }
 
@@ -59,6 +60,12 @@ class ThreadsElementIT {
         if (edit.after().threads().stream().flatMap(thread -> thread.comments().stream())
                 .anyMatch(comment -> comment.body().endsWith("!"))) {
             edit.reject("Please do not shout.");
+        }
+    }
+
+    private static void fixOrder(Edit<Comments> edit) {
+        if (edit.userId().equals("ada") && edit.changes().stream().anyMatch(change -> change.part().equals("order"))) {
+            edit.reject("The order is fixed.");
         }
     }
 
@@ -394,6 +401,73 @@ class ThreadsElementIT {
         page.keyboard().type(" now");
         assertThat(cards().first()).containsText("Add now");
         assertThat(page.evaluate("changes + before.filter((card) => !card.isConnected).length")).isEqualTo(0);
+    }
+
+    @Test
+    void aProposalIsAppliedWhileTheFieldHasItsOldValue() throws IOException {
+        page.evaluate("bob.propose({ node: bob.order.items[1], field: 'price' }, { from: 90, to: 75.5 }, 'Title')");
+        // The label is that of the field which would change, whatever the thread says.
+        assertQuotes("Tent · Price");
+        assertThat(cards().locator(".thalweg-outcome")).hasText("Replace 90 with 75.5");
+        page.evaluate("bob.order.items[1].price = 80");
+        assertThat(button("Apply")).isDisabled();
+        assertThat(cards()).containsText("The value has changed since.");
+        cards().focus();
+        press("Control+Enter");
+        page.evaluate("bob.order.items[1].price = 90");
+        assertThat(button("Apply")).isEnabled();
+        Axe.findsNothingSerious(page, "a proposal");
+
+        open(id, List.of(Scopes.READ, "part:write:comments"));
+        assertThat(button("Apply")).isDisabled();
+        assertThat(button("Resolve")).isEnabled();
+
+        open(id, Scopes.ALL);
+        assertThat(button("Apply")).isEnabled();
+        cards().focus();
+        press("Control+Enter");
+        await("bob.order.items[1].price + ' ' + stored()", "75.5 Title(tent/price) resolved: Why not?");
+        assertThat(page.getByLabel("Price").last()).hasValue("75.5");
+    }
+
+    @Test
+    void aRejectedProposalStaysOpen() {
+        open("fixed" + id, Scopes.ALL);
+        page.evaluate("bob.propose({ node: bob.order, field: 'title' }, { from: 'Camp', to: 'Trek' })");
+        button("Apply").click();
+        assertThat(page.locator("form").getByRole(AriaRole.ALERT)).hasText("The order is fixed.");
+        assertThat(page.getByLabel("Title")).hasValue("Camp");
+        assertThat(button("Apply")).isEnabled();
+        await("stored()", "title(/title): Why not?");
+    }
+
+    @Test
+    void aProposalSetsOnlyWhatTheUserCouldEnter() {
+        open("unchecked" + id, Scopes.ALL);
+        page.evaluate("""
+                () => {
+                    document.querySelector('[name=title]').outerHTML = `<select name="title"><option>Camp
+                        <option value="T">&lt;b>Trek<option disabled>Closed</select>`;
+                    document.querySelector('[name=price]').max = 10;
+                    document.querySelector('[name=name]').readOnly = true;
+                    const [title, price] = [{ node: bob.order, field: 'title' }, { node: bob.order.items[0], field: 'price' }];
+                    ['<img src=x>', 'Closed', 7, null, ['T']].forEach((to) => bob.propose(title, { from: 'Camp', to }));
+                    [11, '6', true].forEach((to) => bob.propose(price, { from: 5, to }));
+                    bob.propose({ node: bob.order.items[0], field: 'name' }, { from: 'Rope', to: 'Cord' });
+                    [{ from: 'Camp', to: { a: 1 } }, { to: 'T' }, 'T', null].forEach((each) => bob.propose(title, each));
+                    bob.propose({ node: bob.order, field: 'title.x' }, { from: 'Camp', to: 'T' });
+                    bob.propose({ node: bob.order.items[0] }, { from: null, to: 'T' });
+                    bob.propose(title, { from: 'Camp', to: 'T', field: 'items' });
+                }""");
+        page.evaluate("threads.layout = 'list'");
+        assertThat(cards()).hasCount(16);
+        assertThat(button("Apply")).hasCount(10);
+        assertThat(cards().getByText("This value is not valid here.")).hasCount(8);
+        assertThat(cards().locator("img, b")).hasCount(0);
+        Locator usable = cards().filter(new Locator.FilterOptions().setHas(page.locator(":enabled:text('Apply')")));
+        assertThat(usable.locator(".thalweg-outcome")).hasText("Replace Camp with <b>Trek");
+        usable.getByText("Apply").click();
+        await("bob.order.title + bob.order.items[0].price", "T5");
     }
 
     private void open(String document, List<String> scopes) {

@@ -1,0 +1,56 @@
+// Checks a value that a comment proposes for a field. Any commenter can store one, so it counts only if the user could enter it.
+
+import type { Proposal } from "../comments/index.js";
+import type { Offer } from "../internal/adapters.js";
+import { sameJson } from "../internal/json.js";
+import { snapshot, type Field } from "./field.js";
+import { labelOf } from "./origin.js";
+import type { Slot } from "./sources.js";
+import { parse, parseValue, show, textOf, type Control } from "./values.js";
+
+const UNUSABLE = ":disabled, [readonly], output";
+
+const withValue = (slot: Slot, value: unknown): Slot => ({ ...slot, get: () => value ?? undefined });
+
+/* The order of choices and the digits of a time depend on who has stored them. */
+const canonical = (value: unknown, { format }: Slot) =>
+    (Array.isArray(value) ? value.map((each) => JSON.stringify(each)).sort() : format === "instant" && typeof value === "string" ? Date.parse(value) : value ?? null);
+
+/** Returns what the controls would store if they showed a value. Copies of them apply their choices and constraints. */
+function entered(value: unknown, controls: readonly Control[], slot: Slot) {
+    const copies = controls.map((control) => control.cloneNode(true) as Control);
+    copies.forEach((copy) => copy.querySelectorAll(":disabled").forEach((option) => option.remove()));
+    show(copies, withValue(slot, value));
+    const chosen = copies.find((copy) => copy.type !== "radio" || (copy as HTMLInputElement).checked);
+    return chosen && parse(copies, chosen, slot);
+}
+
+function wordsOf(value: unknown, controls: readonly Control[], slot: Slot): string | boolean {
+    if (Array.isArray(value)) {
+        return value.map((each) => wordsOf(each, controls, slot)).join(", ");
+    }
+    const choice = controls.flatMap((control): Element[] => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+        .find((each) => (each as Control).value === String(value));
+    return typeof value === "boolean" ? value : choice && (labelOf(choice) || choice.textContent!.trim()) || textOf(controls[0], withValue(slot, value));
+}
+
+/**
+ * Returns undefined if the field cannot take the value.
+ *
+ * @param controls those of a form, or none if a component shows the field
+ */
+export function offerOf(field: Field, controls: readonly Control[], { from, to }: Proposal, changed: () => void): Offer | undefined {
+    const slot = field.scope.source.slot(field.name);
+    // An object could be a handle, or have values that no control shows.
+    if (!slot || field.string !== undefined || [from, to].flat().some((each) => typeof each === "object" && each !== null)) {
+        return undefined;
+    }
+    const usable = controls.filter((control) => !control.matches(UNUSABLE));
+    const isAllowed = field.watchOnce(changed) && (usable.length > 0 || controls.length === 0);
+    const parsed = usable.length > 0 ? entered(to, usable, slot) : parseValue(to, undefined, slot);
+    const isListed = !Array.isArray(slot.format) || [to ?? []].flat().every((each) => slot.format!.includes(each as string));
+    const result = isListed && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot)) ? parsed : undefined;
+    const isStale = !sameJson(snapshot(slot.get()) ?? null, from);
+    const obstacle = isStale ? "stale" : !isAllowed ? "blocked" : result ? undefined : "invalid";
+    return { from: wordsOf(from, controls, slot), to: wordsOf(to, controls, slot), obstacle, apply: () => !obstacle && field.adopt(slot, result!.value) };
+}
