@@ -89,7 +89,8 @@ final class Alignment {
         return nodes;
     }
 
-    private static int[] equal(List<String> one, List<String> other) {
+    /** Returns the position in the other list for each element that both have. */
+    static int[] equal(List<String> one, List<String> other) {
         int[] pairs = Diff.unmatched(one.size());
         Diff.matchEnds(one, other, pairs);
         Diff.matchEqual(one, other, pairs);

@@ -7,8 +7,11 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.word.Picture.Fingerprint;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -20,6 +23,23 @@ final class ChangedPictures {
     private static final int TOLERANCE_PIXELS = 1;
 
     private ChangedPictures() {}
+
+    /** Gives equal pictures of two files one name, and others different ones. Word processors repeat and change names. */
+    static void shareNames(FileContent sent, FileContent returned) {
+        Map<Fingerprint, String> names = new HashMap<>();
+        Set<String> taken = new HashSet<>();
+        for (FileContent file : List.of(sent, returned)) {
+            for (int at = 0; at < file.text.length(); at++) {
+                JsonObject image = file.text.attributes(at);
+                if (image.get(ObjectReader.NAME) instanceof JsonString own) {
+                    String name = names.computeIfAbsent(file.fingerprint(at),
+                            key -> file.equals(returned) || taken.add(own.value()) ? own.value()
+                                    : own.value() + " " + key.checksum());
+                    file.text.setAttributes(at, image.with(ObjectReader.NAME, JsonValue.of(name)));
+                }
+            }
+        }
+    }
 
     /** Also renames each inserted picture that has only the name of an exported one, so that it counts as new. */
     static void find(Comparison comparison, FileContent sent, FileContent returned, Omissions omissions) {

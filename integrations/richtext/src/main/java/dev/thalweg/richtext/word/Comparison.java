@@ -1,13 +1,21 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -28,17 +36,19 @@ final class Comparison {
     /** The returned characters that are new tracked insertions. */
     final BitSet added = new BitSet();
     final Set<String> unmatchedColumns;
+    /** See {@link SentFile#direct}. */
+    final BitSet direct;
     private final Set<String> sentSignatures;
 
-    /** @param ignored returned characters that match nothing */
-    Comparison(Snapshot snapshot, FlatText sent, FlatText returned, BitSet ignored) {
-        this.snapshot = snapshot;
-        this.sent = sent;
+    Comparison(SentFile file, FlatText returned) {
+        snapshot = file.snapshot();
+        sent = file.content().text;
+        direct = file.direct();
         this.returned = returned;
         sentSignatures = signatures(sent);
         findAddedCharacters();
         findAddedParagraphs();
-        FlatText old = returned.filter(at -> !added.get(at) && !ignored.get(at));
+        FlatText old = returned.filter(at -> !added.get(at) && !file.ignored().get(at));
         Alignment first = new Alignment(sent, old);
         decided = DecidedText.find(sent, old, first.matching);
         Alignment alignment = decided.isEmpty() ? first : new Alignment(sent.filter(at -> !decided.get(at)), old);
@@ -58,6 +68,7 @@ final class Comparison {
         }
         unmatchEditedLabels();
         unmatchFilledParagraphs();
+        translateIds();
         returnedToSent = Diff.invert(sentToReturned, returned.length());
     }
 
@@ -71,7 +82,12 @@ final class Comparison {
         return tag != null && !sentSignatures.contains(Tags.signature(tag));
     }
 
-    private static Set<String> signatures(FlatText text) {
+    /** Returns whether a returned character is no boundary, and was not sent. */
+    boolean isNewWord(int at) {
+        return at < returned.length() && returnedToSent[at] == Diff.NONE && !returned.isBoundary(at);
+    }
+
+    static Set<String> signatures(FlatText text) {
         Set<String> signatures = new HashSet<>();
         for (int at = 0; at < text.length(); at = text.runEnd(at)) {
             JsonObject attributes = text.attributes(at);
@@ -158,6 +174,41 @@ final class Comparison {
 
     private boolean isStruck(int at) {
         return Tags.deletion(returned.attributes(at)) != null;
+    }
+
+    /*
+     * A clause or a note that was rewritten keeps its stored id, so references must name that. One that then has another
+     * target is replaced. One without a target has only lost its clause.
+     */
+    private void translateIds() {
+        Map<String, JsonValue> ids = new HashMap<>();
+        List<Integer> matched = sent.markers().stream().filter(at -> sentToReturned[at] != Diff.NONE).toList();
+        for (int at : matched) {
+            for (String key : List.of(Clause.ID, ComputedLabels.ID)) {
+                if (returned.attributes(sentToReturned[at]).get(key) instanceof JsonString own
+                        && sent.attributes(at).get(key) instanceof JsonString known) {
+                    ids.putIfAbsent(own.value(), known);
+                }
+            }
+        }
+        for (int at : returned.markers()) {
+            for (String key : List.of(ComputedLabels.NOTE_ID, ComputedLabels.ID, ComputedLabels.TARGET)) {
+                JsonValue id = ids.get(Attributes.string(returned.attributes(at), key, ""));
+                if (id != null) {
+                    returned.setAttributes(at, returned.attributes(at).with(key, id));
+                }
+            }
+        }
+        for (int at : matched) {
+            JsonObject before = sent.attributes(at);
+            JsonObject after = returned.attributes(sentToReturned[at]);
+            if (before.has(Schema.EMBED) && Tags.deletion(after) == null
+                    && (!Objects.equals(before.get(Schema.EMBED), after.get(Schema.EMBED))
+                            || (after.has(ComputedLabels.TARGET) && !Objects.equals(before.get(ComputedLabels.TARGET),
+                                    after.get(ComputedLabels.TARGET))))) {
+                sentToReturned[at] = Diff.NONE;
+            }
+        }
     }
 
     /* Readers show empty cells and paragraphs that are not stored. Words in one need its start and end, too. */

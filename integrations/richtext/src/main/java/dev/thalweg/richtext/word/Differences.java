@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Schema;
@@ -146,23 +147,20 @@ final class Differences {
         enterColumn(sent, sentAt);
         if (Tags.deletion(sent.attributes(sentAt)) != null) {
             note(accepted, sentAt);
-        } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null && isNewWord(at)) {
+        } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null
+                && comparison.isNewWord(at)) {
             // The reviewer has put other words in the place of a suggested insertion.
             JsonObject tag = Tags.insertion(returned.attributes(at));
             add(comparison.isNew(tag) ? tag : null, new Proposal.Delete(source, source + 1));
-        } else if (comparison.decided.get(sentAt)) {
+        } else if (comparison.decided.get(sentAt) && !comparison.direct.get(sentAt)) {
             note(declined, sentAt);
         } else if (source != FlatText.NONE) {
             add(null, new Proposal.Delete(source, source + 1));
         }
     }
 
-    private boolean isNewWord(int at) {
-        return at < returned.length() && comparison.returnedToSent[at] == Diff.NONE && !returned.isBoundary(at);
-    }
-
-    /* A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
-    private static boolean isOwn(JsonObject deletion, @Nullable JsonObject sentDeletion) {
+    /** A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
+    static boolean isOwn(JsonObject deletion, @Nullable JsonObject sentDeletion) {
         return sentDeletion == null
                 || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(sentDeletion)));
     }
@@ -221,7 +219,11 @@ final class Differences {
         } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
             note(declined, sentAt);
         }
-        if (source == FlatText.NONE) {
+        if (comparison.direct.get(sentAt) && Tags.deletion(before) != null && deletion == null) {
+            // The reviewer has declined a direct deletion, so the text needs the words again.
+            var unused = inserted(at);
+            return;
+        } else if (source == FlatText.NONE) {
             return;
         }
         Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
@@ -264,7 +266,7 @@ final class Differences {
         // An image stays an image, whatever the style of its paragraph is.
         boolean typed = Objects.equals(marker.get(Schema.BLOCK), sentValues.get(Schema.BLOCK));
         Predicate<String> compared = key -> key.equals(Schema.BLOCK) || key.equals("$.level") ? typed
-                : key.startsWith("$.");
+                : key.startsWith("$.") && !(key.equals(Clause.ID) && sentValues.has(key));
         JsonObject before = Attributes.filter(sentValues, compared);
         JsonObject after = Attributes.filter(returnedValues, compared);
         List<JsonObject> path = Entries.of(returnedValues);

@@ -20,6 +20,17 @@ record Exports(Settings settings, ThalwegClient client, String id) {
                 : snapshot(point, settings.suggestions(), settings.comments() != null, origin);
     }
 
+    /** Returns the text at a point that the backend has stored. */
+    Snapshot at(int point, boolean withSuggestions, boolean withComments) {
+        return snapshot(point, withSuggestions, withComments, null);
+    }
+
+    void requireDocument(Origin origin) {
+        if (!origin.document().equals(id) && !id.contains("://")) {
+            throw new IllegalArgumentException("the file was exported from another document");
+        }
+    }
+
     /** Returns the sent text, read in the same way as a returned file. */
     FileContent readBack(Snapshot snapshot, FileContent returned) {
         if (returned.pictures.isEmpty()) {
@@ -36,9 +47,9 @@ record Exports(Settings settings, ThalwegClient client, String id) {
         if (origin == null) {
             throw new IllegalArgumentException(
                     "the file is no export of this document, or its properties were removed");
-        } else if (!origin.document().equals(id) && !id.contains("://")) {
-            throw new IllegalArgumentException("the file was exported from another document");
-        } else if (origin.comments() && settings.comments() == null) {
+        }
+        requireDocument(origin);
+        if (origin.comments() && settings.comments() == null) {
             throw new IllegalArgumentException("the file was exported with comments, so its review needs withComments");
         }
         try {
@@ -62,8 +73,9 @@ record Exports(Settings settings, ThalwegClient client, String id) {
             List<CommentThread> exported = threads == null ? null : ConflictNotes.without(threads);
             Snapshot snapshot = new Snapshot(document.id(), point, contents, withSuggestions, exported);
             // The files of earlier releases also have the notes about conflicts.
-            return snapshot.origin.equals(origin) || Objects.equals(threads, exported) ? snapshot
-                    : new Snapshot(document.id(), point, contents, withSuggestions, threads);
+            return (origin == null && settings.originals()) || snapshot.origin.equals(origin)
+                    || Objects.equals(threads, exported) ? snapshot
+                            : new Snapshot(document.id(), point, contents, withSuggestions, threads);
         } catch (CompletionException e) {
             throw Settings.code(e) != 410 ? e
                     : new ServiceException(Failure.permanent(410, "the file was exported at the point "

@@ -22,8 +22,7 @@ final class FileImport {
     private FileImport() {}
 
     static List<Omission> run(Settings settings, ThalwegClient client, String id, byte[] bytes) {
-        FileContent content = BodyReader.read(
-                new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, settings.originals()));
+        FileContent content = settings.read(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT);
         FlatText text = NewText.withBlockImages(content.text);
         Function<String, Author> authors = settings.cachedAuthors();
         int[] positions = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(),
@@ -40,19 +39,38 @@ final class FileImport {
             }
         }
         try (SharedDocument<Container> document = client.open(id, settings.type()).join()) {
-            requireEmpty(settings, document);
-            Uploads uploads = new Uploads(content.file.archive);
-            for (int at = 0; at < text.length(); at = text.runEnd(at)) {
-                uploads.upload(text.attributes(at), document);
-            }
-            document.synced().join();
-            try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
-                requireEmpty(settings, draft);
-                settings.edit(draft, NewText.edits(text, authors, uploads), threads);
-                mergeIfUnchanged(draft);
+            Runnable fill = () -> {
+                Uploads uploads = new Uploads(content.file.archive);
+                for (int at = 0; at < text.length(); at = text.runEnd(at)) {
+                    uploads.upload(text.attributes(at), document);
+                }
+                document.synced().join();
+                try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
+                    requireEmpty(settings, draft);
+                    settings.edit(draft,
+                            NewText.edits(text, authors, uploads, settings.originals() ? Negotiation.IMPORTED : ""),
+                            threads);
+                    mergeIfUnchanged(draft);
+                }
+            };
+            Negotiation negotiation = new Negotiation(settings, client, id);
+            // An earlier call has failed after it had filled the document, or an erasure has deleted the file.
+            if (settings.originals() && hasCharacters(FlatText.of(settings.contents(document)), text)
+                    && !negotiation.hasOriginal()) {
+                negotiation.create(bytes, Origin.read(content.file), () -> {});
+            } else if (settings.originals()) {
+                requireEmpty(settings, document);
+                negotiation.create(bytes, Origin.read(content.file), fill);
+            } else {
+                requireEmpty(settings, document);
+                fill.run();
             }
         }
         return content.omissions.list();
+    }
+
+    private static boolean hasCharacters(FlatText text, FlatText other) {
+        return text.length() > 0 && text.substring(0, text.length()).equals(other.substring(0, other.length()));
     }
 
     /** Merges without the condition if the service cannot check it. */

@@ -47,8 +47,12 @@ final class NewText {
         return text;
     }
 
-    /** Returns the insertions, in which the adjacent changes of an author are one suggestion. */
-    static List<TextEdit> edits(FlatText text, Function<String, Author> authors, Uploads uploads) {
+    /**
+     * Returns the insertions, in which the adjacent changes of an author are one suggestion.
+     *
+     * @param suffix ends the id of each suggestion
+     */
+    static List<TextEdit> edits(FlatText text, Function<String, Author> authors, Uploads uploads, String suffix) {
         Map<String, JsonObject> open = new HashMap<>();
         Map<List<String>, JsonObject> connected = new HashMap<>();
         return text.contents(attributes -> {
@@ -59,7 +63,8 @@ final class NewText {
                 String author = key.startsWith(SuggestionKeys.FORMAT) + Tags.name(read);
                 List<String> link = List.of(Tags.name(read), SuggestionKeys.id(read));
                 JsonObject tag = connected.getOrDefault(link, open.computeIfAbsent(author,
-                        absent -> Tags.of(Container.newId(), authors.apply(Tags.name(read)), Tags.time(read))));
+                        absent -> Tags.of(Container.newId() + suffix, authors.apply(Tags.name(read)),
+                                Tags.time(read))));
                 if (!SuggestionKeys.id(read).isEmpty()) {
                     connected.put(link, tag);
                 }

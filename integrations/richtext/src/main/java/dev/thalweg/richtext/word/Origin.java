@@ -50,13 +50,22 @@ record Origin(String document, int point, boolean suggestions, boolean comments,
 
     /** Returns the first 128 bits of SHA-256 over some values, each after its length and a colon. */
     static String hashOf(Object... values) {
+        MessageDigest digest = sha256();
+        for (Object value : values) {
+            String text = value.toString();
+            digest.update((text.length() + ":" + text).getBytes(StandardCharsets.UTF_8));
+        }
+        return HexFormat.of().formatHex(digest.digest(), 0, 16);
+    }
+
+    /** Returns the SHA-256 of a file. */
+    static String checksum(byte[] file) {
+        return HexFormat.of().formatHex(sha256().digest(file));
+    }
+
+    private static MessageDigest sha256() {
         try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (Object value : values) {
-                String text = value.toString();
-                digest.update((text.length() + ":" + text).getBytes(StandardCharsets.UTF_8));
-            }
-            return HexFormat.of().formatHex(digest.digest(), 0, 16);
+            return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException(e);
         }

@@ -7,13 +7,19 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Tells the new comments of a returned file from the exported ones, by author, words and place. */
 final class ReturnedComments {
     /** @param first whether it begins its thread */
     record Added(String thread, String id, FileComment comment, boolean first) {}
 
-    private record Exported(CommentThread thread, FileComment comment) {}
+    private record Exported(@Nullable CommentThread thread, FileComment comment) {
+        /* A stored file can have a comment whose thread is gone. Replies to it form a new one. */
+        String id() {
+            return thread == null ? Origin.hashOf(comment.name(), comment.body()) : thread.id();
+        }
+    }
 
     private ReturnedComments() {}
 
@@ -22,13 +28,12 @@ final class ReturnedComments {
      *
      * @param verified whether the file proves that the sent comments were exported. Otherwise they can be private
      */
-    static List<Added> find(Comparison comparison, List<FileComment> sent, List<FileComment> returned, boolean verified,
+    static List<Added> find(Comparison comparison, SentFile sent, List<FileComment> returned, boolean verified,
             Omissions omissions) {
-        List<CommentThread> numbered = comparison.snapshot.threads.stream()
-                .flatMap(thread -> thread.comments().stream().map(comment -> thread)).toList();
         Map<String, List<Exported>> missing = new LinkedHashMap<>();
-        sent.forEach(comment -> missing.computeIfAbsent(words(comment), key -> new ArrayList<>())
-                .add(new Exported(numbered.get(Integer.parseInt(comment.id())), comment)));
+        FileComment.read(sent.content())
+                .forEach(comment -> missing.computeIfAbsent(words(comment.body()), key -> new ArrayList<>())
+                        .add(new Exported(sent.threads().apply(comment), comment)));
         // The place in the export for each position in the returned text.
         int[] places = new int[comparison.returned.length() + 1];
         for (int at = 1; at < places.length; at++) {
@@ -39,7 +44,7 @@ final class ReturnedComments {
         // Word can remove the names from a file, so the second pass asks for the same place instead.
         for (boolean named : List.of(true, false)) {
             for (FileComment comment : returned) {
-                List<Exported> candidates = missing.getOrDefault(words(comment), new ArrayList<>());
+                List<Exported> candidates = missing.getOrDefault(words(comment.body()), new ArrayList<>());
                 Exported match = threads.containsKey(comment.id()) ? null : candidates.stream()
                         .filter(each -> named ? each.comment.name().equals(comment.name())
                                 : each.comment.to() == places[comment.to()])
@@ -47,9 +52,9 @@ final class ReturnedComments {
                         .orElse(null);
                 if (match != null) {
                     candidates.remove(match);
-                    threads.put(comment.id(), match.thread.id());
-                    ranges.put(List.of(comment.from(), comment.to()), match.thread.id());
-                    ranges.put(List.of(comment.to(), comment.to()), match.thread.id());
+                    threads.put(comment.id(), match.id());
+                    ranges.put(List.of(comment.from(), comment.to()), match.id());
+                    ranges.put(List.of(comment.to(), comment.to()), match.id());
                     if (match.comment.parent().isEmpty() && match.comment.done() != comment.done()) {
                         omissions.add("decision", (comment.done() ? "resolved: " : "reopened: ") + comment.body());
                     }
@@ -59,7 +64,8 @@ final class ReturnedComments {
         for (Exported gone : missing.values().stream().flatMap(List::stream).toList()) {
             if (verified) {
                 omissions.add("decision", "deleted the comment: " + Snapshot.quotable(gone.comment.body()));
-            } else if (!threads.isEmpty() && !ConflictNotes.without(List.of(gone.thread)).isEmpty()) {
+            } else if (!threads.isEmpty() && gone.thread != null
+                    && !ConflictNotes.without(List.of(gone.thread)).isEmpty()) {
                 omissions.add("decision", "deleted a comment");
             }
         }
@@ -71,7 +77,7 @@ final class ReturnedComments {
         Map<String, Integer> repetitions = new HashMap<>();
         for (FileComment comment : returned.stream().filter(each -> !threads.containsKey(each.id())).toList()) {
             String content = Origin.hashOf(comparison.snapshot.origin.hash(), comment.name(), places[comment.to()],
-                    words(comment));
+                    words(comment.body()));
             String id = Origin.hashOf(content, repetitions.merge(content, 1, Integer::sum));
             String thread = threads.getOrDefault(comment.parent(),
                     ranges.getOrDefault(List.of(comment.from(), comment.to()), id));
@@ -81,7 +87,8 @@ final class ReturnedComments {
         return added;
     }
 
-    private static String words(FileComment comment) {
-        return comment.body().replaceAll("[\\s\\u00A0\\u00AD]++", "");
+    /** Returns what word processors keep of a body. */
+    static String words(String body) {
+        return body.replaceAll("[\\s\\u00A0\\u00AD]++", "");
     }
 }

@@ -2,7 +2,7 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.FileContent.Purpose;
-import java.util.BitSet;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,31 +23,49 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
     static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
         PackageReader file = new PackageReader(bytes);
         Origin origin = Origin.read(file);
-        FileContent returned = BodyReader.read(new FileContent(file,
-                styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT));
-        List<FileComment> returnedComments = FileComment.read(returned);
+        FileContent returned = exports.settings().read(file,
+                styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT);
         Snapshot snapshot = exports.find(origin, point);
-        FileContent sent = exports.readBack(snapshot, returned);
-        BitSet ignored = returned.purpose == Purpose.IMPORT ? KnownChanges.adopt(sent, returned) : new BitSet();
+        return of(SentFile.ofExport(exports, snapshot, returned), returned, snapshot.origin.equals(origin));
+    }
 
-        Comparison comparison = new Comparison(snapshot, sent.text, returned.text, ignored);
+    /** @param verified whether the properties of the returned file prove that it was made from the other */
+    static ReturnedFile of(SentFile file, FileContent returned, boolean verified) {
+        FileContent sent = file.content();
+        Comparison comparison = new Comparison(file, returned.text);
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
                 .toList());
+        if (file.isStored()) {
+            reportRemoved(expected, returned, omissions);
+        }
         ChangedPictures.find(comparison, sent, returned, omissions);
         ChangedNumbers.report(comparison, sent, returned, omissions);
         Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
         Map<String, Proposal> proposals = new LinkedHashMap<>();
         for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
-            String key = proposal.id(snapshot.origin, notes.withFirstLabels(returned.text));
+            String key = proposal.id(file.snapshot().origin, notes.withFirstLabels(returned.text));
             while (proposals.putIfAbsent(key, proposal) != null) {
                 key += "-" + proposals.size();
             }
         }
-        List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, FileComment.read(sent),
-                returnedComments, snapshot.origin.equals(origin), omissions);
+        List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, file, FileComment.read(returned),
+                verified, omissions);
         return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
-                omissions.list(), file.archive);
+                omissions.list(), returned.file.archive);
+    }
+
+    /* Another wording is reported as the file has it. Only the kind is named here, because the sent words may be private. */
+    private static void reportRemoved(Set<Omission> sent, FileContent returned, Omissions omissions) {
+        for (String kind : List.of("header", "footer", "text box", "chart", "formula")) {
+            if (count(returned.omissions.list(), kind) < count(sent, kind)) {
+                omissions.add("change", "removed a " + kind);
+            }
+        }
+    }
+
+    private static long count(Collection<Omission> omissions, String kind) {
+        return omissions.stream().filter(each -> each.kind().equals(kind)).count();
     }
 }

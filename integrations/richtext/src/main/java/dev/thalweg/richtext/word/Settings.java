@@ -46,6 +46,17 @@ record Settings(DocumentType<Container> type, Function<Container, SharedString> 
         return given == null ? null : document.read(container -> given.apply(container).threads(text.apply(container)));
     }
 
+    /** Returns what a file shows of a draft. */
+    Snapshot snapshot(Draft<Container> document) {
+        List<CommentThread> threads = threads(document);
+        return new Snapshot(document.id(), document.sequenceNumber(), contents(document), suggestions,
+                threads == null ? null : ConflictNotes.without(threads));
+    }
+
+    FileContent read(PackageReader file, Function<StyleSheet, FileContent.Purpose> purpose) {
+        return BodyReader.read(new FileContent(file, purpose, originals));
+    }
+
     void edit(Draft<Container> draft, List<TextEdit> edits, NewThreads threads) {
         draft.edit(container -> {
             text.apply(container).collaborative().apply(edits);

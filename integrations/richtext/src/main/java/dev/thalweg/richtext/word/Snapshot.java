@@ -49,6 +49,20 @@ final class Snapshot {
                         .toArray()));
     }
 
+    private Snapshot(Snapshot other, Origin origin) {
+        stored = other.stored;
+        shown = other.shown;
+        threads.addAll(other.threads);
+        unplaced.addAll(other.unplaced);
+        this.origin = origin;
+    }
+
+    /** Returns this snapshot for a redline, whose hash names the stored file. */
+    Snapshot withHash(String hash) {
+        return new Snapshot(this,
+                new Origin(origin.document(), origin.point(), origin.suggestions(), origin.comments(), hash));
+    }
+
     /** Returns a comment up to its first mention, whose name changes when that user is replaced. */
     static String quotable(String body) {
         return body.contains("@") ? body.substring(0, body.indexOf('@') + 1) + "…" : body;

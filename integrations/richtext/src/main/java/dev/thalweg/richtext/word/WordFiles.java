@@ -6,9 +6,9 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentType;
 import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
@@ -16,10 +16,13 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +59,7 @@ public final class WordFiles<T> {
         private final int point;
         private final List<Omission> omissions;
 
-        private Export(byte[] bytes, int point, List<Omission> omissions) {
+        Export(byte[] bytes, int point, List<Omission> omissions) {
             this.bytes = bytes;
             this.point = point;
             this.omissions = omissions;
@@ -102,6 +105,42 @@ public final class WordFiles<T> {
      * @param after      the words that the file has in their place
      */
     public record Conflict(@Nullable String suggestion, Author author, String before, String after) {}
+
+    /**
+     * What the other side has answered.
+     *
+     * @param decisions about the tracked changes of the file that they got. Nothing applies them to the text by itself
+     */
+    public record Response(Review review, List<Decision> decisions) {
+        /** Copies the list. */
+        public Response {
+            decisions = List.copyOf(decisions);
+        }
+
+        /** Returns the ids of the suggestions that they have accepted, for {@link Suggestions#accept}. */
+        public Set<String> accepted() {
+            return suggestions(true);
+        }
+
+        /** Returns the ids of the suggestions that they have declined, for {@link Suggestions#decline}. */
+        public Set<String> declined() {
+            return suggestions(false);
+        }
+
+        private Set<String> suggestions(boolean accepted) {
+            return decisions.stream().filter(each -> each.accepted() == accepted).map(Decision::suggestion)
+                    .filter(Objects::nonNull).collect(Collectors.toUnmodifiableSet());
+        }
+    }
+
+    /**
+     * A tracked change that the other side has accepted or declined as a whole.
+     *
+     * @param suggestion its id, or null for a direct edit. If they have declined that, a new suggestion takes it back
+     * @param before     the words that it deletes or formats
+     * @param after      the words that it puts in their place
+     */
+    public record Decision(@Nullable String suggestion, boolean accepted, String before, String after) {}
 
     private final DocumentType<T> type;
     private final Settings settings;
@@ -177,7 +216,8 @@ public final class WordFiles<T> {
 
     /**
      * Creates a document from a file, or fills the empty text of an existing one. Tracked changes become suggestions, and
-     * pictures become attachments. If the service refuses the content, the document stays empty.
+     * pictures become attachments. If the service refuses the content, the document stays empty. {@link #withOriginals}
+     * also stores the file as the base of redlines.
      *
      * @return what could not be kept, each thing once; fails with the code 409 if the document already has a text
      */
@@ -199,11 +239,11 @@ public final class WordFiles<T> {
     public CompletableFuture<Export> export(ThalwegClient client, String id, OutputStream out) {
         return CompletableFuture.supplyAsync(() -> {
             try (Draft<Container> document = client.draft(id, settings.type()).join()) {
-                int point = document.sequenceNumber();
-                List<CommentThread> threads = settings.threads(document);
-                Snapshot snapshot = new Snapshot(document.id(), point, settings.contents(document),
-                        settings.suggestions(), threads == null ? null : ConflictNotes.without(threads));
-                return new Export(new byte[0], point,
+                Snapshot snapshot = settings.snapshot(document);
+                if (settings.originals()) {
+                    negotiation(client, id).noteExport(snapshot);
+                }
+                return new Export(new byte[0], snapshot.origin.point(),
                         BodyWriter.write(snapshot, settings.template(), path -> Settings.attachment(document, path),
                                 out));
             }
@@ -211,8 +251,43 @@ public final class WordFiles<T> {
     }
 
     /**
+     * Returns whether a file is stored from which {@link #redline} can be made.
+     *
+     * @throws IllegalStateException without {@link #withOriginals}
+     */
+    public CompletableFuture<Boolean> hasOriginal(ThalwegClient client, String id) {
+        return CompletableFuture.supplyAsync(negotiation(client, id)::hasOriginal, THREADS);
+    }
+
+    /**
+     * Reviews a file of the other side, and stores it as the base of the next {@link #redline}. All that it contains can
+     * thus go to them, so pass the files of your own side to {@link #review(ThalwegClient, String, byte[], Author)}
+     * instead. After a failure, the call can be repeated.
+     *
+     * @param sender becomes the author of the changes that were not tracked
+     * @return fails like a review
+     * @throws IllegalStateException    without {@link #withOriginals}
+     * @throws IllegalArgumentException if the id of the sender is empty
+     */
+    public CompletableFuture<Response> receive(ThalwegClient client, String id, byte[] file, Author sender) {
+        Settings.requireId(sender);
+        Negotiation negotiation = negotiation(client, id);
+        return inTurn(client, id, () -> negotiation.receive(file, sender));
+    }
+
+    private Negotiation negotiation(ThalwegClient client, String id) {
+        if (!settings.originals()) {
+            throw new IllegalStateException("this method needs the option withOriginals");
+        }
+        return new Negotiation(settings, client, id);
+    }
+
+    /**
      * Adds what a reviewer has changed in an exported file, as one edit. All changes become suggestions, so the text
      * without suggestions stays as it is. Changes and comments that an earlier upload has added are skipped.
+     *
+     * <p>{@link #withOriginals} also permits a redline, and a file without properties that resembles a stored one. The
+     * base of redlines stays as it is.
      *
      * @param sender becomes the author of the changes that were not tracked
      * @return also fails with an {@link IllegalArgumentException} if the file is no export of this document, and with the
@@ -227,7 +302,7 @@ public final class WordFiles<T> {
      * Like {@link #review(ThalwegClient, String, byte[], Author)}, for a file whose properties were removed.
      *
      * @param point the {@link Export#point} that you have stored. Never take it from a user: the result can quote the text
-     *              at that point
+     *              at that point. It is ignored if the text has an original
      */
     public CompletableFuture<Review> review(ThalwegClient client, String id, byte[] file, Author sender, int point) {
         return startReview(client, id, file, sender, point);
@@ -236,14 +311,19 @@ public final class WordFiles<T> {
     private CompletableFuture<Review> startReview(ThalwegClient client, String id, byte[] file, Author sender,
             @Nullable Integer point) {
         Settings.requireId(sender);
+        return inTurn(client, id, () -> settings.originals() ? negotiation(client, id).review(file, sender, point)
+                : new FileReview(settings, client, id, ReturnedFile.read(new Exports(settings, client, id), file, point),
+                        sender).merge());
+    }
+
+    private static <R> CompletableFuture<R> inTurn(ThalwegClient client, String id, Supplier<R> review) {
         List<?> key = List.of(client, id);
         CompletableFuture<Boolean> ended = new CompletableFuture<>();
         CompletableFuture<?> previous = REVIEWS.put(key, ended);
         CompletableFuture<?> turn = previous == null ? CompletableFuture.completedFuture(true) : previous;
         // A copy, because a cancelled task would not run, and so never let the next one begin.
-        return turn.thenApplyAsync(ready -> new FileReview(settings, client, id,
-                ReturnedFile.read(new Exports(settings, client, id), file, point), sender).merge(), THREADS)
-                .whenComplete((review, failure) -> {
+        return turn.thenApplyAsync(ready -> review.get(), THREADS)
+                .whenComplete((result, failure) -> {
                     REVIEWS.remove(key, ended);
                     ended.complete(true);
                 }).copy();

@@ -1,0 +1,111 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.FullQuota;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.richtext.word.StoredFiles.Entry;
+import dev.thalweg.richtext.word.WordFiles.Decision;
+import java.io.ByteArrayOutputStream;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** Sends and receives the files of a text that keeps its originals. */
+record Negotiation(Settings settings, ThalwegClient client, String id) {
+    /** Ends the ids of the suggestions that come with the first file. */
+    static final String IMPORTED = LaterEdits.ID_SEPARATOR + "original";
+
+    /** @param fill gives the document the text of the file, or fails */
+    void create(byte[] file, @Nullable Origin origin, Runnable fill) {
+        try (StoredFiles files = new StoredFiles(settings, client, id)) {
+            Entry entry = upload(files, file);
+            fill.run();
+            makeBase(files, entry, origin == null ? Map.of()
+                    : Map.of(StoredFiles.IMPORTED_HASHES, Set.of(Origin.hashOf(origin.hash()))));
+        }
+    }
+
+    boolean hasOriginal() {
+        try (StoredFiles files = new StoredFiles(settings, client, id)) {
+            return files.base() != null;
+        }
+    }
+
+    /** Lets a review recognize an export without its properties. An export must also work if the storage is full. */
+    void noteExport(Snapshot snapshot) {
+        try (StoredFiles files = new StoredFiles(settings, client, id)) {
+            files.put(sent(new Entry(StoredFiles.EXPORT, state(snapshot)), snapshot), Map.of());
+        } catch (CompletionException e) {
+            if (FullQuota.of(e).isEmpty()) {
+                throw e;
+            }
+        }
+    }
+
+    /* Unlike the point, it stays the same while users only come and go. */
+    private static String state(Snapshot snapshot) {
+        return Origin.hashOf(snapshot.origin.document(), snapshot.origin.suggestions(), snapshot.origin.comments(),
+                snapshot.shown.contents(UnaryOperator.identity()), snapshot.threads);
+    }
+
+    private static Entry sent(Entry entry, Snapshot snapshot) {
+        return entry.with("point", JsonValue.of(snapshot.origin.point()))
+                .with("suggestions", JsonValue.of(snapshot.origin.suggestions()))
+                .with("comments", JsonValue.of(snapshot.origin.comments()));
+    }
+
+    /** @param point that of an export without properties, which counts only if the text has no original */
+    WordFiles.Review review(byte[] file, Author sender, @Nullable Integer point) {
+        try (StoredFiles files = new StoredFiles(settings, client, id)) {
+            Exports exports = new Exports(settings, client, id);
+            return new FileReview(settings, client, id, point != null && files.base() == null
+                    ? ReturnedFile.read(exports, file, point) : new FileSearch(exports, files, file).compare(), sender)
+                    .merge();
+        }
+    }
+
+    /** Each step can be repeated, and the last one makes the file the base. */
+    WordFiles.Response receive(byte[] file, Author sender) {
+        try (StoredFiles files = new StoredFiles(settings, client, id)) {
+            FileSearch search = new FileSearch(new Exports(settings, client, id), files, file);
+            ReturnedFile returned = search.compare();
+            Entry entry = upload(files, file);
+            Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
+            // That they have accepted a change of their own must not make an application accept it.
+            List<Decision> decisions = Decisions.find(returned.comparison()).stream()
+                    .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
+            WordFiles.Review review = new FileReview(settings, client, id, returned, sender).merge();
+            makeBase(files, entry.with("compared", JsonValue.of(search.compared())),
+                    Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
+            return new WordFiles.Response(review, decisions);
+        }
+    }
+
+    private static boolean isTheirs(@Nullable String suggestion, Set<String> wordings) {
+        return suggestion != null && (suggestion.endsWith(IMPORTED)
+                || wordings.contains(suggestion.substring(suggestion.lastIndexOf(LaterEdits.ID_SEPARATOR) + 1)));
+    }
+
+    /* The service refuses a file that exceeds a limit or a quota. */
+    private static Entry upload(StoredFiles files, byte[] file) {
+        String checksum = Origin.checksum(file);
+        return files.upload(Objects.requireNonNullElse(files.find(checksum), new Entry(StoredFiles.RECEIVED, checksum)),
+                file);
+    }
+
+    /* The text has the changes of the file by now. */
+    private void makeBase(StoredFiles files, Entry entry, Map<String, Set<String>> members) {
+        files.put(entry.values().has("point") ? entry
+                : entry.with("point", JsonValue.of(client.read(id, settings.type(), Container::sequenceNumber).join())),
+                members);
+    }
+}
