@@ -26,6 +26,7 @@ import org.commonmark.node.ListItem;
 import org.commonmark.node.Node;
 import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
+import org.commonmark.node.Text;
 import org.commonmark.node.ThematicBreak;
 import org.commonmark.renderer.markdown.MarkdownRenderer;
 
@@ -37,6 +38,7 @@ final class MarkdownWriter {
     private static final MarkdownRenderer RENDERER = MarkdownRenderer.builder().extensions(MarkdownReader.EXTENSIONS)
             .build();
     private static final Pattern PLAIN = Pattern.compile("\\p{L}[\\p{L}\\p{N} .,;:'?-]*+");
+    private static final Pattern DOTTED = Pattern.compile("\\d++\\.\\d[\\d.]*+");
     /* The number of an item has at most nine digits. */
     private static final int MAX_START = 900_000_000;
 
@@ -137,11 +139,21 @@ final class MarkdownWriter {
         for (boolean tags : new boolean[] {false, true}) {
             Node node = heading ? heading(block) : new Paragraph();
             new MarkdownInline(tags, heading).append(runs, node);
+            unescapeLabel(block, node);
             if (plain || readsAs(node, List.of(block), 0)) {
                 return node;
             }
         }
         return html(List.of(block), block.path.size());
+    }
+
+    /* The renderer escapes the period in "4.1", although that cannot begin a list. */
+    private static void unescapeLabel(Block block, Node node) {
+        String label = block.label();
+        if (DOTTED.matcher(label).matches() && node.getFirstChild() instanceof Text text) {
+            text.setLiteral(text.getLiteral().substring(label.length()));
+            text.insertBefore(MarkdownInline.html(label));
+        }
     }
 
     private static Heading heading(Block block) {

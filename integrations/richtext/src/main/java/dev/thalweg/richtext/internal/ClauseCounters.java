@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 public final class ClauseCounters {
     private static final int UNSET = -1;
 
+    /* The counters of each list, followed by a bit for each level whose counter only a deeper clause has set. */
     private final Map<String, int[]> lists = new HashMap<>();
     private final Set<List<Object>> used = new HashSet<>();
 
@@ -26,7 +27,7 @@ public final class ClauseCounters {
 
     private int[] counters(Clause clause) {
         return lists.computeIfAbsent(clause.list(),
-                absent -> IntStream.generate(() -> UNSET).limit(Clause.LEVELS).toArray());
+                absent -> IntStream.generate(() -> UNSET).limit(Clause.LEVELS + 1).toArray());
     }
 
     private static List<Object> place(Clause clause) {
@@ -37,13 +38,16 @@ public final class ClauseCounters {
         int level = clause.level();
         counters[level] = counters[level] == UNSET || first && clause.format().restart() ? clause.format().start()
                 : counters[level] + 1;
+        counters[Clause.LEVELS] &= ~(1 << level);
         for (int other = 0; other < Clause.LEVELS; other++) {
             if (other < level && counters[other] == UNSET) {
                 counters[other] = clause.format(other).start();
+                counters[Clause.LEVELS] |= 1 << other;
             } else if (other > level && level < clause.format(other).restartAfter()) {
                 counters[other] = UNSET;
             }
         }
-        return new CountedClause(clause, Arrays.stream(counters, 0, level + 1).boxed().toList());
+        return new CountedClause(clause, Arrays.stream(counters, 0, level + 1).boxed().toList(),
+                counters[Clause.LEVELS]);
     }
 }

@@ -10,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  * A clause at its place in a text.
  *
  * @param counters those of the levels up to its own
+ * @param skipped  has a bit for each of these levels that no clause stands for
  */
-public record CountedClause(Clause clause, List<Integer> counters) {
+public record CountedClause(Clause clause, List<Integer> counters, int skipped) {
     public static final Pattern PLACEHOLDER = Pattern.compile("%([1-9])");
 
     private static final Pattern WORDS = Pattern.compile("[\\p{L}\\p{Z}\\s]");
@@ -30,10 +31,11 @@ public record CountedClause(Clause clause, List<Integer> counters) {
         String label = "";
         int level = clause.level();
         do {
-            String part = part(level, numeric);
+            boolean exists = (skipped & (1 << level)) == 0;
+            String part = exists ? part(level, numeric) : "";
             boolean separates = !label.isEmpty() && Character.isLetterOrDigit(label.codePointAt(0));
             label = (separates ? part : LAST_PERIODS.matcher(part).replaceFirst("")) + label;
-            level = PLACEHOLDER.matcher(clause.format(level).text()).results()
+            level = PLACEHOLDER.matcher(exists ? clause.format(level).text() : "").results()
                     .mapToInt(found -> found.group(1).charAt(0) - '1').reduce(level, Math::min) - 1;
         } while (level >= 0 && !form.equals("own") && !(form.equals("relative") && shares(context, level)));
         return label;
