@@ -1,0 +1,92 @@
+// The attributes and nodes that an imported text has beyond those of Tiptap's extensions.
+
+import { Extension, Node, type Attribute } from "@tiptap/core";
+import { labelText } from "./clipboard.js";
+import { DANGLING, labelOf } from "./display.js";
+import { clauseOf, flag, formatOf, ID, integer, MAX_START, NOTE, NOTE_ID, NUMBER, readClause, REFERENCE, string, type Reader } from "./format.js";
+
+export const BLOCKS = ["paragraph", "heading", "codeBlock", "image"];
+
+/* The longest string and the longest JSON that an attribute takes from HTML. */
+const MAX_STRING = 100;
+const MAX_JSON = 5000;
+const STEP_EM = 2;
+
+const readIndent = integer(1000);
+
+/* Half a surrogate pair cannot be stored. */
+const isStorable = (value: unknown) => typeof value !== "string" || value.length <= MAX_STRING && !/\p{Surrogate}/u.test(value);
+
+function parsed(json: string): unknown {
+    try {
+        return json.length > MAX_JSON ? undefined : JSON.parse(json, (_, value: unknown) => (isStorable(value) ? value : undefined));
+    } catch {
+        return undefined;
+    }
+}
+
+/** Returns an attribute that HTML has under a name, as JSON unless it is a string. */
+function attribute(name: string, html: string, read: Reader<unknown>): Record<string, Attribute> {
+    return {
+        [name]: {
+            default: null,
+            parseHTML(element) {
+                const text = element.getAttribute(html);
+                return (text === null ? undefined : read !== string ? read(parsed(text)) : isStorable(text) ? text : undefined) ?? null;
+            },
+            renderHTML(attrs) {
+                const value = read(attrs[name]);
+                return value === undefined ? {} : { [html]: string(value) ?? JSON.stringify(value) };
+            },
+        },
+    };
+}
+
+export const BlockAttributes = Extension.create({
+    name: "thalwegBlocks",
+    addGlobalAttributes: () => [
+        { types: ["paragraph", "heading"], attributes: { ...attribute(NUMBER, "data-thalweg-number", readClause), ...attribute(ID, "data-thalweg-id", string) } },
+        {
+            types: BLOCKS,
+            attributes: {
+                ...attribute(NOTE_ID, "data-thalweg-note", string),
+                dir: { default: null, parseHTML: (element) => /^(?:ltr|rtl|auto)$/.exec(element.dir)?.[0] ?? null },
+                indent: {
+                    default: 0,
+                    parseHTML: (element) => readIndent(Number(element.dataset.indent)) ?? null,
+                    renderHTML(attrs) {
+                        const [own, clause] = [readIndent(attrs.indent) ?? 0, clauseOf({ attrs })];
+                        const { indent = 0, tight } = clause ? formatOf(clause) : {};
+                        return {
+                            ...(own > 0 && { "data-indent": own }),
+                            ...(own + indent > 0 && { style: `margin-inline-start: ${STEP_EM * (own + indent)}em` }),
+                            ...(tight && { "data-tight": "" }),
+                        };
+                    },
+                },
+            },
+        },
+    ],
+});
+
+function embed(name: string, type: string, readers: Record<string, Reader<unknown>>): Node {
+    return Node.create({
+        name,
+        group: "inline",
+        inline: true,
+        atom: true,
+        addAttributes: () => Object.assign({}, ...Object.entries(readers).map(([each, read]) => attribute(each, `data-${each}`, read))) as Record<string, Attribute>,
+        // The computed label of a block is no part of its text.
+        parseHTML: () => [{ tag: `span[data-type=${type}]` }, { tag: "span[data-type=thalweg-label]", ignore: true }],
+        renderHTML({ node, HTMLAttributes }) {
+            const label = labelOf(this.editor?.view, node) ?? string(node.attrs.label) ?? DANGLING;
+            return ["span", { "data-type": type, ...HTMLAttributes }, name === NOTE ? ["sup", label] : label];
+        },
+        renderText({ node }) {
+            return labelText(node, labelOf(this.editor?.view, node) ?? string(node.attrs.label));
+        },
+    });
+}
+
+export const Reference = embed(REFERENCE, "thalweg-reference", { target: string, form: string, numeric: flag, label: string });
+export const Note = embed(NOTE, "thalweg-note", { id: string, endnote: flag, style: string, start: integer(MAX_START), custom: flag });
