@@ -6,8 +6,10 @@ import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -33,6 +35,7 @@ final class Archive {
 
     private final ByteBuffer bytes;
     private final Map<String, Entry> entries = new HashMap<>();
+    private final List<String> names = new ArrayList<>();
 
     Archive(byte[] file) {
         Limit.FILE.check(file.length);
@@ -113,14 +116,22 @@ final class Archive {
         Objects.checkFromIndexSize(start, length, bytes.limit());
         Entry entry = new Entry(bytes.getChar(at + 10) != 0, unsigned(at + 16), values[0], start, length);
         Entry other = entries.put(key(name), entry);
-        if (other != null && other.checksum != entry.checksum) {
+        if (other == null) {
+            names.add(name);
+        } else if (other.checksum != entry.checksum) {
             throw damaged("it has two entries named " + Xml.printable(name), null);
         }
         return end + bytes.getChar(at + 32);
     }
 
-    private static String key(String name) {
+    /** Returns the same for all spellings of a name. */
+    static String key(String name) {
         return Links.decoded(name).replace('\\', '/').toLowerCase(Locale.ROOT);
+    }
+
+    /** Returns the names of the entries in their order. */
+    List<String> names() {
+        return names;
     }
 
     boolean has(String name) {

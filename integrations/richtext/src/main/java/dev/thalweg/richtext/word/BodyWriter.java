@@ -36,9 +36,9 @@ final class BodyWriter {
     /** Attributes of paragraphs and runs in {@link #readBack}: the positions of their first and last character. */
     static final String SOURCE = "thalwegFirst";
     static final String LAST_SOURCE = "thalwegLast";
+    static final int MAX_COLUMNS = 63;
 
     private static final int CELL_MARGINS = 216;
-    private static final int MAX_COLUMNS = 63;
 
     private final FlatText text;
     private final Template template;
@@ -62,7 +62,7 @@ final class BodyWriter {
         this.template = template;
         out = new PackageWriter(stream);
         lists = new ListWriter(template.firstListId());
-        pictures = new PictureWriter(out, attachments, omissions, withSources);
+        pictures = new PictureWriter(out::addPicture, attachments, omissions, withSources);
         runs = new RunWriter(snapshot, template, out, pictures, omissions, withSources);
     }
 

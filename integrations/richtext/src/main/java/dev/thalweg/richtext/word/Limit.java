@@ -10,6 +10,8 @@ enum Limit {
     TAG(4_000_000, "bytes in one tag"),
     NAMES(5_000, "different names in the XML of one part"),
     NODES(1_000_000, "elements and attributes in its styles, notes, comments and largest table"),
+    PATCHED_NODES(2_000_000, "elements and texts in the parts that a redline changes"),
+    UNPACKED(512_000_000, "bytes in all its parts"),
     PICTURE(32_000_000, "bytes in one picture"),
     PICTURES(256_000_000, "bytes of pictures"),
     TEMPLATE(32_000_000, "bytes in the headers and footers of a template"),

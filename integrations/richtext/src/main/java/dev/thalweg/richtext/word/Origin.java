@@ -15,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param hash see {@link Snapshot#origin}
  */
 record Origin(String document, int point, boolean suggestions, boolean comments, String hash) {
+    static final String TYPE = "application/vnd.openxmlformats-officedocument.custom-properties+xml";
+
     private static final String VERSION = "1";
 
     /** Returns null if the file lacks the properties. */
@@ -33,6 +35,11 @@ record Origin(String document, int point, boolean suggestions, boolean comments,
     }
 
     void write(PackageWriter out) {
+        out.add("docProps/custom.xml", TYPE, toXml());
+        out.relate("", "custom-properties", "docProps/custom.xml");
+    }
+
+    String toXml() {
         List<String> values = List.of("Version", VERSION, "Document", document, "Point", Integer.toString(point),
                 "Content",
                 "text" + (suggestions ? " suggestions" : "") + (comments ? " comments" : ""), "Hash", hash);
@@ -41,11 +48,8 @@ record Origin(String document, int point, boolean suggestions, boolean comments,
             xml.append(Xml.element("property", Xml.element("vt:lpwstr", Xml.escaped(values.get(i + 1))), "fmtid",
                     "{D5CDD505-2E9C-101B-9397-08002B2CF9AE}", "pid", 2 + i / 2, "name", "Thalweg" + values.get(i)));
         }
-        out.add("docProps/custom.xml", "application/vnd.openxmlformats-officedocument.custom-properties+xml",
-                Xml.element("Properties", xml, "xmlns", Xml.FORMATS + "officeDocument/2006/custom-properties",
-                        "xmlns:vt",
-                        Xml.FORMATS + "officeDocument/2006/docPropsVTypes"));
-        out.relate("", "custom-properties", "docProps/custom.xml");
+        return Xml.element("Properties", xml, "xmlns", Xml.FORMATS + "officeDocument/2006/custom-properties",
+                "xmlns:vt", Xml.FORMATS + "officeDocument/2006/docPropsVTypes");
     }
 
     /** Returns the first 128 bits of SHA-256 over some values, each after its length and a colon. */

@@ -41,6 +41,12 @@ final class PackageWriter {
         add(name, type, bytes(xml));
     }
 
+    /** Adds a picture of the text, and returns the id of its relationship. */
+    String addPicture(String name, String type, byte[] bytes) {
+        add("word/" + name, type, bytes);
+        return relate(MAIN, "image", name);
+    }
+
     /** Adds a part that belongs to the text, and returns the id of its relationship. */
     String addRelated(String kind, String xml) {
         add("word/" + kind + ".xml", WORD_TYPE + kind + "+xml", xml);

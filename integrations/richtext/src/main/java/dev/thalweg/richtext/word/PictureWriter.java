@@ -23,12 +23,18 @@ final class PictureWriter {
     private static final int MAX_HEIGHT = 840;
     private static final String NAMESPACES = Xml.FORMATS + "drawingml/2006/";
 
+    /** Takes the pictures. */
+    interface Parts {
+        /** Returns the id of the relationship. */
+        String add(String name, String type, byte[] bytes);
+    }
+
     private record Written(String id, Picture picture) {}
 
     /** The pictures that a file for a review has left out, by the names of their parts. */
     final Map<String, Picture.Fingerprint> leftOut = new HashMap<>();
     private final boolean forReview;
-    private final PackageWriter out;
+    private final Parts out;
     private final Function<String, byte[]> attachments;
     private final Omissions omissions;
     private final Map<String, Written> written = new HashMap<>();
@@ -38,7 +44,7 @@ final class PictureWriter {
      * @param attachments returns the bytes for a path; none if they are missing
      * @param forReview   whether to write placeholders with the sizes of the pictures, so that the file stays small
      */
-    PictureWriter(PackageWriter out, Function<String, byte[]> attachments, Omissions omissions, boolean forReview) {
+    PictureWriter(Parts out, Function<String, byte[]> attachments, Omissions omissions, boolean forReview) {
         this.forReview = forReview;
         this.out = out;
         this.attachments = attachments;
@@ -92,8 +98,13 @@ final class PictureWriter {
                 : Math.max(1, Double.parseDouble(size.group(1)) * (size.group(2).equals("%") ? whole / 100 : 1));
     }
 
+    /** Returns the bytes of an {@linkplain #isIncluded included} image; none if they are missing. */
+    static byte[] bytes(String source, Function<String, byte[]> attachments) {
+        return source.startsWith("/") ? attachments.apply(source) : decoded(source);
+    }
+
     private Written write(String source) {
-        byte[] bytes = source.startsWith("/") ? attachments.apply(source) : decoded(source);
+        byte[] bytes = bytes(source, attachments);
         Picture picture = Picture.of(bytes);
         if (picture == null) {
             omissions.add("image", Xml.printable(source));
@@ -105,8 +116,7 @@ final class PictureWriter {
             leftOut.put("word/" + name, Objects.requireNonNull(Picture.Fingerprint.of(bytes)));
             bytes = decoded(PLACEHOLDER);
         }
-        out.add("word/" + name, "image/" + picture.format(), bytes);
-        return new Written(out.relate(PackageWriter.MAIN, "image", name), picture);
+        return new Written(out.add(name, "image/" + picture.format(), bytes), picture);
     }
 
     private static byte[] decoded(String url) {

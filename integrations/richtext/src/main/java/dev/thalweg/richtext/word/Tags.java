@@ -49,7 +49,7 @@ final class Tags {
                         Instant.ofEpochSecond(time(tag) / 1000));
     }
 
-    private static String shownName(String name) {
+    static String shownName(String name) {
         String shown = Xml.printable(name);
         return shown.isEmpty() ? "Unknown" : shown;
     }

@@ -171,6 +171,11 @@ final class Template {
         return numberedStyles.contains(id);
     }
 
+    /** Returns the part with the styles. */
+    String styles() {
+        return styles;
+    }
+
     int firstListId() {
         return firstListId;
     }

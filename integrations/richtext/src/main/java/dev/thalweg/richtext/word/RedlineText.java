@@ -1,0 +1,292 @@
+package dev.thalweg.richtext.word;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.ComputedLabels;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.patch.Content.Model;
+import dev.thalweg.richtext.word.internal.patch.Node;
+import dev.thalweg.richtext.word.internal.patch.Unit;
+import dev.thalweg.richtext.word.internal.patch.Unit.Change;
+import dev.thalweg.richtext.word.internal.patch.Unit.Changes;
+import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
+import dev.thalweg.richtext.word.internal.patch.Unit.Traits;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The text of a file, or the present one, as the units that a redline compares. */
+final class RedlineText {
+    /** The beginnings of the keys of objects. */
+    static final String PICTURE = "picture";
+    static final String REFERENCE = "reference";
+    static final String NOTE = "note";
+
+    final List<Unit> body;
+    /** The units of the clauses and the embeds of the notes that are not struck, by their ids. */
+    final Map<String, List<Unit>> targets = new HashMap<>();
+    /** The paragraphs of a file, with their words. */
+    final Map<Model, String> paragraphs = new LinkedHashMap<>();
+    private final @Nullable Unit[] positions;
+    private final FlatText text;
+    private final IntFunction<@Nullable Node> nodes;
+    private final UnaryOperator<String> checksums;
+    private final Omissions omissions;
+    private final ComputedLabels labels;
+    private final Map<String, List<Block>> notes = new HashMap<>();
+    private final Map<Container, Integer> begun = new HashMap<>();
+    private final Map<Traits, Traits> shared = new HashMap<>();
+
+    /**
+     * @param nodes     returns the element of a character, if the text is that of a file
+     * @param checksums returns one for the source of a picture, or the empty string if a file cannot have it
+     */
+    RedlineText(FlatText text, IntFunction<@Nullable Node> nodes, UnaryOperator<String> checksums,
+            Omissions omissions) {
+        this.text = text;
+        this.nodes = nodes;
+        this.checksums = checksums;
+        this.omissions = omissions;
+        positions = new Unit[text.length()];
+        labels = ComputedLabels.withSuggestions(text.contents(UnaryOperator.identity()));
+        List<Block> blocks = new ArrayList<>();
+        for (Block block : BlockReader.read(Schema.STANDARD, text.contents(Tags::without))) {
+            String note = ComputedLabels.noteOf(block.marker);
+            (note == null ? blocks : notes.computeIfAbsent(note, id -> new ArrayList<>())).add(block);
+        }
+        body = units(blocks, 0);
+    }
+
+    /** Returns the unit of a character, if it has one. */
+    @Nullable
+    Unit at(int position) {
+        return positions[position];
+    }
+
+    /** Adds the paragraph without which Word cannot end a text, a cell or a note. */
+    static List<Unit> ended(List<Unit> units) {
+        if (units.isEmpty() || !units.getLast().is(Kind.MARK)) {
+            units.add(new Unit(traits(Kind.MARK, "", JsonObject.EMPTY, JsonObject.EMPTY, Changes.NONE), '\n'));
+        }
+        return units;
+    }
+
+    static Traits traits(Kind kind, String key, JsonObject format, JsonObject values, Changes changes) {
+        return new Traits(kind, key, "", format, values, changes);
+    }
+
+    private List<Unit> units(List<Block> blocks, int depth) {
+        List<Unit> units = new ArrayList<>();
+        for (List<Block> child : Block.children(blocks, depth)) {
+            if (child.getFirst().path.size() == depth) {
+                units.addAll(paragraph(child.getFirst()));
+            } else if (child.getFirst().path.get(depth).kind == Container.Kind.TABLE) {
+                units.addAll(table(child, depth));
+            } else {
+                units.addAll(units(child, depth + 1));
+            }
+        }
+        return units;
+    }
+
+    private Changes changes(int at) {
+        JsonObject stored = text.attributes(at);
+        return new Changes(change(Tags.insertion(stored)), change(Tags.deletion(stored)),
+                change(Tags.first(stored, SuggestionKeys.FORMAT)));
+    }
+
+    private static @Nullable Change change(@Nullable JsonObject tag) {
+        return tag == null ? null : new Change(Tags.shownName(Tags.name(tag)), Tags.time(tag));
+    }
+
+    private List<Unit> paragraph(Block block) {
+        List<Unit> units = new ArrayList<>();
+        String type = Attributes.string(block.marker, Schema.BLOCK, "");
+        if (!type.equals(block.type) || type.equals(Schema.SUMMARY)) {
+            omissions.add("element", type);
+        }
+        block.unknown.forEach(container -> omissions.add("element", Entries.type(container.entry())));
+        if (block.isAtom() && !block.type.equals("horizontalRule")) {
+            object(block.type, block.attributes(), JsonObject.EMPTY, block.markerAt, block, units);
+        }
+        for (Run run : block.runs) {
+            JsonObject marks = block.isCode() ? JsonObject.EMPTY : block.schema.marks(run.attributes());
+            if (!block.shows(run)) {
+                omissions.add("element",
+                        (run.embed() + " " + Attributes.string(run.attributes(), Schema.TEXT, "")).strip());
+            } else if (run.isMarker()) {
+                object(run.embed(), block.shown(run).embedAttributes(), marks, run.at(), block, units);
+            } else {
+                characters(run, marks, units);
+            }
+        }
+        Changes start = changes(block.markerAt);
+        Changes end = block.newlineAt == Run.NOT_STORED ? start : changes(block.newlineAt);
+        // The second half of a suggested split gets its format with its start.
+        Change formatted = start.format() != null || end.insertion() != null ? start.format() : start.insertion();
+        JsonObject format = RedlineParagraphs.format(block, begun);
+        Unit mark = new Unit(traits(Kind.MARK, "", format, JsonObject.EMPTY,
+                new Changes(end.insertion(), end.deletion(), formatted)), '\n');
+        mark.node = block.newlineAt == Run.NOT_STORED ? null : nodes.apply(block.newlineAt);
+        units.add(mark);
+        Node first = block.markerAt == Run.NOT_STORED ? null : nodes.apply(block.markerAt);
+        if (first != null) {
+            paragraphs.put(new Model(first, format), Unit.words(units));
+        }
+        if (start.deletion() == null && Clause.of(block.marker) != null) {
+            targets.putIfAbsent(Attributes.string(block.marker, Clause.ID, ""), units);
+        }
+        return units;
+    }
+
+    private Traits inline(Kind kind, String key, JsonObject marks, JsonObject values, int at) {
+        JsonObject link = Attributes.object(marks, "link");
+        String href = Attributes.string(link, "href", "");
+        boolean leadsOut = !href.isBlank() && !href.startsWith("#");
+        if (!leadsOut && marks.has("link")) {
+            omissions.add("link", href);
+        }
+        String title = leadsOut && kind == Kind.CHARACTER ? Xml.printable(Attributes.string(link, "title", "")) : "";
+        return shared.computeIfAbsent(new Traits(kind, key + title, leadsOut ? Xml.allowed(Links.encoded(href)) : "",
+                Attributes.without(marks, "link"), values, changes(at)), traits -> traits);
+    }
+
+    private void characters(Run run, JsonObject marks, List<Unit> units) {
+        String words = Xml.allowed(run.text());
+        Traits traits = null;
+        Node previous = null;
+        for (int i = 0, offset = 0; i < words.length(); i++, offset++) {
+            int at = run.at() + i;
+            if (traits == null || !text.attributes(at).equals(text.attributes(at - 1))) {
+                traits = inline(Kind.CHARACTER, "", marks, JsonObject.EMPTY, at);
+            }
+            Unit unit = new Unit(traits, words.charAt(i));
+            unit.node = nodes.apply(at);
+            if (unit.node != null && !unit.node.equals(previous)) {
+                Unit before = at == 0 ? null : positions[at - 1];
+                offset = before != null && unit.node.equals(before.node) ? before.offset + 1 : 0;
+            }
+            previous = unit.node;
+            unit.offset = offset;
+            positions[at] = unit;
+            units.add(unit);
+        }
+    }
+
+    private void object(String type, JsonObject given, JsonObject marks, int at, Block block, List<Unit> units) {
+        JsonObject values = given.with("label", JsonValue.of(labels.at(at)));
+        String source = Attributes.string(given, "src", "");
+        String id = Attributes.string(given, "id", "");
+        boolean struck = Tags.deletion(text.attributes(at)) != null;
+        boolean note = type.equals(ComputedLabels.NOTE);
+        Unit unit;
+        if (type.equals("image") && !checksums.apply(source).isEmpty()) {
+            unit = object(PICTURE + checksums.apply(source), Attributes.filter(marks, "link"::equals), given, at);
+        } else if (note && !block.isInNote() && (struck || !targets.containsKey(id))) {
+            unit = object(NOTE + given.has("endnote") + given.has("custom"), marks, values, at);
+            unit.children = ended(units(notes.getOrDefault(id, List.of()), 0));
+            // The space after the label is no part of the words.
+            while (unit.children.getFirst().is(Kind.CHARACTER) && Block.isSpace(unit.children.getFirst().character)) {
+                unit.children.removeFirst();
+            }
+            if (!struck) {
+                targets.put(id, List.of(unit));
+            }
+        } else if (note || type.equals(ComputedLabels.REFERENCE)) {
+            values = note ? values.with("target", JsonValue.of(id)).with("form", JsonValue.of("note")) : values;
+            unit = object(REFERENCE + Attributes.string(values, "form", "full")
+                    + Attributes.TRUE.equals(values.get("numeric")), marks, values, at);
+        } else {
+            String label = Block.label(type, given);
+            if (!type.equals("mention")) {
+                omissions.add(type.equals("image") ? "image" : "element",
+                        type.equals("image") ? source : type + " " + label);
+            }
+            Traits traits = inline(Kind.CHARACTER, "", !source.startsWith("http") ? marks
+                    : marks.with("link", JsonObject.of("href", JsonValue.of(source))), JsonObject.EMPTY, at);
+            for (char character : Xml.allowed(label.isBlank() ? source : label).toCharArray()) {
+                positions[at] = new Unit(traits, character);
+                units.add(positions[at]);
+            }
+            return;
+        }
+        positions[at] = unit;
+        units.add(unit);
+    }
+
+    private Unit object(String key, JsonObject marks, JsonObject values, int at) {
+        Unit unit = new Unit(inline(Kind.OBJECT, key, marks, values, at), '\uFFFC');
+        unit.node = nodes.apply(at);
+        return unit;
+    }
+
+    private List<Unit> table(List<Block> blocks, int depth) {
+        int columns = blocks.stream().map(block -> block.path.get(depth + 2))
+                .mapToInt(cell -> cell.column + cell.span("colspan")).max().orElse(1);
+        if (columns > BodyWriter.MAX_COLUMNS) {
+            omissions.add("element", "a table with " + columns + " columns; Word allows " + BodyWriter.MAX_COLUMNS);
+            return units(blocks, depth + 1);
+        }
+        List<Unit> rows = new ArrayList<>();
+        // The cells that reach into the next row, by their columns.
+        Map<Integer, JsonObject> above = Map.of();
+        for (List<Block> row : Block.children(blocks, depth + 1)) {
+            Map<Integer, Unit> cells = new TreeMap<>();
+            above.forEach((column, spans) -> cells.put(column,
+                    new Unit(traits(Kind.CELL, "covered", spans, JsonObject.EMPTY, Changes.NONE), '\6')));
+            for (List<Block> content : Block.children(row, depth + 2)) {
+                Container cell = content.getFirst().path.get(depth + 2);
+                JsonObject values = Attributes.filter(cell.attributes(), name -> !name.endsWith("span"));
+                cells.put(cell.column, container(Kind.CELL, "", ended(units(content, depth + 3)), "tc",
+                        Attributes.filter(cell.attributes(), name -> name.endsWith("span")),
+                        cell.type().equals("tableHeader") ? values.with("header", Attributes.TRUE) : values));
+            }
+            above = new HashMap<>();
+            for (Map.Entry<Integer, Unit> cell : cells.entrySet()) {
+                JsonObject spans = cell.getValue().traits.format();
+                if (Attributes.integer(spans, "rowspan", 1) > 1) {
+                    above.put(cell.getKey(),
+                            spans.with("rowspan", JsonValue.of(Attributes.integer(spans, "rowspan", 1) - 1)));
+                }
+            }
+            String shape = cells.values().stream()
+                    .map(cell -> cell.traits.key() + Attributes.integer(cell.traits.format(), "colspan", 1))
+                    .collect(Collectors.joining(" "));
+            rows.add(container(Kind.ROW, shape, List.copyOf(cells.values()), "tr", JsonObject.EMPTY, JsonObject.EMPTY));
+        }
+        return List.of(container(Kind.TABLE, columns + " columns", rows, "tbl", JsonObject.EMPTY, JsonObject.EMPTY));
+    }
+
+    private static Unit container(Kind kind, String key, List<Unit> children, String element, JsonObject format,
+            JsonObject values) {
+        // A cell that lies under a merged one has no changes of its own.
+        List<Unit> own = children.stream().filter(child -> kind != Kind.ROW || !child.children.isEmpty()).toList();
+        Unit unit = new Unit(traits(kind, key, format, values,
+                new Changes(common(own, Changes::insertion), common(own, Changes::deletion), null)), '\6');
+        unit.children = children;
+        unit.node = children.stream().map(child -> child.node).filter(Objects::nonNull).findFirst()
+                .map(node -> node.parent().closest(element)).orElse(null);
+        return unit;
+    }
+
+    private static @Nullable Change common(List<Unit> units, Function<Changes, @Nullable Change> kind) {
+        return !units.isEmpty() && units.stream().allMatch(unit -> kind.apply(unit.traits.changes()) != null)
+                ? kind.apply(units.getLast().traits.changes()) : null;
+    }
+}

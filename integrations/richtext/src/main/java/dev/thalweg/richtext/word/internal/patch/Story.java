@@ -1,0 +1,272 @@
+package dev.thalweg.richtext.word.internal.patch;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
+import dev.thalweg.richtext.word.internal.patch.Unit.Change;
+import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Writes the differences of one text, cell or note whose units have their partners. */
+final class Story {
+    private final Edits edits;
+    private final Tracking tracking;
+    private final Content content;
+    private final List<Unit> base;
+    private final List<Unit> present;
+    /* The element that has the text. */
+    private final Node container;
+    /* The insertion of the row or the note around the text. */
+    private final @Nullable Change inherited;
+    private final Formats formats;
+    /* A place in the file whose paragraphs new ones are to look like. */
+    private Node near;
+    /* The next unit of each text. */
+    private int at;
+    private int presentAt;
+    /* Whether all units of the base since its last mark are deleted. */
+    private boolean allDeleted = true;
+    /* Whether a hidden mark has ended the first part of the base's paragraph, as after a run-in heading. */
+    private boolean inTail;
+
+    Story(Edits edits, List<Unit> base, List<Unit> present, Node container, Node near, @Nullable Change inherited) {
+        this.edits = edits;
+        this.base = base;
+        this.present = present;
+        this.container = container;
+        this.near = near;
+        this.inherited = inherited;
+        tracking = edits.tracking;
+        content = edits.content;
+        formats = new Formats(edits);
+    }
+
+    /** Returns whether a unit of the base stands for its partner. A declined deletion stays, and is inserted again. */
+    static boolean isKept(@Nullable Unit unit) {
+        return unit != null && unit.partner != null
+                && (unit.is(Kind.TABLE) || !unit.isDeleted() || unit.partner.isDeleted());
+    }
+
+    /** Returns whether the other side's insertion of a kept unit has been accepted. */
+    static boolean isAccepted(Unit unit, Unit partner, Tracking tracking) {
+        return !partner.isInserted() && tracking.isTheirs(unit.traits.changes().insertion());
+    }
+
+    void write() {
+        while (at < base.size() || presentAt < present.size()) {
+            int from = at;
+            for (; at < base.size() && !isKept(base.get(at)); at++) {
+                passHiddenMark(at > from || (allDeleted && formats.isEmpty()), null);
+                delete(base.get(at));
+            }
+            int start = presentAt;
+            while (presentAt < present.size() && !isKept(present.get(presentAt).partner)) {
+                presentAt++;
+            }
+            if (start < presentAt) {
+                insert(present.subList(start, presentAt), from);
+            }
+            if (at < base.size()) {
+                Unit partner = present.get(presentAt);
+                passHiddenMark(allDeleted && (at > from || partner.isDeleted()) && formats.isEmpty(),
+                        partner.traits.changes().deletion());
+                keep(base.get(at), partner);
+                at++;
+                presentAt++;
+            }
+        }
+        formats.runs(Node.of("p"), JsonObject.EMPTY);
+    }
+
+    private static Unit nextMark(List<Unit> units, int from) {
+        int mark = Math.min(from, units.size() - 1);
+        while (mark < units.size() - 1 && !units.get(mark).is(Kind.MARK)) {
+            mark++;
+        }
+        return units.get(mark);
+    }
+
+    /* Returns the format of the paragraph of the file that has a unit. */
+    private JsonObject formatAt(int position) {
+        return inTail ? JsonObject.EMPTY : nextMark(base, position).traits.format();
+    }
+
+    private void passHiddenMark(boolean deleted, @Nullable Change change) {
+        Node previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1).node;
+        Node next = base.get(at).node;
+        Node first = previous == null || next == null || previous.equals(next) ? null : previous.closest("p");
+        if (first != null && next != null && !first.equals(next.closest("p"))) {
+            if (deleted) {
+                delete(first, change);
+            } else {
+                formats.end(first, formatAt(at), nextMark(present, presentAt), false);
+            }
+            inTail = true;
+        }
+    }
+
+    private void delete(Unit unit) {
+        boolean accepted = unit.partner == null && tracking.isTheirs(unit.traits.changes().deletion());
+        if (unit.is(Kind.TABLE)) {
+            new Tables(edits).rows(unit, List.of());
+        } else if (accepted && unit.is(Kind.MARK)) {
+            Line line = edits.line(Edits.node(unit));
+            line.mark.clear();
+            line.continuation = at + 1 == base.size() || base.get(at + 1).is(Kind.TABLE) ? null
+                    : edits.line(Edits.node(base.get(at + 1)));
+        } else if (accepted) {
+            edits.remove(unit);
+        } else if (!unit.isDeleted() && unit.is(Kind.MARK)) {
+            delete(Edits.node(unit), null);
+        } else if (!unit.isDeleted()) {
+            edits.strike(unit, null);
+        }
+        passed(unit);
+    }
+
+    private void delete(Node paragraph, @Nullable Change change) {
+        if (allDeleted) {
+            edits.strikeRest(paragraph, change);
+        }
+        if (paragraph.child("pPr").has("sectPr")) {
+            content.omit("section", "the end of a deleted paragraph stays, because it ends a section");
+        } else {
+            edits.strikeMark(paragraph, change);
+        }
+    }
+
+    private void passed(Unit unit) {
+        near = unit.node == null || unit.is(Kind.TABLE) ? near : unit.node;
+        allDeleted |= unit.endsLine();
+        inTail &= !unit.endsLine();
+    }
+
+    private void keep(Unit unit, Unit partner) {
+        Change deletion = unit.isDeleted() ? null : partner.traits.changes().deletion();
+        boolean accepted = isAccepted(unit, partner, tracking);
+        if (unit.is(Kind.TABLE)) {
+            new Tables(edits).rows(unit, partner.children);
+        } else if (unit.is(Kind.MARK) && unit.node != null) {
+            if (accepted) {
+                edits.editable(unit.node).child("pPr").child("rPr").without(Tracking.INSERTIONS);
+            }
+            if (!inTail && partner.traits.changes().format() == null
+                    && tracking.isTheirs(unit.traits.changes().format())
+                    && content.isSame(Kind.MARK, unit.traits.format(), partner.traits.format())) {
+                edits.editable(unit.node).child("pPr").without("pPrChange");
+            }
+            if (deletion != null) {
+                formats.join(partner);
+                delete(unit.node, deletion);
+            }
+            formats.end(unit.node, formatAt(at), partner, true);
+        } else if (!unit.is(Kind.MARK)) {
+            if (accepted) {
+                edits.accept(unit);
+            }
+            if (deletion != null) {
+                edits.strike(unit, deletion);
+            } else if (unit.is(Kind.OBJECT)) {
+                update(unit, partner);
+            }
+            formats.add(partner);
+            allDeleted &= partner.isDeleted();
+        }
+        passed(unit);
+    }
+
+    /* Writes the differences in a note, or the new label of a reference. */
+    private void update(Unit object, Unit partner) {
+        Node note = content.note(object);
+        if (note != null && !object.children.isEmpty()) {
+            new Story(edits, object.children, partner.children, note, note, null).write();
+        }
+        String label = partner.isDeleted() ? null : content.shownText(object, partner);
+        if (label == null) {
+            return;
+        }
+        List<Leaf> shown = edits.leaves(object).stream().filter(leaf -> leaf.run != null
+                && !leaf.isIn(Tracking.DELETIONS)
+                && (leaf.content == null || leaf.is("noBreakHyphen") || leaf.is("tab"))).toList();
+        StringBuilder old = new StringBuilder();
+        shown.forEach(leaf -> old.append(leaf.character));
+        // Word begins the shown text with a mark for its direction.
+        if (!shown.isEmpty() && !old.toString().replaceAll("[\u200E\u200F]", "").equals(label)) {
+            Leaf last = shown.getLast();
+            Leaf added = last.append(new Leaf(last.path, last.run, Node.text("t", label), ' '));
+            shown.forEach(leaf -> edits.strike(leaf, null));
+            added.unwrap(Tracking.INSERTIONS);
+            added.wrap(tracking.wrapper("ins", null));
+        }
+    }
+
+    /** @param from the first unit of the base that the new ones replace */
+    private void insert(List<Unit> units, int from) {
+        Unit previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1);
+        Unit next = at == base.size() || base.get(at).is(Kind.TABLE) ? null : base.get(at);
+        // The label of a note precedes its first unit.
+        Unit divided = at == 0 && container.name.endsWith("note") ? next : previous;
+        Insertion insertion = new Insertion(edits, formats, container, inherited);
+        if (previous != null) {
+            insertion.moveTo(edits.after(previous), previous, from < at);
+        } else {
+            insertion.moveTo(divided != null ? edits.before(divided)
+                    : edits.line(next != null ? Edits.node(next) : emptyPlace()).start, null, false);
+        }
+        List<Unit> models = new ArrayList<>(previous == null ? List.of() : List.of(previous));
+        models.addAll(0, base.subList(from, previous == null ? from : at));
+        Unit table = at > 0 && base.get(at - 1).is(Kind.TABLE) ? base.get(at - 1) : null;
+        near = (previous == null && from == at && at > 0) || next == null || next.node == null ? near : next.node;
+        for (int i = 0, start = 0; i <= units.size(); i++) {
+            if (i < units.size() && !units.get(i).endsLine()) {
+                continue;
+            }
+            if (i == units.size() && next != null && start < i) {
+                models.add(next);
+                if (previous == null || start > 0) {
+                    // The words belong to the paragraph of the next unit, and follow a page break at its start.
+                    insertion.moveTo(previous == null && divided == null ? edits.before(next) : insertion.cursor, null,
+                            false);
+                }
+                edits.editing(Edits.node(next));
+            }
+            List<Unit> words = units.subList(start, i);
+            insertion.words(words, models);
+            start = i + 1;
+            Unit unit = i < units.size() ? units.get(i) : null;
+            if (unit != null && unit.isDeleted() && unit.is(Kind.MARK)) {
+                formats.join(unit);
+            } else if (unit != null && unit.is(Kind.MARK)) {
+                insertion.mark(unit, divided == null ? null : Edits.paragraph(Edits.node(divided)),
+                        divided == null ? JsonObject.EMPTY : formatAt(Math.max(0, at - 1)), Unit.words(words), near);
+                divided = null;
+                models = new ArrayList<>();
+            } else if (unit != null && !unit.isDeleted()) {
+                int position = presentAt - units.size() + i;
+                boolean follows = position > 0 && present.get(position - 1).is(Kind.TABLE);
+                if (follows || (i == 0 && table != null)) {
+                    insertion.separator(!follows);
+                }
+                insertion.table(unit, from < at ? table : null);
+                if (start == units.size() && at < base.size() && next == null) {
+                    insertion.separator(false);
+                }
+            }
+        }
+    }
+
+    /* Adds an element that only marks the place before the next table, or at the end. */
+    private Node emptyPlace() {
+        Node place = Node.of("p");
+        if (base.isEmpty()) {
+            List<Node> ends = container.children().stream().filter(child -> child.is("sectPr")).toList();
+            container.without("sectPr").add(place);
+            ends.forEach(container::add);
+        } else {
+            Node other = Edits.node(base.get(Math.min(at, base.size() - 1)));
+            other.replaceWith(at < base.size() ? List.of(place, other) : List.of(other, place));
+        }
+        return place;
+    }
+}
