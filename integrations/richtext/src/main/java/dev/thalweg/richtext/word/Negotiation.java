@@ -40,6 +40,40 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         }
     }
 
+    WordFiles.Export redline(Author author) {
+        // First: a text that is older than the base would strike the other side's latest changes.
+        try (StoredFiles files = new StoredFiles(settings, client, id);
+                Draft<Container> document = client.draft(id, settings.type()).join()) {
+            Entry base = files.base();
+            if (base == null) {
+                throw new ServiceException(Failure.permanent(404, "the document " + document.id()
+                        + " has no original file: none was received, or an erasure has deleted it"));
+            }
+            byte[] original = files.bytes(base);
+            if (original.length == 0) {
+                throw new ServiceException(Failure.permanent(422, "the original file of the document " + document.id()
+                        + " is damaged or missing; receive it again"));
+            }
+            Snapshot snapshot = settings.snapshot(document);
+            String hash = StoredFiles.REDLINE + "-" + Origin.hashOf(base.hash(), author, state(snapshot));
+            Entry entry = files.find(hash);
+            entry = entry != null ? entry
+                    : new Entry(StoredFiles.REDLINE, hash).with("time", JsonValue.of(System.currentTimeMillis()));
+            ByteArrayOutputStream out = new ByteArrayOutputStream();
+            Redline.Result result = Redline.write(original, snapshot.withHash(hash), author,
+                    files.members(StoredFiles.OUR_NAMES), Tags.time(entry.values()),
+                    path -> Settings.attachment(document, path), out);
+            // The same state gives the same file.
+            byte[] file = files.bytes(entry);
+            if (file.length == 0) {
+                file = out.toByteArray();
+                entry = files.upload(entry, file);
+            }
+            files.put(sent(entry, snapshot), Map.of(StoredFiles.OUR_NAMES, result.authors()));
+            return new WordFiles.Export(file, snapshot.origin.point(), result.omissions());
+        }
+    }
+
     /** Lets a review recognize an export without its properties. An export must also work if the storage is full. */
     void noteExport(Snapshot snapshot) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {

@@ -2,7 +2,6 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.FileContent.Purpose;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,15 +35,18 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
-                .toList());
+                .filter(each -> !file.isStored() || !Rewriting.isNoise(each)).toList());
         if (file.isStored()) {
-            reportRemoved(expected, returned, omissions);
+            Rewriting.reportRemoved(sent, returned, omissions);
         }
         ChangedPictures.find(comparison, sent, returned, omissions);
         ChangedNumbers.report(comparison, sent, returned, omissions);
         Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
         Map<String, Proposal> proposals = new LinkedHashMap<>();
         for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
+            if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
+                continue;
+            }
             String key = proposal.id(file.snapshot().origin, notes.withFirstLabels(returned.text));
             while (proposals.putIfAbsent(key, proposal) != null) {
                 key += "-" + proposals.size();
@@ -54,18 +56,5 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
                 verified, omissions);
         return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
                 omissions.list(), returned.file.archive);
-    }
-
-    /* Another wording is reported as the file has it. Only the kind is named here, because the sent words may be private. */
-    private static void reportRemoved(Set<Omission> sent, FileContent returned, Omissions omissions) {
-        for (String kind : List.of("header", "footer", "text box", "chart", "formula")) {
-            if (count(returned.omissions.list(), kind) < count(sent, kind)) {
-                omissions.add("change", "removed a " + kind);
-            }
-        }
-    }
-
-    private static long count(Collection<Omission> omissions, String kind) {
-        return omissions.stream().filter(each -> each.kind().equals(kind)).count();
     }
 }

@@ -260,6 +260,20 @@ public final class WordFiles<T> {
     }
 
     /**
+     * Returns the file that {@link #create} or {@link #receive} has stored last, with each difference from the text as a
+     * tracked change. The result is stored, too, so that a review can compare with it.
+     *
+     * @param author gets the direct edits. Pending suggestions keep their authors
+     * @return also fails with the code 404 if there is no such file, and with 422 if it is damaged
+     * @throws IllegalStateException without {@link #withOriginals}
+     */
+    public CompletableFuture<Export> redline(ThalwegClient client, String id, Author author) {
+        Objects.requireNonNull(author, "author");
+        Negotiation negotiation = negotiation(client, id);
+        return CompletableFuture.supplyAsync(() -> negotiation.redline(author), THREADS);
+    }
+
+    /**
      * Reviews a file of the other side, and stores it as the base of the next {@link #redline}. All that it contains can
      * thus go to them, so pass the files of your own side to {@link #review(ThalwegClient, String, byte[], Author)}
      * instead. After a failure, the call can be repeated.
