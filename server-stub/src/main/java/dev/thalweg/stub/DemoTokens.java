@@ -6,6 +6,7 @@ import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.http.Endpoint;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.UUID;
 
 /** Issues tokens of one tenant to the demo page, so that the page contains no key. Everyone can request one. */
@@ -50,8 +51,17 @@ final class DemoTokens implements Endpoint {
 
     /** Returns a provider of tokens for a user with a fixed id. */
     InsecureTokenProvider provider(String id, String name) {
+        return provider(id, name, Scopes.ALL);
+    }
+
+    /** Returns a provider for a client in this process that also manages documents. No page may get its tokens. */
+    InsecureTokenProvider backend(String id, String name) {
+        return provider(id, name, List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE));
+    }
+
+    private InsecureTokenProvider provider(String id, String name, List<String> scopes) {
         JsonObject user = JsonObject.builder().put("id", id).put("name", cut(name)).build();
-        return new InsecureTokenProvider(key, user, Scopes.ALL, InstantSource.system());
+        return new InsecureTokenProvider(key, user, scopes, InstantSource.system());
     }
 
     private static String cut(String name) {

@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.richtext.RichTextFormat.Omission;
@@ -34,6 +35,9 @@ final class DemoWordFiles implements Endpoint {
     private static final DocumentType<Report> TYPE = DocumentType
             .of(parts -> new Report(parts.object("text", SharedString.TYPE), Comments.in(parts, "comments")));
     private static final Author SENDER = new Author("demo-Reviewer", "Reviewer");
+    private static final Author EDITOR = new Author("demo-Editor", "Editor");
+    private static final WordFiles<Report> WORD = WordFiles.of(TYPE, Report::text).withComments(Report::comments)
+            .withOriginals();
     private static final int MAX_BYTES = 500_000;
     private static final int MOST_WAITING = 8;
     private static final int LIMIT_SECONDS = 30;
@@ -51,8 +55,9 @@ final class DemoWordFiles implements Endpoint {
     }
 
     /**
-     * Receives {@code {"document"}}, and returns {@code {"file"}} in Base64. With a {@code "file"}, returns the numbers of
-     * {@code "suggestions"}, {@code "comments"} and {@code "conflicts"}, and the kinds of its {@code "omissions"}.
+     * Receives {@code {"document"}}, and returns {@code {"file"}} in Base64: an export, or a redline after an upload.
+     * With a {@code "file"}, returns the numbers of {@code "suggestions"}, {@code "comments"} and {@code "conflicts"}, the
+     * {@code "decisions"}, and the kinds of its {@code "omissions"}. A document without a text is {@code "created"}.
      */
     @Override
     public JsonObject answer(JsonObject request) throws ProtocolException {
@@ -61,18 +66,41 @@ final class DemoWordFiles implements Endpoint {
         if (!id.startsWith(DemoProofreader.PREFIX)) {
             throw new ProtocolException("document must begin with " + DemoProofreader.PREFIX + ", was \"" + id + '"');
         }
-        WordFiles<Report> word = WordFiles.of(TYPE, Report::text).withComments(Report::comments);
         try (ThalwegClient client = ThalwegClient.at(ServiceEndpoint.at(address.get(), tokens.tenant()),
-                tokens.provider(SENDER.id(), SENDER.name()))) {
+                tokens.backend(SENDER.id(), SENDER.name()))) {
             if (file == null) {
-                byte[] bytes = await(word.export(client, id)).bytes();
+                byte[] bytes = await(WORD.hasOriginal(client, id)
+                        .thenCompose(has -> has ? WORD.redline(client, id, EDITOR) : WORD.export(client, id))).bytes();
                 return JsonObject.of("file", JsonValue.of(Base64.getEncoder().encodeToString(bytes)));
             }
-            WordFiles.Review review = await(word.review(client, id, decoded(file), SENDER));
-            List<String> kinds = review.omissions().stream().map(Omission::kind).distinct().toList();
+            byte[] bytes = decoded(file);
+            if (await(isEmpty(client, id))) {
+                return JsonObject.of("created", JsonValue.of(true), "omissions",
+                        kinds(await(WORD.create(client, id, bytes))));
+            }
+            WordFiles.Response response = await(WORD.receive(client, id, bytes, SENDER));
+            WordFiles.Review review = response.review();
             return JsonObject.builder().put("suggestions", review.suggestions()).put("comments", review.comments())
-                    .put("conflicts", review.conflicts().size()).put("omissions", JsonArray.ofStrings(kinds)).build();
+                    .put("conflicts", review.conflicts().size()).put("omissions", kinds(review.omissions()))
+                    .put("decisions", new JsonArray(response.decisions().stream().map(DemoWordFiles::toJson).toList()))
+                    .build();
         }
+    }
+
+    private static CompletableFuture<Boolean> isEmpty(ThalwegClient client, String id) {
+        return client.read(id, TYPE, report -> report.text().collaborative().length() == 0)
+                .exceptionallyCompose(e -> e instanceof ServiceException refused && refused.failure().code() == 404
+                        ? CompletableFuture.completedFuture(true) : CompletableFuture.failedFuture(e));
+    }
+
+    private static JsonArray kinds(List<Omission> omissions) {
+        return JsonArray.ofStrings(omissions.stream().map(Omission::kind).distinct().toList());
+    }
+
+    private static JsonValue toJson(WordFiles.Decision decision) {
+        return JsonObject.builder().putIfPresent("suggestion", decision.suggestion())
+                .put("accepted", decision.accepted()).put("before", decision.before()).put("after", decision.after())
+                .build();
     }
 
     /* Asynchronous, because the client loads the document from this service, which needs free threads for that. */
