@@ -16,6 +16,11 @@ const withValue = (slot: Slot, value: unknown): Slot => ({ ...slot, get: () => v
 const canonical = (value: unknown, { format }: Slot) =>
     (Array.isArray(value) ? value.map((each) => JSON.stringify(each)).sort() : format === "instant" && typeof value === "string" ? Date.parse(value) : value ?? null);
 
+function fitsSchema(value: unknown, { type, elementType, format }: Pick<Slot, "type" | "elementType" | "format">): boolean {
+    return Array.isArray(value) ? (type ?? "array") === "array" && value.every((each) => fitsSchema(each, { type: elementType, format }))
+        : value === null || (type ?? typeof value) === typeof value && (!Array.isArray(format) || format.includes(value));
+}
+
 /** Returns what the controls would store if they showed a value. Copies of them apply their choices and constraints. */
 function entered(value: unknown, controls: readonly Control[], slot: Slot) {
     const copies = controls.map((control) => control.cloneNode(true) as Control);
@@ -48,8 +53,7 @@ export function offerOf(field: Field, controls: readonly Control[], { from, to }
     const usable = controls.filter((control) => !control.matches(UNUSABLE));
     const isAllowed = field.watchOnce(changed) && (usable.length > 0 || controls.length === 0);
     const parsed = usable.length > 0 ? entered(to, usable, slot) : parseValue(to, undefined, slot);
-    const isListed = !Array.isArray(slot.format) || [to ?? []].flat().every((each) => slot.format!.includes(each as string));
-    const result = isListed && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot)) ? parsed : undefined;
+    const result = fitsSchema(to, slot) && parsed && "value" in parsed && sameJson(canonical(parsed.value, slot), canonical(to, slot)) ? parsed : undefined;
     const isStale = !sameJson(snapshot(slot.get()) ?? null, from);
     const obstacle = isStale ? "stale" : !isAllowed ? "blocked" : result ? undefined : "invalid";
     return { from: wordsOf(from, controls, slot), to: wordsOf(to, controls, slot), obstacle, apply: () => !obstacle && field.adopt(slot, result!.value) };

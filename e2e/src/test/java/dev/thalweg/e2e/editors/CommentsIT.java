@@ -67,7 +67,7 @@ class CommentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments", "comments-released", "comments-targets", "elements-package"})
+    @ValueSource(strings = {"comments", "comments-released", "comments-targets", "elements-package", "proposals"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }
