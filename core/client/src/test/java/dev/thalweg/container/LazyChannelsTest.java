@@ -8,8 +8,13 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.string.StringEvent;
+import dev.thalweg.dds.string.StringKernels;
 import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.storage.SummaryNode;
+import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -74,6 +79,69 @@ class LazyChannelsTest {
 
         assertThat(isDeferred(reader, first)).isTrue();
         assertThat(text(reader, second).getText()).isEqualTo("second card");
+    }
+
+    @Test
+    void readingAndWatchingAStringDoNotBuildItsSequence() {
+        SharedString original = text(author, first);
+        original.insertMarker(2, 1, JsonObject.of("markerId", JsonValue.of("m")));
+        original.annotateRange(3, 5, JsonObject.of("bold", JsonValue.of(true)));
+        original.insertText(6, "x".repeat(12_000));
+        original.insertMarker(original.getLength(), 0, JsonObject.EMPTY);
+        rig.attach(author);
+        Peer reader = rig.join();
+        SharedString text = text(reader, first);
+
+        new UndoRedoStackManager(reader.container).trackWithEditors(text);
+        text.subscribe(event -> {});
+        text.collaborative();
+        reader.container.disconnect();
+        reader.container.connect();
+        rig.service.settle();
+
+        assertThat(text.getText()).isEqualTo(original.getText());
+        assertThat(text.getSegments(0, text.getLength())).isEqualTo(original.getSegments(0, original.getLength()));
+        assertThat(text.snapshot()).isEqualTo(original.snapshot());
+        assertThat(StringKernels.isBuilt(text)).isFalse();
+
+        assertThat(text.getText(1, 4)).isEqualTo("ir");
+        assertThat(StringKernels.isBuilt(text)).isTrue();
+        assertThat(text.getMarkerPosition("m")).isEqualTo(2);
+        assertThat(text.snapshot()).isEqualTo(original.snapshot());
+    }
+
+    @Test
+    void aStringThatWasOnlyReadGetsRemoteEditsAndCanBeUndone() {
+        rig.attach(author);
+        Peer reader = rig.join();
+        UndoRedoStackManager undo = new UndoRedoStackManager(reader.container);
+        List<StringEvent> events = new ArrayList<>();
+        for (String path : List.of(first, second)) {
+            undo.trackWithEditors(text(reader, path));
+            text(reader, path).subscribe(events::add);
+        }
+
+        text(author, first).insertText(5, " card");
+        rig.service.settle();
+
+        assertThat(events).hasSize(1);
+        assertThat(text(reader, first).getText()).isEqualTo("first card");
+        assertThat(StringKernels.isBuilt(text(reader, second))).isFalse();
+
+        text(reader, second).removeText(0, 3);
+        undo.undoOperation();
+        rig.service.settle();
+
+        assertThat(events).hasSize(3);
+        assertThat(text(author, second).getText()).isEqualTo("second");
+    }
+
+    @Test
+    void aStringWithIntervalsKeepsThem() {
+        text(author, first).getIntervalCollection("comments").add(1, 3, JsonObject.EMPTY);
+        rig.attach(author);
+
+        assertThat(text(rig.join(), first).snapshot()).isEqualTo(text(author, first).snapshot());
     }
 
     @Test

@@ -207,7 +207,7 @@ final class MatrixSummary {
 
         void read() throws ProtocolException {
             try {
-                Chunks.read(segments, WHAT, history, this::segment);
+                Chunks.read(segments, WHAT, history::startAt, this::segment);
                 flush(null, List.of());
             } catch (IllegalArgumentException e) {
                 throw new ProtocolException(WHAT + ": " + e.getMessage());

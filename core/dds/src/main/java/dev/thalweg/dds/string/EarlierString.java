@@ -28,17 +28,17 @@ final class EarlierString implements EarlierView {
     @Override
     public SummaryNode.Tree summarize() {
         StringKernel copy = new StringKernel();
-        kernel.sequence.positions().forEach(View.shownAt(sequenceNumber - 1), run -> {
+        kernel.sequence().positions().forEach(View.shownAt(sequenceNumber - 1), run -> {
             Object content = run.content() instanceof String text
                     ? text.substring(run.start(), run.start() + run.length()) : run.content();
             copy.detached(new StringOperation(
-                    List.of(new SequenceEdit.Insert(copy.sequence.length(), content, run.length(), run.properties())),
+                    List.of(new SequenceEdit.Insert(copy.sequence().length(), content, run.length(), run.properties())),
                     null));
         });
         // Intervals know only their present positions.
         if (kernel.lastRemote < sequenceNumber) {
-            for (String label : kernel.intervals.labels()) {
-                for (SequenceInterval interval : kernel.intervals.all(label)) {
+            for (String label : kernel.intervals().labels()) {
+                for (SequenceInterval interval : kernel.intervals().all(label)) {
                     copy.detached(new StringOperation(List.of(), new IntervalEdit(IntervalEdit.Kind.ADD, label,
                             interval.id(), new IntervalEdit.Endpoint(interval.start(), interval.startSide()),
                             new IntervalEdit.Endpoint(interval.end(), interval.endSide()), interval.properties())));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Collects the changes of a string and turns them into events. */
 final class EventQueue extends OrderedEvents<StringEvent> implements SequenceObserver {
-    private List<StringEdit> edits = new ArrayList<>(1);
+    private List<StringEdit> edits = new ArrayList<>(0);
     /** Receives each change of the content at once, also while events wait. */
     Consumer<StringEvent.SequenceDelta> recorder = delta -> {};
     /** If it is not null, it receives the properties that are removed or replaced. */

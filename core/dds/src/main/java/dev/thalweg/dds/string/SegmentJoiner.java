@@ -13,15 +13,20 @@ final class SegmentJoiner {
     private JsonObject textProperties = JsonObject.EMPTY;
 
     void add(Run run, int from, int to, JsonObject properties) {
-        if (run.content() instanceof String content) {
+        add(run.content(), run.start() + from, run.start() + to, properties);
+    }
+
+    /** Adds a range of a text, or a marker. */
+    void add(Object units, int from, int to, JsonObject properties) {
+        if (units instanceof String content) {
             if (!properties.equals(textProperties)) {
                 endText();
                 textProperties = properties;
             }
-            text.append(content, run.start() + from, run.start() + to);
+            text.append(content, from, to);
         } else {
             endText();
-            segments.add(new Segment.Marker(((StringCodec.MarkerContent) run.content()).refType(), properties));
+            segments.add(new Segment.Marker(((StringCodec.MarkerContent) units).refType(), properties));
         }
     }
 

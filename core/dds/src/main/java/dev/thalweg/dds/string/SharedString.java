@@ -40,7 +40,6 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     @Nullable
     DocumentUndo documentUndo;
     private final StringKernel kernel;
-    private final Positions positions;
     private final String replica;
     private final List<StringOperation> deferred = new ArrayList<>();
     private int intervalIds;
@@ -49,7 +48,6 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     SharedString(String id, String replica, StringKernel kernel, List<WriteOption> options) {
         super(id, kernel);
         this.kernel = kernel;
-        this.positions = kernel.sequence.positions();
         this.replica = replica;
         kernel.options.addAll(options);
         kernel.string = this;
@@ -94,7 +92,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
 
     /** Returns the number of positions, including markers. */
     public int getLength() {
-        return kernel.sequence.length();
+        return kernel.length();
     }
 
     /** Returns the text without markers. */
@@ -105,8 +103,11 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     /** Returns the text of a range without markers. */
     public String getText(int start, int end) {
         requireRange(start, end, getLength());
+        if (kernel.stored != null && end - start == getLength()) {
+            return kernel.stored.text();
+        }
         StringBuilder text = new StringBuilder(end - start);
-        positions.forEach(start, end, (run, from, to) -> {
+        positions().forEach(start, end, (run, from, to) -> {
             if (run.content() instanceof String content) {
                 text.append(content, run.start() + from, run.start() + to);
             }
@@ -127,13 +128,13 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
 
     /** Returns the position of the marker whose property {@code markerId} has a value, or -1 if there is none. */
     public int getMarkerPosition(String markerId) {
-        return positions.marker(markerId, null);
+        return positions().marker(markerId, null);
     }
 
     /** Returns whether this client has inserted the character or marker at a position and it is not acknowledged. */
     public boolean pending(int position) {
         requireRange(position, position + 1, getLength());
-        return positions.pending(position);
+        return positions().pending(position);
     }
 
     /** Inserts text without properties. */
@@ -250,13 +251,13 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
 
     /** Returns the collection of intervals with a label. It is empty until an interval is added. */
     public IntervalCollection getIntervalCollection(String label) {
-        return new IntervalCollection(this, kernel.intervals, label);
+        return new IntervalCollection(this, kernel.intervals(), label);
     }
 
     /** Returns the labels of the collections that have intervals, in ascending order. */
     public List<String> getIntervalCollectionLabels() {
-        List<String> labels = kernel.intervals.labels();
-        labels.removeIf(label -> kernel.intervals.all(label).isEmpty());
+        List<String> labels = kernel.intervals().labels();
+        labels.removeIf(label -> kernel.intervals().all(label).isEmpty());
         return labels;
     }
 
@@ -268,7 +269,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      */
     public StablePosition createPosition(int position, Side side) {
         requirePosition(position, getLength());
-        return new StablePosition(positions, positions.gapAnchor(position, null, side == Side.BEFORE));
+        return new StablePosition(positions(), positions().gapAnchor(position, null, side == Side.BEFORE));
     }
 
     /**
@@ -277,7 +278,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      */
     public JsonValue cursor(int position, Side side) {
         requirePosition(position, getLength());
-        return Cursors.write(positions, position, side, reference(), clientIdOrEmpty());
+        return Cursors.write(positions(), position, side, reference(), clientIdOrEmpty());
     }
 
     /**
@@ -288,7 +289,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
      * @throws IllegalArgumentException if the value is not a cursor
      */
     public @Nullable StablePosition resolveCursor(JsonValue cursor) {
-        return Cursors.resolve(positions, cursor, reference(), clientIdOrEmpty());
+        return Cursors.resolve(positions(), cursor, reference(), clientIdOrEmpty());
     }
 
     @Override
@@ -343,7 +344,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     Revertible revert(Revertible revertible) {
         IntervalUndo interval = revertible.interval;
         StringOperation operation = operation(new ArrayList<>(),
-                interval == null ? null : interval.inverse(kernel.intervals, getLength()));
+                interval == null ? null : interval.inverse(kernel.intervals(), getLength()));
         Revertible redo = operation.revertible();
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
@@ -503,6 +504,10 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
             throw new IllegalArgumentException("start and end must be ascending, at least 0 and below the length "
                     + length + ", were " + start + " and " + end);
         }
+    }
+
+    private Positions positions() {
+        return kernel.sequence().positions();
     }
 
     private String clientIdOrEmpty() {

@@ -31,7 +31,7 @@ final class StringChanges implements Describer, SequenceObserver {
     StringChanges(StringKernel kernel, SharedString string, ChangeSink sink) {
         this.kernel = kernel;
         this.sink = sink;
-        kernel.sequence.observe(this);
+        kernel.sequence().observe(this);
         Subscription unused = string.subscribe(event -> {
             if (event instanceof StringEvent.IntervalChanged changed) {
                 finish();
@@ -105,7 +105,7 @@ final class StringChanges implements Describer, SequenceObserver {
     @Override
     public void content(ChangeSink to) {
         int position = 0;
-        for (Segment segment : kernel.segments(0, kernel.sequence.length())) {
+        for (Segment segment : kernel.segments(0, kernel.sequence().length())) {
             switch (segment) {
                 case Segment.Text each -> report(to, Kind.INSERT, position, "text", JsonValue.of(each.text()),
                         JsonObject.EMPTY, each.properties());
@@ -115,8 +115,8 @@ final class StringChanges implements Describer, SequenceObserver {
             stored(to, segment.properties(), segment.length());
             position += segment.length();
         }
-        for (String label : kernel.intervals.labels()) {
-            kernel.intervals.all(label).forEach(interval -> interval(to, label, null, interval));
+        for (String label : kernel.intervals().labels()) {
+            kernel.intervals().all(label).forEach(interval -> interval(to, label, null, interval));
         }
     }
 

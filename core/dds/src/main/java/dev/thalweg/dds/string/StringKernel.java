@@ -39,7 +39,10 @@ import java.util.List;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The state machine of a string: a {@link Sequence} of text and markers, and the {@link Intervals} on it. */
+/**
+ * The state machine of a string: a {@link Sequence} of text and markers, and the {@link Intervals} on it. Both are
+ * built when they are first needed, because most strings of a large document are only read.
+ */
 final class StringKernel
         implements
         Kernel<StringOperation, StringEvent>,
@@ -49,8 +52,6 @@ final class StringKernel
         Describer.Source,
         Inspector.Source, Survivors.Source {
     final EventQueue events = new EventQueue();
-    final Sequence sequence;
-    final Intervals intervals;
     final List<WriteOption> options = new ArrayList<>();
     /** Returns the reference sequence number of an operation that is sent now. */
     IntSupplier reference = () -> 0;
@@ -59,16 +60,53 @@ final class StringKernel
     /** The string that has this kernel. */
     @Nullable
     SharedString string;
+    /** The contents until the sequence is built. There are no intervals then. */
+    @Nullable
+    StoredSegments stored;
+    private final int nodeCapacity;
+    private @Nullable Sequence sequence;
+    private @Nullable Intervals intervals;
 
     StringKernel() {
         this(Sequence.NODE_CAPACITY);
     }
 
     StringKernel(int nodeCapacity) {
-        sequence = new Sequence(events, nodeCapacity);
-        intervals = new Intervals(sequence.positions());
-        sequence.rename = properties -> string != null && ChannelDriver.host(string) instanceof UserHost host
+        this.nodeCapacity = nodeCapacity;
+    }
+
+    StringKernel(StoredSegments stored) {
+        this();
+        this.stored = stored;
+    }
+
+    @Override
+    public Sequence sequence() {
+        return sequence != null ? sequence : build();
+    }
+
+    private Sequence build() {
+        Sequence built = new Sequence(events, nodeCapacity);
+        built.rename = properties -> string != null && ChannelDriver.host(string) instanceof UserHost host
                 ? AuthorNames.inTags(properties, host.user()) : properties;
+        if (stored != null) {
+            stored.addTo(built);
+            stored = null;
+        }
+        sequence = built;
+        return built;
+    }
+
+    Intervals intervals() {
+        if (intervals == null) {
+            intervals = new Intervals(sequence().positions());
+        }
+        return intervals;
+    }
+
+    /** Returns the number of shown units. */
+    int length() {
+        return stored != null ? stored.length() : sequence().length();
     }
 
     @Override
@@ -109,7 +147,7 @@ final class StringKernel
 
     @Override
     public Reconciled<StringEvent> reconcile() {
-        boolean changed = Reconciliation.run(sequence);
+        boolean changed = Reconciliation.run(sequence());
         var unused = events.end(false);
         return new Reconciled<>(changed, events::take);
     }
@@ -123,7 +161,7 @@ final class StringKernel
             operations.add(operation);
             edits.addAll(operation.edits);
         }
-        ConcurrentEdits others = new ConcurrentEdits(sequence, clientId, reference, edits);
+        ConcurrentEdits others = new ConcurrentEdits(sequence(), clientId, reference, edits);
         for (StringOperation operation : operations) {
             IntervalEdit interval = operation.interval;
             if (operation.relative != null || others.meets(operation.edits)
@@ -140,12 +178,12 @@ final class StringKernel
 
     @Override
     public void mark() {
-        Reordering.mark(sequence);
+        Reordering.mark(sequence());
     }
 
     @Override
     public @Nullable Translation translationFrom(PositionalKernel original) {
-        Reordering order = Reordering.of(((StringKernel) original).sequence, sequence);
+        Reordering order = Reordering.of(((StringKernel) original).sequence(), sequence());
         return order == null ? null : contents -> {
             StringOperation operation = read(contents);
             IntervalEdit interval = operation.interval;
@@ -156,10 +194,10 @@ final class StringKernel
 
     @Override
     public List<StringEvent> detached(StringOperation operation) {
-        int now = sequence.positions().sequenceNumber();
+        int now = sequence().positions().sequenceNumber();
         apply(operation);
         acknowledge(operation, "", now, now);
-        sequence.advance(now);
+        sequence().advance(now);
         return events.end(true);
     }
 
@@ -179,12 +217,12 @@ final class StringKernel
         IntervalEdit interval = operation.interval;
         if (interval != null) {
             SequenceInterval before = shown(interval);
-            operation.stamps = List.of(sequence.local(null, operation.reference, null));
-            intervals.local(interval, operation.stamps.get(0));
+            operation.stamps = List.of(sequence().local(null, operation.reference, null));
+            intervals().local(interval, operation.stamps.get(0));
             SequenceInterval after = shown(interval);
             events.intervalChanged(interval.label(), before, after, true);
             if (operation.revertible != null) {
-                operation.revertible.interval = new IntervalUndo(sequence.positions(), interval, before, after);
+                operation.revertible.interval = new IntervalUndo(sequence().positions(), interval, before, after);
             }
         } else if (operation.stamps.isEmpty()) {
             operation.stamps = new ArrayList<>(operation.edits.size());
@@ -197,10 +235,10 @@ final class StringKernel
     private Stamp apply(StringOperation operation, SequenceEdit edit) {
         Tracked tracked = null;
         if (operation.revertible != null) {
-            tracked = new Tracked(sequence, edit);
+            tracked = new Tracked(sequence(), edit);
             operation.revertible.edits.add(tracked);
         }
-        Stamp stamp = sequence.local(edit, operation.reference, tracked);
+        Stamp stamp = sequence().local(edit, operation.reference, tracked);
         operation.stamps.add(stamp);
         return stamp;
     }
@@ -232,9 +270,9 @@ final class StringKernel
             lastRemote = operation.edits.isEmpty() ? lastRemote : context.sequenceNumber();
         }
         if (string != null) {
-            sequence.copies.report(ChannelDriver.restores(string), context.clientId(), operation.edits);
+            sequence().copies.report(ChannelDriver.restores(string), context.clientId(), operation.edits);
         }
-        sequence.advance(context.minimumSequenceNumber());
+        sequence().advance(context.minimumSequenceNumber());
         return events.end(false);
     }
 
@@ -242,7 +280,7 @@ final class StringKernel
         if (string != null) {
             Restores restores = ChannelDriver.restores(string);
             Restore restore = restores.by(clientId);
-            sequence.copies.restoring = restore != null;
+            sequence().copies.restoring = restore != null;
             if (restore != null) {
                 string.restoring(restore, operation);
             }
@@ -255,12 +293,12 @@ final class StringKernel
 
     private void acknowledge(StringOperation operation, String clientId, int reference, int sequenceNumber) {
         for (int i = 0; i < operation.stamps.size(); i++) {
-            sequence.acknowledge(operation.stamps.get(i), clientId, reference, sequenceNumber);
+            sequence().acknowledge(operation.stamps.get(i), clientId, reference, sequenceNumber);
         }
         IntervalEdit interval = operation.interval;
         if (interval != null) {
-            intervals.removePending(interval);
-            intervals.sequenced(interval, sequence.view(clientId, reference));
+            intervals().removePending(interval);
+            intervals().sequenced(interval, sequence().view(clientId, reference));
         }
     }
 
@@ -269,30 +307,30 @@ final class StringKernel
         IntervalEdit interval = operation.interval;
         if (interval != null) {
             SequenceInterval before = shown(interval);
-            intervals.sequenced(interval, sequence.view(clientId, reference));
+            intervals().sequenced(interval, sequence().view(clientId, reference));
             SequenceInterval after = shown(interval);
             events.intervalChanged(interval.label(), before, after, false);
             if (operation.revertible != null && (before != null || after != null)) {
-                operation.revertible.interval = new IntervalUndo(sequence.positions(), interval, before, after);
+                operation.revertible.interval = new IntervalUndo(sequence().positions(), interval, before, after);
             }
         }
         for (int i = 0; i < operation.edits.size(); i++) {
             SequenceEdit edit = operation.relative == null ? operation.edits.get(i)
-                    : resolve(operation.relative.get(i), sequence.view(clientId, reference));
+                    : resolve(operation.relative.get(i), sequence().view(clientId, reference));
             if (!(edit instanceof SequenceEdit.Insert insert && insert.length() == 0)) {
                 Tracked tracked = null;
                 if (operation.revertible != null) {
-                    tracked = new Tracked(sequence, edit);
+                    tracked = new Tracked(sequence(), edit);
                     operation.revertible.edits.add(tracked);
                 }
-                sequence.remote(edit, clientId, reference, sequenceNumber, tracked);
+                sequence().remote(edit, clientId, reference, sequenceNumber, tracked);
             }
         }
     }
 
     private SequenceEdit resolve(JsonObject edit, View view) {
         try {
-            return StringCodec.read(edit, id -> sequence.positions().marker(id, view));
+            return StringCodec.read(edit, id -> sequence().positions().marker(id, view));
         } catch (ProtocolException e) {
             throw new IllegalStateException("an edit was valid when it was read first", e);
         }
@@ -348,7 +386,7 @@ final class StringKernel
                 if (operation.reverts != null && operation.reverts.rolledBack || undoWithdrawn(operation.stamps)) {
                     return null;
                 }
-                operation.stamps.forEach(stamp -> correctUndo(sequence, stamp));
+                operation.stamps.forEach(stamp -> correctUndo(sequence(), stamp));
                 return operation;
             }
         };
@@ -359,11 +397,11 @@ final class StringKernel
         IntervalEdit interval = operation.interval;
         if (interval != null && !operation.stamps.isEmpty()) {
             SequenceInterval before = shown(interval);
-            intervals.removePending(interval);
+            intervals().removePending(interval);
             events.intervalChanged(interval.label(), before, shown(interval), true);
         }
         for (int i = operation.stamps.size() - 1; i >= 0; i--) {
-            sequence.rollback(operation.stamps.get(i));
+            sequence().rollback(operation.stamps.get(i));
         }
         operation.stamps = List.of();
         if (operation.revertible != null) {
@@ -380,21 +418,21 @@ final class StringKernel
         operation.reference = reference.getAsInt();
         operation.edits = new ArrayList<>();
         for (Stamp stamp : operation.stamps) {
-            Renaming.pending(sequence, stamp);
-            operation.edits.addAll(sequence.resubmit(stamp, operation.reference));
+            Renaming.pending(sequence(), stamp);
+            operation.edits.addAll(sequence().resubmit(stamp, operation.reference));
         }
         IntervalEdit interval = operation.interval;
         if (interval != null) {
-            operation.interval = intervals.resubmit(interval, operation.stamps.get(0));
+            operation.interval = intervals().resubmit(interval, operation.stamps.get(0));
             if (operation.interval == null) {
                 SequenceInterval before = shown(interval);
                 if (before != null && interval.kind() == IntervalEdit.Kind.ADD) {
                     // Fluid's clients delete an interval that they cannot add.
                     operation.interval = IntervalEdit.delete(interval.label(), before);
-                    intervals.replace(interval, operation.interval, operation.stamps.get(0));
+                    intervals().replace(interval, operation.interval, operation.stamps.get(0));
                 } else {
-                    intervals.removePending(interval);
-                    sequence.abandon(operation.stamps.get(0));
+                    intervals().removePending(interval);
+                    sequence().abandon(operation.stamps.get(0));
                 }
                 events.intervalChanged(interval.label(), before, shown(interval), false);
                 return operation.interval == null ? null : operation;
@@ -404,7 +442,7 @@ final class StringKernel
     }
 
     private @Nullable SequenceInterval shown(IntervalEdit edit) {
-        return intervals.get(edit.label(), edit.id());
+        return intervals().get(edit.label(), edit.id());
     }
 
     @Override
@@ -419,24 +457,28 @@ final class StringKernel
 
     @Override
     public boolean forgetEdits(int minimumSequenceNumber) {
-        return sequence.forgetEdits(minimumSequenceNumber);
+        return stored == null && sequence().forgetEdits(minimumSequenceNumber);
     }
 
     @Override
     public void forgetEditsUntil(int sequenceNumber) {
-        sequence.advance(sequenceNumber);
+        sequence().advance(sequenceNumber);
     }
 
     @Override
     public void restart() {
-        new History(sequence).restart();
+        new History(sequence()).restart();
         lastRemote = 0;
     }
 
     /** Returns the shown segments of a valid range. Adjacent text with equal properties is one segment. */
     List<Segment> segments(int start, int end) {
         SegmentJoiner joiner = new SegmentJoiner();
-        sequence.positions().forEach(start, end, (run, from, to) -> joiner.add(run, from, to, run.properties()));
+        if (stored != null && end - start == stored.length()) {
+            stored.addTo(joiner);
+        } else {
+            sequence().positions().forEach(start, end, (run, from, to) -> joiner.add(run, from, to, run.properties()));
+        }
         return joiner.segments();
     }
 
@@ -446,23 +488,18 @@ final class StringKernel
     }
 
     @Override
-    public Sequence sequence() {
-        return sequence;
-    }
-
-    @Override
     public List<Sequence> sequences() {
-        return List.of(sequence);
+        return List.of(sequence());
     }
 
     @Override
     public JsonValue snapshot() {
         List<JsonValue> segments = new ArrayList<>();
-        segments(0, sequence.length()).forEach(segment -> segments.add(SegmentJoiner.toJson(segment)));
+        segments(0, length()).forEach(segment -> segments.add(SegmentJoiner.toJson(segment)));
         JsonObject.Builder collections = JsonObject.builder();
-        for (String label : intervals.labels()) {
+        for (String label : stored != null ? List.<String>of() : intervals().labels()) {
             JsonObject.Builder collection = JsonObject.builder();
-            List<SequenceInterval> all = intervals.all(label);
+            List<SequenceInterval> all = intervals().all(label);
             for (SequenceInterval interval : all) {
                 collection.put(interval.id(), JsonObject.builder().put("start", interval.start())
                         .put("end", interval.end()).put("properties", interval.properties()).build());
@@ -474,6 +511,6 @@ final class StringKernel
 
     @Override
     public void check() {
-        sequence.check();
+        sequence().check();
     }
 }

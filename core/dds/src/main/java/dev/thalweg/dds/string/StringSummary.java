@@ -39,8 +39,8 @@ final class StringSummary {
     }
 
     static SummaryNode.Tree write(StringKernel kernel, boolean prefersVersion1) {
-        History history = new History(kernel.sequence);
-        int sequenceNumber = Math.max(history.start(), kernel.sequence.positions().sequenceNumber());
+        History history = new History(kernel.sequence());
+        int sequenceNumber = Math.max(history.start(), kernel.sequence().positions().sequenceNumber());
         // Version 1 cannot describe what an obliterate does to insertions that are still to come.
         boolean version1 = prefersVersion1 && !history.hasObliterates();
         StringSummary writer = new StringSummary(version1);
@@ -55,7 +55,7 @@ final class StringSummary {
             writeOperations(history, content);
         }
         SummaryBuilder summary = new SummaryBuilder();
-        JsonObject intervals = intervals(kernel.intervals, sequenceNumber);
+        JsonObject intervals = intervals(kernel.intervals(), sequenceNumber);
         if (intervals.size() > 0) {
             summary.text(HEADER, intervals.toJson());
         }
@@ -134,9 +134,14 @@ final class StringSummary {
         if (content == null) {
             throw new ProtocolException(WHAT + " has no folder " + CONTENT);
         }
+        StoredSegments stored = hasNoEdits(summary) && summary.get(HEADER) == null ? StoredSegments.read(content, WHAT)
+                : null;
+        if (stored != null) {
+            return new StringKernel(stored);
+        }
         StringKernel kernel = new StringKernel();
-        History history = new History(kernel.sequence);
-        Chunks.read(content, WHAT, history, (segment, insertion, removals) -> history
+        History history = new History(kernel.sequence());
+        Chunks.read(content, WHAT, history::startAt, (segment, insertion, removals) -> history
                 .append(StringCodec.readSegment(segment, 0), insertion, removals));
         history.finish();
         String operations = content.text(OPERATIONS);
@@ -145,7 +150,7 @@ final class StringSummary {
         }
         String intervals = summary.text(HEADER);
         if (intervals != null) {
-            readIntervals(kernel.intervals, JsonCasts.object(JsonValue.parse(intervals), HEADER));
+            readIntervals(kernel.intervals(), JsonCasts.object(JsonValue.parse(intervals), HEADER));
         }
         return kernel;
     }

@@ -258,7 +258,7 @@ class SharedStringTest {
             network.settle();
         }
         int[] runs = {0};
-        ada.kernel().sequence.positions().forEach(0, hers.getLength(), (run, from, to) -> runs[0]++);
+        ada.kernel().sequence().positions().forEach(0, hers.getLength(), (run, from, to) -> runs[0]++);
         assertThat(runs[0]).isLessThan(100);
         assertThat(Objects.requireNonNull(hers.driver().summarize().tree("content")).requireText("catchupOps", ""))
                 .hasSizeLessThan(2_000);

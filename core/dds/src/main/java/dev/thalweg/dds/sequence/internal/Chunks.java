@@ -10,6 +10,7 @@ import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,22 +125,22 @@ public final class Chunks {
     }
 
     /**
-     * Sets the start of a history's window, and reads the segments of either version. The caller then calls
-     * {@link History#finish}.
+     * Reads the segments of either version.
      *
-     * @param what the summary, for errors
+     * @param what        the summary, for errors
+     * @param windowStart receives the argument of {@link History#startAt}, before the first segment is read
      * @throws ProtocolException if the summary is invalid or incomplete
      */
-    public static void read(SummaryNode.Tree content, String what, History history, Reader reader)
+    public static void read(SummaryNode.Tree content, String what, IntConsumer windowStart, Reader reader)
             throws ProtocolException {
         JsonObject header = chunk(content, HEADER, what);
         JsonObject metadata = header.optionalObject("headerMetadata");
         List<String> names = new ArrayList<>();
         if (metadata == null) {
-            history.startAt(number(header, "chunkSequenceNumber"));
+            windowStart.accept(number(header, "chunkSequenceNumber"));
             names.addAll(content.text("body") == null ? List.of(HEADER) : List.of(HEADER, "body"));
         } else {
-            history.startAt(
+            windowStart.accept(
                     number(metadata, metadata.has("minSequenceNumber") ? "minSequenceNumber" : "sequenceNumber"));
             for (JsonValue name : metadata.array("orderedChunkMetadata").values()) {
                 names.add(JsonCasts.object(name, "chunk metadata").string("id"));
