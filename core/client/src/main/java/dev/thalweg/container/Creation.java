@@ -24,7 +24,8 @@ final class Creation {
             throw new IllegalStateException("the document has no root data store");
         }
         boolean attached = container.attached();
-        Channel channel = container.stores.create(store, container.services.ids().uuid(), type, attached ? -1 : 0);
+        String id = container.stores.channelIds.next(store);
+        Channel channel = container.stores.create(store, id, type, attached ? -1 : 0);
         C object = Loader.typed(channel, "channel " + channel.path(), type);
         if (attached) {
             JsonObject content = JsonObject.builder().put("id", channel.id())

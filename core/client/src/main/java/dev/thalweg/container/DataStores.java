@@ -32,6 +32,7 @@ final class DataStores implements PendingOp.Owner {
 
     /** Whether the channels that are added now may be loaded when they are first used. */
     boolean lazy;
+    final ChannelIds channelIds;
     private final Container container;
     /* A unique id for this replica; see `ChannelType.create`. */
     private final String replica;
@@ -50,6 +51,7 @@ final class DataStores implements PendingOp.Owner {
         this.container = container;
         replica = container.services.ids().uuid();
         ids = new IdAllocations(container);
+        channelIds = new ChannelIds(container.services.ids());
     }
 
     /** Returns the data stores by id, in the order in which they were added. */
@@ -328,6 +330,9 @@ final class DataStores implements PendingOp.Owner {
     /** Notifies all channels. Channels that are added later are notified when they are added. */
     void connectionChanged(boolean connected, @Nullable String clientId) {
         connectedAs = connected ? clientId : null;
+        if (!connected) {
+            channelIds.disconnected();
+        }
         for (Channel channel : channels()) {
             channel.connectionChanged(connected, clientId);
         }
