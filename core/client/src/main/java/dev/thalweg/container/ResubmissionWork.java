@@ -47,7 +47,7 @@ final class ResubmissionWork {
     }
 
     private void resume() {
-        container.deltas.runs.run(this::work);
+        work();
         if (!interrupted) {
             try {
                 container.connection.advanced();

@@ -12,6 +12,7 @@ import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeEvent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.dds.tree.internal.TreeKernel;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
@@ -201,6 +202,46 @@ class OfflineTreeTest {
         assertThat(notes(ben).get(0).toJson().toJson()).contains("typed meanwhile");
     }
 
+    @Test
+    void aSlowReturnAppliesNoMoreCommitsThanAFastOne() {
+        OfflineTreeTest fast = new OfflineTreeTest();
+        millisPerStep = 5;
+
+        assertThat(commitsAppliedToReturn()).isEqualTo(fast.commitsAppliedToReturn());
+        assertThat(busyMillis).as("time for dozens of tasks").isGreaterThan(1_000);
+    }
+
+    private int commitsAppliedToReturn() {
+        write(ada, 0, EDITS);
+        write(ben, EDITS, EDITS);
+        List<TreeEvent> events = remoteEvents();
+        TreeKernel kernel = (TreeKernel) Objects.requireNonNull(ChannelDriver.positional(tree(ada)));
+        int before = kernel.applications();
+        comeBack();
+        assertThat(events).hasSize(1);
+        return kernel.applications() - before;
+    }
+
+    @Test
+    void listenersLearnOfTheMissedEditsIfASlowReturnLosesItsConnection() {
+        write(ada, 0, EDITS);
+        write(ben, EDITS, EDITS);
+        int middle = ben.container.sequenceNumber() - EDITS / 2;
+        List<TreeEvent> events = remoteEvents();
+        millisPerStep = 5;
+        ada.container.subscribe(event -> {
+            if (event instanceof ContainerEvent.Sequenced done && done.message().sequenceNumber() == middle) {
+                rig.timers.schedule(0, ada.container::disconnect);
+            }
+        });
+
+        ada.container.connect();
+        rig.service.settle();
+
+        assertThat(ada.container.connectionState()).isEqualTo(ConnectionState.DISCONNECTED);
+        assertThat(events).hasSize(1);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void encodingInSeveralTasksGivesTheSameTreeAsEncodingInOne(int seed) {
@@ -216,9 +257,11 @@ class OfflineTreeTest {
         }
         millisPerStep = 2;
         int[] tasks = {0};
-        // Reads between the tasks make the tree show her view again. Some seeds also lose the connection there.
+        // Reads between some tasks make the tree show her view again. Some seeds also lose the connection there.
         whileEncoding(() -> {
-            tree(ada).driver().check();
+            if (tasks[0] % 3 < seed % 4) {
+                tree(ada).driver().check();
+            }
             if (++tasks[0] == 3 && seed % 2 == 1) {
                 ada.container.disconnect();
                 ada.container.connect();

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Encodes the pending commits in several steps before they are resubmitted. It is only a cache: after each step, the
- * commits are as they were, so the tree can be read and edited, and the resubmission may never happen.
+ * commits are as they were, so the tree can be read and edited, and the resubmission may never happen. The forest keeps
+ * the encoded commits, so the next step applies them again only if another view was needed in between.
  */
 final class EarlyEncoding {
     /** What encoding changes in a commit. */
@@ -47,6 +48,8 @@ final class EarlyEncoding {
     private final Timeline timeline;
     /* The encoded forms of the oldest pending commits. */
     private final ArrayDeque<State> encoded = new ArrayDeque<>();
+    /* The value of `Timeline.resets` while the forest shows the trunk and exactly these commits. */
+    private int shownAt = -1;
 
     EarlyEncoding(Timeline timeline) {
         this.timeline = timeline;
@@ -55,6 +58,7 @@ final class EarlyEncoding {
     /** Must be called when the trunk or a pending commit changes, and when cells are freed. */
     void clear() {
         encoded.clear();
+        shownAt = -1;
     }
 
     /** Returns whether there are commits left. Only ordinary edits that others have overtaken are encoded early. */
@@ -75,7 +79,7 @@ final class EarlyEncoding {
     }
 
     /**
-     * Encodes further commits, and leaves the forest at the trunk.
+     * Encodes further commits.
      *
      * @param encode encodes a commit in the current view and applies it
      * @param more   receives each operation, and returns whether to continue
@@ -85,12 +89,19 @@ final class EarlyEncoding {
         List<State> originals = new ArrayList<>();
         List<State> added = new ArrayList<>();
         Iterator<State> known = encoded.iterator();
-        timeline.showTrunk(timeline.end());
+        boolean shown = shownAt == timeline.resets;
+        if (!shown) {
+            timeline.showTrunk(timeline.end());
+        }
         try {
             for (Commit commit : timeline.pending) {
                 originals.add(new State(commit));
                 if (known.hasNext()) {
-                    apply(known.next());
+                    State state = known.next();
+                    state.restore();
+                    if (!shown) {
+                        timeline.push(commit, reference);
+                    }
                     continue;
                 }
                 commit.reference = reference;
@@ -103,7 +114,7 @@ final class EarlyEncoding {
             }
             return true;
         } finally {
-            timeline.showTrunk(timeline.end());
+            shownAt = timeline.resets;
             originals.forEach(State::restore);
             added.forEach(encoded::addLast);
         }
@@ -116,12 +127,8 @@ final class EarlyEncoding {
             clear();
             return false;
         }
-        apply(next);
+        next.restore();
+        timeline.push(commit, reference);
         return true;
-    }
-
-    private void apply(State state) {
-        state.restore();
-        timeline.push(state.commit, state.reference);
     }
 }

@@ -35,6 +35,10 @@ final class Timeline {
     int minimum;
     /** The sequence number of the last commit that another client made. */
     int lastRemote;
+    /** Counts how often the view was given up for a part of the trunk. */
+    int resets;
+    /** Counts the commits that were applied to show a view. */
+    int applications;
     /* The trunk. Indexes count all commits ever added; the list begins at `offset`, and the trunk at `start`. */
     private List<Commit> trunk = new ArrayList<>();
     private int offset;
@@ -98,6 +102,7 @@ final class Timeline {
 
     /** Shows the trunk before an index. */
     void showTrunk(int index) {
+        resets++;
         hideInitial();
         promote();
         while (!overlay.isEmpty()) {
@@ -294,6 +299,7 @@ final class Timeline {
     }
 
     private void apply(Commit commit, int reference) {
+        applications++;
         begin(commit);
         List<Change> changes = commit.changesAt(reference);
         commit.applied = changes;

@@ -211,6 +211,11 @@ public final class TreeKernel
         return settled ? 0 : timeline.concurrent();
     }
 
+    /** Returns how many commits have been applied so far to change the view. */
+    public int applications() {
+        return timeline.applications;
+    }
+
     /** Makes the nodes show all sequenced commits, without the pending ones. */
     void showTrunk() {
         settled = false;
