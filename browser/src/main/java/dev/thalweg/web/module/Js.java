@@ -46,9 +46,19 @@ final class Js {
             case JsonBoolean bool -> JSBoolean.valueOf(bool.value());
             case JsonNull ignored -> none();
             case JsonArray array -> parse(array.toJson());
-            case JsonObject object -> parse(object.toJson());
+            case JsonObject object -> outObject(object);
         };
     }
+
+    /* A page reads a handle for each card or row that it shows, so handles avoid the text. */
+    private static JSObject outObject(JsonObject object) {
+        return object.size() == 2 && object.name(0).equals("type") && object.name(1).equals("url")
+                && object.value(0) instanceof JsonString type && object.value(1) instanceof JsonString url
+                        ? handle(type.value(), url.value()) : parse(object.toJson());
+    }
+
+    @JSBody(params = {"type", "url"}, script = "return { type: type, url: url };")
+    private static native JSObject handle(String type, String url);
 
     /** Converts a string to JavaScript, null to {@code undefined}. */
     static JSObject out(@Nullable String text) {

@@ -179,11 +179,8 @@ public class JsContainer {
     @JSExport
     public Object resolve(JSObject handle) {
         Resolved found = container.resolve(Structures.handle(handle));
-        JSObject result = Js.out(ContainerEvents.describe(found));
-        if (found instanceof Resolved.Structure structure) {
-            Js.define(result, "object", channel(structure.object()));
-        }
-        return result;
+        return found instanceof Resolved.Structure structure ? structure(channel(structure.object()))
+                : Js.out(ContainerEvents.describe(found));
     }
 
     @JSExport
@@ -681,6 +678,9 @@ public class JsContainer {
     private JSPromise<Object> until(JSObject options, BooleanSupplier met) {
         return this.<Boolean>start(options, outcome -> writes.until(met, outcome), done -> Js.undefined());
     }
+
+    @JSBody(params = "object", script = "return { kind: 'structure', object: object };")
+    private static native JSObject structure(Object object);
 
     @JSBody(params = "edits", script = "return edits();")
     private static native JSObject call(JSObject edits);

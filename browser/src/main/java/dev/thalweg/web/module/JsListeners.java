@@ -11,7 +11,7 @@ import org.teavm.jso.JSObject;
 
 /** The listeners that were added with an object's method {@code on}, so that {@code off} can remove them. */
 final class JsListeners {
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<Entry> entries = new ArrayList<>(0);
 
     private record Entry(JsListener listener, Subscription subscription) {}
 

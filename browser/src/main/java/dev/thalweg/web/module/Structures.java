@@ -152,9 +152,16 @@ final class Structures {
                 ? String(structure.type()) : String(structure);""")
     private static native String url(JSObject structure);
 
+    /* Returns the path of a valid handle without converting it to JSON, or null. */
+    @JSBody(params = "value", script = """
+            return value && value.type === '__fluid_handle__' && typeof value.url === 'string' && value.url.length > 1
+                && value.url[0] === '/' ? value.url : null;""")
+    private static native @Nullable String path(JSObject value);
+
     /** Converts an argument that must be a handle. */
     static Handle handle(JSObject value) {
-        Handle handle = Handle.read(Js.value(value, "handle"));
+        String path = path(value);
+        Handle handle = path != null ? new Handle(path) : Handle.read(Js.value(value, "handle"));
         if (handle == null) {
             throw new IllegalArgumentException("handle must be a handle, was " + Js.value(value, "handle").toJson());
         }

@@ -16,7 +16,8 @@ public final class Listeners<E> {
 
     /** Adds a listener until the returned subscription is cancelled. */
     public Subscription add(Listener<? super E> listener) {
-        List<Listener<? super E>> more = new ArrayList<>(listeners);
+        List<Listener<? super E>> more = new ArrayList<>(listeners.size() + 1);
+        more.addAll(listeners);
         more.add(listener);
         listeners = more;
         return () -> remove(listener);

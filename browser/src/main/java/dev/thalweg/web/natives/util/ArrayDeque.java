@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 /** A smaller implementation of {@link java.util.ArrayDeque}: a circular array. */
 @SuppressWarnings({"NullAway", "unchecked"}) // the signatures are java.util's, which say nothing of null
 public class ArrayDeque<E> extends AbstractCollection<E> implements Deque<E> {
-    private Object[] items = new Object[8];
+    /* Many deques stay empty, and an array is two objects in JavaScript. */
+    private static final Object[] EMPTY = {};
+
+    private Object[] items = EMPTY;
     private int first;
     private int size;
 
@@ -43,7 +46,7 @@ public class ArrayDeque<E> extends AbstractCollection<E> implements Deque<E> {
     /* Increments the size, after doubling the array if it is full. */
     private void grow() {
         if (size == items.length) {
-            Object[] more = new Object[2 * size];
+            Object[] more = new Object[size == 0 ? 8 : 2 * size];
             for (int i = 0; i < size; i++) {
                 more[i] = at(i);
             }
@@ -60,7 +63,7 @@ public class ArrayDeque<E> extends AbstractCollection<E> implements Deque<E> {
 
     @Override
     public void clear() {
-        items = new Object[8];
+        items = EMPTY;
         first = 0;
         size = 0;
     }

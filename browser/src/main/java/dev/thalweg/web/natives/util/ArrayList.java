@@ -11,17 +11,21 @@ import org.jspecify.annotations.Nullable;
 /** A smaller implementation of {@link java.util.ArrayList}. */
 @SuppressWarnings({"NullAway", "unchecked"}) // the signatures are java.util's, which say nothing of null
 public class ArrayList<E> extends AbstractList<E> implements RandomAccess {
+    /* Many lists stay empty, and an array is two objects in JavaScript. DEFAULT grows to 8 at once. */
+    private static final Object[] NONE = {};
+    private static final Object[] DEFAULT = {};
+
     private Object[] items;
     private int size;
 
     /** Creates an empty list. */
     public ArrayList() {
-        this(8);
+        items = DEFAULT;
     }
 
     /** Creates an empty list with a capacity. */
     public ArrayList(int capacity) {
-        items = new Object[capacity];
+        items = capacity == 0 ? NONE : new Object[capacity];
     }
 
     /** Creates a copy. */
@@ -33,7 +37,7 @@ public class ArrayList<E> extends AbstractList<E> implements RandomAccess {
     /** Grows the array to at least a capacity. */
     public void ensureCapacity(int capacity) {
         if (capacity > items.length) {
-            items = Arrays.copyOf(items, Math.max(capacity, 2 * items.length));
+            items = Arrays.copyOf(items, Math.max(capacity, items == DEFAULT ? 8 : 2 * items.length));
         }
     }
 
