@@ -10,11 +10,13 @@ const MAX_RETRY_MILLIS = 30_000;
  * @param type its class, for example `SharedString`
  */
 export function structureStore<T>(document: Container, handle: Handle | undefined, type: Structure<T>): Store<T | undefined> {
-    return storeOf((changed) => document.on("channelAttached", changed), () => {
+    const read = () => {
         const found = handle && document.resolve(handle);
         return found?.kind === "structure" && Object.prototype.isPrototypeOf.call(type.prototype, found.object)
             ? found.object as T : undefined;
-    });
+    };
+    // A listener for each card of a board would make every message of the document cost as much as the board is large.
+    return storeOf((changed) => (handle && !read() ? document.on("channelAttached", changed) : () => {}), read);
 }
 
 /** The object URL of a blob, or why there is none. Neither member is set while it loads. */

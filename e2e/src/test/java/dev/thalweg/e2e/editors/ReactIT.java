@@ -37,6 +37,12 @@ class ReactIT {
     }
 
     @Test
+    void stringsThatAPageOnlyShowsStaySmall() throws Exception {
+        ProcessCommand.of("node", "--preserve-symlinks", "read-strings.test.mjs").folder(Samples.install(PROJECT))
+                .limit(LIMIT).run();
+    }
+
+    @Test
     void typesAreInferred() throws Exception {
         assertThat(ProcessCommand.of("node", "node_modules/typescript/bin/tsc", "--noEmit", "--strict", "--target",
                 "es2022", "--module", "nodenext", "--jsx", "react-jsx", "--preserveSymlinks", "--skipLibCheck",
