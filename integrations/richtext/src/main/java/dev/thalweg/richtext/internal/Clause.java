@@ -18,6 +18,7 @@ public record Clause(String list, String instance, int level, List<Format> forma
     public static final int LEVELS = 9;
     public static final int MAX_START = 1_000_000;
     public static final int MAX_INDENT = 20;
+    /** The most UTF-16 code units of a format, and of a label. */
     public static final int MAX_TEXT = 100;
 
     /**

@@ -181,8 +181,9 @@ public final class ComputedLabels {
             }
             int kind = isEndnote(embed) ? 1 : 0;
             lastNotes[kind] = Clause.integer(embed, "$.start", Clause.MAX_START, lastNotes[kind] + 1);
-            return NumberStyles.format(lastNotes[kind],
+            String label = NumberStyles.format(lastNotes[kind],
                     Attributes.string(embed, "$.style", isEndnote(embed) ? "lowerRoman" : "decimal"));
+            return label.substring(0, Math.min(label.length(), Clause.MAX_TEXT));
         }
 
         private void resolve(Reference reference) {

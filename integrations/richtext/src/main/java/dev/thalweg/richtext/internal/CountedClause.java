@@ -57,7 +57,7 @@ public record CountedClause(Clause clause, List<Integer> counters, int skipped) 
                             format.legal() && !style.equals("decimalZero") ? "decimal" : style));
         });
         int from = 0;
-        int to = label.length();
+        int to = Math.min(label.length(), Clause.MAX_TEXT);
         while (from < to && Block.isSpace(label.charAt(from))) {
             from++;
         }

@@ -204,7 +204,8 @@ final class BodyWriter {
         StringBuilder properties = new StringBuilder(
                 style.isEmpty() ? "" : Xml.property("w:pStyle", template.style(style)));
         Clause clause = Clause.of(block.marker);
-        properties.append(clause != null ? lists.item(clause) : item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
+        properties.append(clause != null ? lists.item(clause)
+                : item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
                 : typedNumbers && template.numbers(style) ? Xml.element("w:numPr", Xml.property("w:numId", 0)) : "");
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");

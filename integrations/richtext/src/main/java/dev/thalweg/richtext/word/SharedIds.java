@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 
 /**
  * Gives the clauses, lists and notes of a file the ids that they have in another version of the text, so that equal
- * things have equal attributes. The labels of the file stay as they are.
+ * things have equal attributes. The labels of the file stay as they are, apart from what LibreOffice has lost.
  */
 final class SharedIds {
     /* The share of common words from which a paragraph is a version of another. */
@@ -50,6 +50,7 @@ final class SharedIds {
             shared.match(ComputedLabels.NOTE_ID);
             shared.adoptLists(shared.match(Clause.ID));
             shared.rename();
+            shared.adoptSwitches();
         }
     }
 
@@ -155,7 +156,8 @@ final class SharedIds {
                 firstModels.putIfAbsent(own.list(), model);
             }
         }
-        ComputedLabels expected = labels(markers);
+        ComputedLabels expected = labels(markers.stream().map(marker -> content.live.rewrite(marker,
+                clause -> withLegal(clause, firstModels.getOrDefault(instance(clause), clause)))).toList());
         Map<String, Integer> failures = new HashMap<>();
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             Map<Clause, Clause> earlier = new LinkedHashMap<>();
@@ -186,6 +188,18 @@ final class SharedIds {
             }
             failures.merge(instance(LiveContent.clauses(markers.get(same)).getFirst()), 1, Integer::sum);
         }
+    }
+
+    /* Some versions of LibreOffice drop the property that makes all counters of a label decimal. */
+    private static Clause withLegal(Clause clause, Clause model) {
+        Clause.Format own = clause.format();
+        if (own.legal() || !model.format(clause.level()).legal() || clause.level() >= clause.formats().size()) {
+            return clause;
+        }
+        List<Clause.Format> formats = new ArrayList<>(clause.formats());
+        formats.set(clause.level(), new Clause.Format(own.text(), own.style(), own.start(), own.restart(),
+                own.restartAfter(), true, own.tight(), own.indent()));
+        return new Clause(clause.list(), clause.instance(), clause.level(), formats, clause.hidden());
     }
 
     private static Clause adopted(Clause clause, Map<String, Clause> models, int failures) {
@@ -222,5 +236,30 @@ final class SharedIds {
             file.setAttributes(at, marker);
         }
         content.live.rename(ids);
+    }
+
+    /* LibreOffice drops the switch that leaves the words out of a reference. */
+    private void adoptSwitches() {
+        List<Integer> own = references(file);
+        List<Integer> others = references(known);
+        int[] matching = Diff.unmatched(own.size());
+        Diff.matchEqual(targets(file, own), targets(known, others), matching);
+        for (int i = 0; i < own.size(); i++) {
+            JsonValue numeric = matching[i] == Diff.NONE ? null
+                    : known.attributes(others.get(matching[i])).get("$.numeric");
+            if (numeric != null) {
+                file.setAttributes(own.get(i), file.attributes(own.get(i)).with("$.numeric", numeric));
+            }
+        }
+    }
+
+    private static List<Integer> references(FlatText text) {
+        return text.markers().stream().filter(at -> LiveContent.isEmbed(text.attributes(at), ComputedLabels.REFERENCE))
+                .toList();
+    }
+
+    private static List<String> targets(FlatText text, List<Integer> references) {
+        return references.stream().map(at -> Attributes.string(text.attributes(at), ComputedLabels.TARGET, ""))
+                .toList();
     }
 }

@@ -7,14 +7,23 @@ import static dev.thalweg.richtext.word.TestFiles.run;
 import static dev.thalweg.richtext.word.TestFiles.tracked;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.fakes.InstalledProgram;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.RichTextChanges;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.word.FileContent.Purpose;
 import dev.thalweg.text.TextEdit;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Files whose numbers, references and notes are read and written as live ones. */
 class WordClausesTest extends WordFixture {
@@ -105,7 +114,8 @@ class WordClausesTest extends WordFixture {
         assertThat(createLive(contract(BODY))).isEmpty();
         assertThat(plain()).isEqualTo(TEXT);
         write(declined().replace("Article I Rent", "Article I Parties\n\nArticle I Rent").replace("(e) power\n", ""));
-        assertThat(plain()).contains("Article II Rent\n2.1 See 2.1(e) of II[1]\n(a) water\n(e) gas", "under Article II.");
+        assertThat(plain()).contains("Article II Rent\n2.1 See 2.1(e) of II[1]\n(a) water\n(e) gas",
+                "under Article II.");
     }
 
     @Test
@@ -126,7 +136,8 @@ class WordClausesTest extends WordFixture {
                 + paragraph(list(5, 0) + mark("ins", "Bo"), tracked("ins", "Bo", run("Deposit") + note("endnote", 7)))
                 + paragraph(list(5, 1) + tracked("pPrChange", "Cy", "<w:pPr>" + list(5, 0) + "</w:pPr>"),
                         bookmark("term") + run("Term"))
-                + paragraph("", field("REF term \\r", tracked("del", "Bo", run("II")) + tracked("ins", "Bo", run("2.1"))))));
+                + paragraph("", field("REF term \\r",
+                        tracked("del", "Bo", run("II")) + tracked("ins", "Bo", run("2.1"))))));
         assertThat(plain()).isEqualTo("Article I Rent\nArticle II Term\nArticle II");
         assertThat(plainIfAccepted()).isEqualTo("Article I Rent\nArticle II Deposit[i]\n2.1 Term\n2.1\n[i] Last.");
         assertThat(suggestions()).hasSize(2);
@@ -164,6 +175,61 @@ class WordClausesTest extends WordFixture {
     }
 
     @Test
+    void commentsHistoryRestoresAndDuplicatesKeepThem() {
+        createLive(contract(BODY));
+        int point = LIVE.export(client, id).join().point();
+        edit(page -> page.comments().add(page.text(), "gas", ADA, "And oil?"));
+        write(declined().replace("(e) power\n", ""));
+        assertThat(threads()).containsExactly("gas[ada And oil?]");
+        assertThat(RichTextChanges.toHtml(client, id, point, LIVE.export(client, id).join().point(), TYPE, Page::text)
+                .join()).contains("(e)</span> <del", "(e)</span> gas", ">1.1(e)<");
+
+        client.restore(id, point).join();
+        assertThat(plain()).isEqualTo(TEXT);
+        client.duplicate(id, "copy", TYPE, page -> {}).join();
+        id = "copy";
+        assertThat(plain()).isEqualTo(TEXT);
+    }
+
+    @Test
+    @Tag("interop")
+    void libreOfficeShowsTheSameLabelsAndItsFileAdoptsAllIds(@TempDir Path folder) throws Exception {
+        InstalledProgram.find("lowriter");
+        createLive(contract(BODY));
+        write(declined().replace("(e) power\n", ""));
+        byte[] sent = LIVE.export(client, id).join().bytes();
+        Path file = Files.write(folder.resolve("sent.docx"), sent);
+        convert(file, "txt");
+        // Older versions ignore w:isLgl.
+        assertThat(Files.readString(folder.resolve("saved/sent.txt")).replaceAll("\\s+", " ").replace("I.1", "1.1"))
+                .contains("Article I Rent 1.1 See 1.1(e) of ", " (a) water (e) gas As note 1 saysi");
+
+        convert(file, "docx");
+        FileContent known = content(sent);
+        FileContent saved = content(Files.readAllBytes(folder.resolve("saved/sent.docx")));
+        SharedIds.adopt(saved, known.text);
+        assertThat(markers(saved.text)).isEqualTo(markers(known.text));
+    }
+
+    private static void convert(Path file, String format) throws Exception {
+        Process office = new ProcessBuilder("soffice", "--headless",
+                "-env:UserInstallation=" + file.resolveSibling("profile").toUri(), "--convert-to", format, "--outdir",
+                file.resolveSibling("saved").toString(), file.toString()).redirectErrorStream(true)
+                .redirectOutput(file.resolveSibling("log").toFile()).start();
+        try {
+            assertThat(office.waitFor(3, TimeUnit.MINUTES)).as("LibreOffice has ended").isTrue();
+        } finally {
+            office.descendants().forEach(ProcessHandle::destroyForcibly);
+            office.destroyForcibly();
+        }
+    }
+
+    private static List<JsonObject> markers(FlatText text) {
+        return text.markers().stream().map(at -> Attributes.filter(text.attributes(at), key -> key.startsWith("$")))
+                .toList();
+    }
+
+    @Test
     void idsDoNotDependOnThoseOfTheFile() {
         byte[] renumbered = TestFiles.edited(contract(BODY.replace("numId w:val='5'", "numId w:val='9'")
                 .replace("item", "_Ref2")), "w:numId='5'", "w:numId='9'");
@@ -175,8 +241,7 @@ class WordClausesTest extends WordFixture {
         FlatText known = content(contract(BODY)).text;
         FileContent edited = content(contract(BODY.replace("Rent", "Rent and costs")));
         SharedIds.adopt(edited, known);
-        assertThat(edited.text.markers().stream().map(edited.text::attributes).toList())
-                .isEqualTo(known.markers().stream().map(known::attributes).toList());
+        assertThat(markers(edited.text)).isEqualTo(markers(known));
         assertThat(edited.live.numId(Objects.requireNonNull(Clause.of(known.attributes(0))))).isEqualTo("5");
 
         FlatText continued = content(contract(BODY.replace("numId w:val='6'", "numId w:val='5'"))).text;
