@@ -12,21 +12,30 @@ const javadoc = { text: "Java API", link: "/api/index.html", target: "_self" };
 const demo = { text: "Demo", link: "/../", target: "_self" };
 
 const sidebar = [
-  section("Build applications", [
-    section("Get started", [
-      page("Tutorial", "tutorial"),
+  section("Your first application", [
+    page("1. Install", "install"),
+    page("2. Create the backend", "tutorial"),
+    page("3. Add a form", "tutorial/form"),
+    page("4. Add a text", "tutorial/text"),
+    page("5. Add a review", "tutorial/review"),
+    page("6. Add a login", "tutorial/login"),
+    page("7. Add roles", "tutorial/roles"),
+    page("8. Check and read edits", "tutorial/rules"),
+    page("9. Deploy the application", "tutorial/deploy"),
+    page("10. Release a new version", "schema-changes"),
+  ], false),
+  section("Guides", [
+    section("Basics", [
       page("Concepts", "concepts"),
+      page("Known faults", "known-faults"),
       page("Spring Boot", "spring-boot"),
-      page("Several customers", "tenants"),
       page("Java", "java"),
+      page("Kotlin", "kotlin"),
       page("JavaScript", "javascript"),
       page("React", "react"),
       page("Vue and Angular", "vue-and-angular"),
-      page("Forms", "forms"),
-      page("AG Grid", "ag-grid"),
       page("Pages without npm", "webjar"),
-      page("Kotlin", "kotlin"),
-    ], false),
+    ], true),
     section("Data structures", [
       page("SharedTree", "data/tree"),
       page("SharedTree in JavaScript", "data/tree-javascript"),
@@ -37,42 +46,47 @@ const sidebar = [
       page("Counters and sets", "data/counters-and-sets"),
       page("Coordination", "data/coordination"),
     ], true),
-    section("Guides", [
+    section("Pages", [
+      page("Forms", "forms"),
       page("Ready-made elements", "elements"),
+      page("AG Grid", "ag-grid"),
       page("An application with many documents", "many-documents"),
       page("Offline and stores", "offline"),
       page("Attachments", "attachments"),
       page("Viewers and lost access", "permissions"),
       page("Rejected edits and locks", "rejected-edits"),
-      page("Release a new version", "schema-changes"),
-      page("Records and JSON in Java", "values"),
-      page("One schema for Java and TypeScript", "typescript-schema"),
-      page("Test without a server", "testing"),
     ], true),
     section("Text editors", [
       page("Tiptap", "editors/tiptap"),
       page("ProseMirror", "editors/prosemirror"),
       page("CodeMirror", "editors/codemirror"),
       page("Quill", "editors/quill"),
-      page("Comments", "comments"),
-      page("Internal notes", "internal-notes"),
-      page("Suggestions", "suggestions"),
-      page("Word files", "word"),
       page("Options of editors", "editors"),
       page("Rich text in Java", "editors/java"),
       page("Coming from Yjs", "editors/yjs"),
     ], true),
+    section("Reviews", [
+      page("Comments", "comments"),
+      page("Suggestions", "suggestions"),
+      page("Internal notes", "internal-notes"),
+      page("Word files", "word"),
+      page("History", "history"),
+    ], true),
     section("Backends", [
-      page("Embed the service", "in-process"),
       page("Rules", "rules"),
       page("Drafts", "drafts"),
-      page("History", "history"),
-      page("Withhold and erase history", "erasure"),
       page("Manage documents", "managing"),
+      page("Several customers", "tenants"),
+      page("Withhold and erase history", "erasure"),
+      page("Records and JSON in Java", "values"),
+      page("One schema for Java and TypeScript", "typescript-schema"),
+      page("Test without a server", "testing"),
+    ], true),
+    section("Without Spring", [
+      page("Embed the service", "in-process"),
       page("Tokens", "tokens"),
       page("Webhooks", "webhooks"),
       page("Accounts", "accounts"),
-      page("Security model", "security"),
     ], true),
     section("Without a Java service", [
       page("Local-first texts", "data/text"),
@@ -86,6 +100,7 @@ const sidebar = [
   ]),
   section("Operate the service", [
     section("Set up", [
+      page("Security model", "security"),
       page("Run the service", "operating/running"),
       page("Deployment", "operating/deployment"),
       page("PostgreSQL", "operating/postgresql"),
@@ -144,13 +159,14 @@ const sidebar = [
     section("About Thalweg", [
       page("Release notes", "release-notes"),
       page("Upgrade guide", "upgrading"),
-      page("Known faults", "known-faults"),
       page("Glossary", "glossary"),
       page("Performance", "performance"),
       page("Compatibility with Fluid", "fluid"),
       page("Levee's clients", "levee"),
-      page("Architecture", "architecture"),
     ], true),
+  ]),
+  section("Internals", [
+    page("Architecture", "architecture"),
     section("Specifications", [
       page("Wire format", "specifications/wire"),
       page("SharedTree format", "specifications/tree"),

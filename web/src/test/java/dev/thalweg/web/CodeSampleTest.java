@@ -8,14 +8,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The front page shows the programs of the README, which {@code ReadmeIT} runs. */
+/** The front page shows the programs of the README and of the guide to installation, which {@code ReadmeIT} runs. */
 class CodeSampleTest {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
 
     @ParameterizedTest
-    @CsvSource({"java, data-sample", "java spring, data-sample=\"rule\"", "html, data-sample=\"page\""})
-    void pageShowsTheProgramOfTheReadme(String language, String attribute) throws IOException {
-        String program = Files.readString(ROOT.resolve("README.md")).split("```" + language + "\n", -1)[1]
+    @CsvSource({"docs/install.md, java program, data-sample", "README.md, java spring, data-sample=\"rule\"",
+        "README.md, html, data-sample=\"page\""})
+    void pageShowsTheProgramOfTheManual(String page, String language, String attribute) throws IOException {
+        String program = Files.readString(ROOT.resolve(page)).split("```" + language + "\n", -1)[1]
                 .split("\n```", -1)[0];
         String escaped = program.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;");
         assertThat(Files.readString(ROOT.resolve("web/static/index.html")))

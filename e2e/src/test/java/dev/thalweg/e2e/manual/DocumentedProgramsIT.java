@@ -48,7 +48,7 @@ class DocumentedProgramsIT {
     private static final Path MODULE = Path.of(System.getProperty("thalweg.root"), "web", "target", "module");
     /** Programs that need input or do not end by themselves. Other tests run them. */
     private static final Set<String> INTERACTIVE = Set.of("fluid.md", "java.md", "javascript.md", "tokens.md",
-            "webhooks.md", "editors/yjs.md");
+            "webhooks.md", "editors/yjs.md", "install.md");
     private static final String NEXT = "next program: ";
 
     @RegisterExtension

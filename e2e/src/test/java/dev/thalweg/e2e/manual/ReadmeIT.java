@@ -38,7 +38,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs that the README and that of the npm package show. */
+/** Runs the programs that the README, the guide to installation and the README of the npm package show. */
 @Tag("interop")
 class ReadmeIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
@@ -145,7 +145,7 @@ class ReadmeIT {
     @Test
     void aClientInJavaScriptSeesVotesFromJava() throws Exception {
         // The line for Node.js 20 is a comment.
-        String javaScript = withUrl(block("README.md", "js")).replace("// webSocket", "webSocket");
+        String javaScript = withUrl(block("docs/install.md", "js program")).replace("// webSocket", "webSocket");
         try (ChildProcess node = program("readme-poll.mjs", javaScript).start()) {
             node.awaitLine("1 votes");
             assertThat(runJava().lines()).contains("2 votes");
@@ -160,7 +160,7 @@ class ReadmeIT {
     }
 
     private String runJava() throws IOException {
-        Path source = Files.writeString(folder.resolve("Poll.java"), withUrl(block("README.md", "java")));
+        Path source = Files.writeString(folder.resolve("Poll.java"), withUrl(block("docs/install.md", "java program")));
         return ProcessCommand.java(List.of("-cp", System.getProperty("java.class.path"), source.toString())).run();
     }
 

@@ -24,7 +24,7 @@ public record DocumentedProgram(String page, String language, String text) {
 
     private static final Path DOCS = Path.of(System.getProperty("thalweg.root"), "docs");
     private static final Pattern BLOCK = Pattern.compile("(?ms)^```(\\w+)( program)?\n(.*?)^```$");
-    private static final Pattern CLASS = Pattern.compile("(?m)^class (\\w+)");
+    private static final Pattern CLASS = Pattern.compile("(?m)^(?:public )?class (\\w+)");
     private static final Pattern PRINTED = Pattern.compile("(?m)// prints (.+)$");
 
     /** Returns the programs in one language. */

@@ -3,19 +3,14 @@ package dev.thalweg.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
-import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.rules.EditRule;
-import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.schema.TypedArrayNode;
 import dev.thalweg.schema.TypedTree;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -23,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
@@ -35,48 +29,19 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.beans.BeanUtils;
 import org.springframework.test.util.ReflectionTestUtils;
 
-/** Compiles the rules of the manual and of the tutorial, and tests each sentence that describes them. */
+/** Compiles the workflow in the guide to rules, and tests each sentence that describes it. */
 @Tag("slow")
 class DocumentedRulesTest {
     record Header(String status, String amount) {}
 
     record Request(TypedTree<Header> header, SharedMap notes) {}
 
-    record Card(@Identifier String id, String title, Handle description) {}
-
-    record Column(@Identifier String id, String title, List<Card> cards) {}
-
-    record Board(List<Column> columns) {}
-
-    record Team(TypedTree<Board> tree, DocumentObjects objects) {
-        TypedArrayNode<Column> columns() {
-            return tree.root().array("columns", Column.class);
-        }
-
-        TypedArrayNode<Card> cards(int column) {
-            return columns().get(column).array("cards", Card.class);
-        }
-
-        Card card() {
-            return new Card(null, "Task", objects.handle(objects.create(SharedString.TYPE)));
-        }
-
-        void describe(int column) {
-            objects.find(cards(column).get(0).value().description(), SharedString.TYPE).orElseThrow()
-                    .insertText(0, "text");
-        }
-    }
-
     private static final DocumentType<Request> REQUEST = DocumentType.of(parts -> new Request(
             parts.tree("header", TreeTypes.of("shop", Header.class)), parts.object("notes", SharedMap.TYPE)));
-    private static final DocumentType<Team> TEAM = DocumentType
-            .of(parts -> new Team(parts.tree("tree", TreeTypes.of("board", Board.class)), parts.objects()));
     private static final String FROZEN = "An approved request cannot be changed";
     private static final String OUTDATED = "The request has changed. Please check it again.";
-    private static final String DONE = "Only Ada changes the column Done";
 
     private static URLClassLoader compiled;
     private final InMemoryService service = ThalwegClient.inMemory();
@@ -86,14 +51,10 @@ class DocumentedRulesTest {
     static void compile(@TempDir Path folder) throws Exception {
         List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString(), "-cp",
                 System.getProperty("java.class.path")));
-        for (List<String> source : List.of(List.of("rules.md", "Approvals"), List.of("tutorial.md", "BoardApi"),
-                List.of("tutorial.md", "Rules"))) {
-            String page = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", source.get(0)));
-            String code = Pattern.compile("(?ms)^```java \\w+\\R(.*?)^```").matcher(page).results()
-                    .map((MatchResult block) -> block.group(1))
-                    .filter(block -> block.contains("class " + source.get(1) + " {")).findFirst().orElseThrow();
-            arguments.add(Files.writeString(folder.resolve(source.get(1) + ".java"), code).toString());
-        }
+        String page = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", "rules.md"));
+        String code = Pattern.compile("(?ms)^```java program\\R(.*?)^```").matcher(page).results()
+                .map((MatchResult block) -> block.group(1)).findFirst().orElseThrow();
+        arguments.add(Files.writeString(folder.resolve("Approvals.java"), code).toString());
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
                 .isZero();
         compiled = new URLClassLoader(new URL[] {folder.toUri().toURL()}, DocumentedRulesTest.class.getClassLoader());
@@ -189,45 +150,9 @@ class DocumentedRulesTest {
         }
     }
 
-    @Test
-    void bobChangesNeitherTheTitleNorTheCardsNorTheDescriptionsOfDone() throws Exception {
-        createBoard();
-        for (Consumer<Team> edit : List.<Consumer<Team>>of(team -> team.columns().get(1).set("title", "Open"),
-                team -> team.columns().get(0).set("title", "Done"), team -> team.columns().node().remove(1, 2),
-                team -> team.cards(1).add(team.card()), team -> team.cards(1).get(0).set("title", "Other"),
-                team -> team.cards(1).node().move(0, team.cards(0).node(), 0, 1),
-                team -> team.cards(0).node().move(0, team.cards(1).node(), 0, 1), team -> team.describe(1))) {
-            assertThat(edit("bob", "team", TEAM, edit)).containsExactly(DONE);
-        }
-    }
-
-    @Test
-    void bobEditsEverythingElseAndAdaEditsDone() throws Exception {
-        createBoard();
-        assertThat(edit("bob", "team", TEAM, team -> {
-            team.describe(0);
-            team.cards(0).add(team.card());
-            team.columns().node().insert(0, List.of(TreeTypes.of("board", Column.class)
-                    .content(new Column(null, "Ideas", List.of()))));
-        })).isEmpty();
-        assertThat(edit("bob", "team", TEAM, team -> team.describe(2))).containsExactly(DONE);
-        assertThat(edit("ada", "team", TEAM, team -> team.cards(2).node().move(0, team.cards(1).node(), 0, 1)))
-                .isEmpty();
-    }
-
     private void createRequest() throws Exception {
         service.rule((EditRule<?>) ReflectionTestUtils.getField(compiled.loadClass("Approvals"), "RULE"));
         service.client("Ada").open("request-1", REQUEST, r -> r.header().initialize(new Header("DRAFT", "5"))).join();
-    }
-
-    private void createBoard() throws Exception {
-        Object rules = BeanUtils.instantiateClass(compiled.loadClass("com.example.Rules"));
-        EditRule<?> rule = ReflectionTestUtils.invokeMethod(rules, "onlyAdaFinishesCards");
-        service.rule(Objects.requireNonNull(rule));
-        service.client("bob").open("team", TEAM, team -> team.tree().initialize(new Board(
-                List.of(new Column(null, "Doing", List.of(team.card())),
-                        new Column(null, "Done", List.of(team.card()))))))
-                .join();
     }
 
     private static void approve(Request request) {
