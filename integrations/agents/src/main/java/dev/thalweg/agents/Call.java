@@ -9,6 +9,7 @@ import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.DocumentType;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,7 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
 
     /* The type gives trees their initial values. */
     private Draft<Container> prepared(Draft<Container> draft) {
-        boolean unused = draft.read(container -> layout.type().in(container) != null);
+        Object unused = draft.read(layout.type()::in);
         return draft;
     }
 
@@ -73,7 +74,17 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
         }
     }
 
-    static <T> T await(CompletableFuture<T> future) {
+    /** Stores a draft. The model cannot wait for a service that defers it, for example because the storage is full. */
+    static int merge(Draft<Container> draft) {
+        Subscription unused = draft.onDeferredEdit(edit -> {
+            if (edit != null) {
+                edit.discard();
+            }
+        });
+        return await(draft.merge());
+    }
+
+    private static <T> T await(CompletableFuture<T> future) {
         try {
             return future.orTimeout(WAIT_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {

@@ -85,7 +85,7 @@ final class Changes {
             }
         }
         int version = draft.sequenceNumber();
-        int point = Call.await(draft.merge());
+        int point = Call.merge(draft);
         require(point != version, "These changes change nothing.");
         report.addFirst("stored as edit " + point);
         return String.join("\n", report);

@@ -49,7 +49,8 @@ final class Definitions {
     Definition change() {
         List<String> ops = new ArrayList<>();
         ops.add("replace(path, find, with): replaces words that occur once in a text. Copy them exactly from read_" + name
-                + ". In a rich text both are Markdown, and people see a suggestion. To insert, repeat the words.");
+                + ". In a rich text both are Markdown, and people see a suggestion. To insert, repeat the words."
+                + " Numbers of clauses and the <span> of a reference or note are computed: keep them as they are.");
         ops.add("set(path, value, body?), clear(path, body?): change a field or an entry."
                 + (layout.comments() == null ? "" : " In a part that you do not edit directly, people see a proposal,"
                         + " and body is your reason."));
@@ -59,7 +60,7 @@ final class Definitions {
         }
         if (layout.comments() != null) {
             ops.add("comment(path, find?, body): starts a thread on a field, on a row, or on words of a text, given"
-                    + " without Markdown.\nreply(thread, body): answers a thread.");
+                    + " without Markdown and computed numbers.\nreply(thread, body): answers a thread.");
         }
         ops.add("Parts that you edit directly: "
                 + (layout.editable().isEmpty() ? "none" : String.join(", ", new TreeSet<>(layout.editable()))));

@@ -126,7 +126,7 @@ final class Reading {
         (rich ? RichTextFormat.MARKDOWN.export(text.collaborative()) : Texts.plain(text)).lines().forEach(page::add);
         for (Suggestion each : rich ? Suggestions.list(text) : List.<Suggestion>of()) {
             page.add("pending, by " + name(each.author()) + ": " + json(each.deleted()) + " -> " + json(each.inserted())
-                    + (each.formatted().isEmpty() ? "" : ", formatting"));
+                    + (each.formats().isEmpty() ? "" : ", formatting " + Errors.quote(each.formats().getFirst().text())));
         }
         writeThreads(place.document().handle(text), place);
         page.endSection();

@@ -12,6 +12,8 @@ import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** Replaces words that occur once in a text. */
@@ -24,6 +26,9 @@ final class Texts {
      * @param omitted  what the text cannot have of the new Markdown
      */
     record Suggested(List<String> made, List<String> replaced, List<String> omitted) {}
+
+    private static final Pattern REFERENCE = Pattern
+            .compile("<span data-type=\"thalweg-reference\"[^>]*>([^<]+)</span>");
 
     private Texts() {}
 
@@ -81,6 +86,7 @@ final class Texts {
         CollaborativeText view = Suggestions.by(agent, text);
         String markdown = RichTextFormat.MARKDOWN.export(view);
         int index = locate(markdown, find);
+        requireComputedLabels(find, with);
         List<Suggestion> before = Suggestions.list(text);
         List<String> omitted = RichTextFormat.MARKDOWN
                 .set(view, markdown, markdown.substring(0, index) + with + markdown.substring(index + find.length()))
@@ -97,6 +103,17 @@ final class Texts {
         List<String> made = after.stream().filter(each -> !earlier.contains(each.id())).map(Texts::effect).toList();
         require(!made.isEmpty(), "This changes nothing, or has already been suggested.");
         return new Suggested(made, replaced.stream().map(Suggestion::id).toList(), omitted);
+    }
+
+    /* Models like to copy only the label of a reference, which would then no longer follow its clause. */
+    private static void requireComputedLabels(String find, String with) {
+        String typed = REFERENCE.matcher(with).replaceAll(" ");
+        for (MatchResult reference : REFERENCE.matcher(find).results().toList()) {
+            Pattern label = Pattern.compile("(?<![\\w.])" + Pattern.quote(reference.group(1)) + "(?!\\.?\\w)");
+            require(with.contains(reference.group()) || label.matcher(typed).results().count() <= label
+                    .matcher(REFERENCE.matcher(find).replaceAll(" ")).results().count(),
+                    "%s is a computed reference. Copy its whole <span>.", Errors.quote(reference.group(1)));
+        }
     }
 
     static Set<String> ids(List<Suggestion> suggestions) {

@@ -87,7 +87,7 @@ final class Undo {
         trees.forEach(part -> revertTree(part, Objects.requireNonNull(part.root())));
         require(!steps.isEmpty(), "Nothing of this edit can be taken back. %s", String.join(" ", kept));
         after.edit(document -> steps.forEach(step -> step.accept(document)));
-        return ("taken back in edit " + Call.await(after.merge()) + "\n" + String.join("\n", kept)).strip();
+        return ("taken back in edit " + Call.merge(after) + "\n" + String.join("\n", kept)).strip();
     }
 
     private void requireUnchanged(Part part, Change own) {

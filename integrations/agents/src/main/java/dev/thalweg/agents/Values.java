@@ -57,11 +57,12 @@ record Values(Layout layout, Container document) {
         TreeContent content = convert(type, field, value);
         // The stored schema accepts any string as an enum or a date.
         SharedTree probe = SharedTree.TYPE.create("probe", "probe");
-        probe.initializeOnWrite(type.schema(), content);
         try {
+            probe.initializeOnWrite(type.schema(), content);
             Object unused = type.read(Objects.requireNonNull(probe.root()));
-        } catch (UnreadableValue e) {
-            throw Errors.invalid("%s", e.detail().replaceFirst("^the root", "the value"));
+        } catch (UnreadableValue | IllegalArgumentException e) {
+            String reason = e instanceof UnreadableValue unreadable ? unreadable.detail() : e.getMessage();
+            throw Errors.invalid("%s", String.valueOf(reason).replaceFirst("^the root", "the field"));
         }
         return content;
     }
@@ -132,7 +133,12 @@ record Values(Layout layout, Container document) {
         for (int i = 0; i < object.size(); i++) {
             members.put(object.name(i), object.value(i));
         }
-        members.compute(key, (name, old) -> replaced(old, rest, value));
+        JsonValue member = replaced(object.get(key), rest, value);
+        if (member == null) {
+            members.remove(key);
+        } else {
+            members.put(key, member);
+        }
         return JsonObject.of(members);
     }
 }

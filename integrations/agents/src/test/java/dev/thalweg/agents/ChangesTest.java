@@ -238,7 +238,7 @@ class ChangesTest {
 
     @Test
     void errorsNameTheChangeAndWhatIsPossibleAndStoreNothing() {
-        String before = shop.read("");
+        String before = shop.content();
         String[][] errors = {{set("/order/status", "'SENT'"), "APPROVED"}, {set("/order/due", "'1.5.2030'"), "1.5.2030"},
             {set("/order/items/0/amount", "1.5"), "1.5"}, {set("/order/items/0/price", "4.2"), "/order/items/0/price"},
             {set("/order/items/9/amount", "1"), "the list has 3 rows"}, {set("/order/colour", "1"), "status"},
@@ -265,6 +265,6 @@ class ChangesTest {
         assertThat(shop.change()).contains("Send 1 to 100 changes");
         assertThat(shop.call(1, "{'id':")).startsWith("ERROR");
         assertThat(shop.call(1, "{'id':'order-1'}")).startsWith("ERROR").contains("version");
-        assertThat(shop.read("")).isEqualTo(before);
+        assertThat(shop.content()).isEqualTo(before);
     }
 }
