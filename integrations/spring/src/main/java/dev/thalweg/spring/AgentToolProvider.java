@@ -11,7 +11,7 @@ import org.springframework.security.core.Authentication;
  * model, name the user, because a streaming call runs tools on other threads:
  *
  * <pre>{@code
- * chat.prompt(question).toolCallbacks(agents.actingFor(authentication)).call().content();
+ * chat.prompt(question).tools(agents.actingFor(authentication)).call().content();
  * }</pre>
  */
 public interface AgentToolProvider extends ToolCallbackProvider {

@@ -19,7 +19,7 @@ class GuideClassesTest {
     private static final Pattern BLOCK = Pattern.compile("(?s)```java spring\n(.*?)```");
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments.md", "forms.md", "internal-notes.md", "many-documents.md",
+    @ValueSource(strings = {"agents.md", "comments.md", "forms.md", "internal-notes.md", "many-documents.md",
         "operating/object-storage.md", "quotas.md", "tenants.md", "word.md"})
     void compile(String guide, @TempDir Path folder) throws IOException {
         String text = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", guide));
