@@ -10,6 +10,7 @@ import { settings } from "./settings.ts";
 type Figures = Record<string, number>;
 
 const OFFLINE_CARDS = 200;
+const BYTES = ["kB", "sent"];
 
 const PRODUCTS: { title: string; thalweg: boolean; command: Command }[] = [
   { title: "Yjs", thalweg: false, command: hocuspocusService(false) },
@@ -38,6 +39,7 @@ async function medians(measure: () => Promise<Figures>): Promise<Figures> {
 }
 
 const number = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 1 : 0 });
+const ratio = (value: number) => value.toPrecision(2);
 
 /** The figures of each workload, for each product. */
 const results = new Map<string, Figures[]>();
@@ -70,11 +72,14 @@ const LABELS: Record<string, string> = {
   allMB: "memory with all descriptions read, MB",
 };
 
-console.log(`| workload | figure | ${PRODUCTS.map(({ title }) => title).join(" | ")} | times Yjs |`);
-console.log(`| --- | --- |${" --: |".repeat(PRODUCTS.length + 1)}`);
+console.log(`| workload | figure | ${PRODUCTS.map(({ title }) => title).join(" | ")} | times Yjs | times compressed Yjs |`);
+console.log(`| --- | --- |${" --: |".repeat(PRODUCTS.length + 2)}`);
 for (const [workload, products] of results) {
   for (const name of Object.keys(products[0])) {
     const values = products.map((figures) => figures[name]);
-    console.log(`| ${workload} | ${LABELS[name]} | ${values.map(number).join(" | ")} | ${number(values.at(-1)! / values[0])} |`);
+    const [plain, compressed, thalweg] = values;
+    // Thalweg always compresses, so its bytes are only compared with compressed ones.
+    const ratios = [BYTES.includes(name) ? "–" : ratio(thalweg / plain), ratio(thalweg / compressed)];
+    console.log(`| ${[workload, LABELS[name], ...values.map(number), ...ratios].join(" | ")} |`);
   }
 }

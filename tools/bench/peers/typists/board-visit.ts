@@ -23,6 +23,7 @@ const boards = await (task.thalweg ? thalwegBoards() : yjsBoards());
 const millis = ({ user, system }: NodeJS.CpuUsage) => (user + system) / 1000;
 const processMillis = () => millis(process.cpuUsage());
 const threadMillis = () => millis((process as unknown as { threadCpuUsage(): NodeJS.CpuUsage }).threadCpuUsage());
+const ignore = () => {};
 const indexes = (count: number) => Array.from({ length: count }, (_, index) => index);
 
 async function reachableMB(): Promise<number> {
@@ -42,16 +43,17 @@ function descriptions(count: number): string[] {
 async function open() {
   const first = await boards.open(task.port, task.first!, "Ada");
   await first.synced();
-  first.description(0);
+  first.description(0, ignore);
   await first.close();
   const [memory, bytes, start] = [await reachableMB(), traffic().down, processMillis()];
   const board = await boards.open(task.port, task.id!, "Ada");
   await board.synced();
+  board.listen(ignore);
   for (let index = 0; index < task.size; index++) assert.equal(board.title(index), `Card ${index}`);
   const opened = { millis: processMillis() - start, kB: (traffic().down - bytes) / 1000, MB: await reachableMB() - memory };
   const reading = processMillis();
   let characters = 0;
-  for (let index = 0; index < task.size; index++) characters += board.description(index).length;
+  for (let index = 0; index < task.size; index++) characters += board.description(index, ignore).length;
   const all = { allMillis: opened.millis + processMillis() - reading, allMB: await reachableMB() - memory };
   assert.equal(characters, descriptions(task.size).join("").length);
   await board.close();
@@ -68,7 +70,7 @@ function edit(board: Board, random: () => number, number: number): void {
 async function comeBack() {
   const [ada, bob] = [await boards.open(task.port, task.id!, "Ada"), await boards.open(task.port, task.id!, "Bob")];
   await Promise.all([ada.synced(), bob.synced()]);
-  ada.listen(() => {});
+  ada.listen(ignore);
   ada.disconnect();
   await sleep(100);
   const random = generator(4711);
@@ -86,16 +88,16 @@ async function comeBack() {
     const now = threadMillis();
     [longest, last] = [Math.max(longest, now - last), now];
   };
-  const [timer, bytes, start] = [setInterval(tick, 2), traffic().up, processMillis()];
-  ada.connect();
-  await ada.synced();
+  const [timer, bytes, start] = [setInterval(tick, 2), traffic(), processMillis()];
+  await ada.reconnect();
   tick();
   clearInterval(timer);
-  const figures = { millis: processMillis() - start, longest, sent: (traffic().up - bytes) / 1000 };
+  const { up, down } = traffic();
+  const figures = { millis: processMillis() - start, longest, sent: (up - bytes.up) / 1000, kB: (down - bytes.down) / 1000 };
 
   const reader = await boards.open(task.port, task.id!, "Eve");
-  const titles = (board: Board) => indexes(board.length()).map((index) => board.title(index));
-  assert.deepEqual(titles(ada), titles(reader));
+  const titles = (board: Board) => indexes(board.length()).map((index) => board.title(index)).join();
+  assert.ok(titles(ada) === titles(reader), "the boards differ");
   await Promise.all([ada.close(), reader.close()]);
   return figures;
 }

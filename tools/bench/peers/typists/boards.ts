@@ -1,20 +1,24 @@
 // A board as in the tutorial, with each product's own client: a list of cards with an id, a title and a shared text.
+// Both use the package ws, which compresses in both directions as browsers do. The WebSocket of Node.js only decompresses.
 import { randomUUID } from "node:crypto";
 import { pathToFileURL } from "node:url";
+import { WebSocket } from "ws";
 import { repository } from "./settings.ts";
 import { TENANT, token } from "./tokens.ts";
 
 export interface Board {
   length(): number;
   title(index: number): string;
-  description(index: number): string;
+  /** Returns the text, and listens to its changes, as the component that shows it does. */
+  description(index: number, listener: () => void): string;
   insert(index: number, title: string): void;
   move(from: number, to: number): void;
   setTitle(index: number, title: string): void;
-  /** Listens to all changes of the list and its cards, as a page does. */
+  /** Listens to all changes of the document, as a page does. */
   listen(listener: () => void): void;
   disconnect(): void;
-  connect(): void;
+  /** Connects, and waits like {@link synced}. */
+  reconnect(): Promise<void>;
   /** Waits until the client is connected, has caught up, and the service has its edits. */
   synced(): Promise<void>;
   close(): unknown;
@@ -34,7 +38,8 @@ export async function yjsBoards(): Promise<Boards> {
   }));
 
   async function connect(port: number, id: string, user: string) {
-    const provider = new HocuspocusProvider({ url: `ws://127.0.0.1:${port}`, name: id, token: token(id, user) });
+    const options = { url: `ws://127.0.0.1:${port}`, name: id, token: token(id, user), WebSocketPolyfill: WebSocket };
+    const provider = new HocuspocusProvider(options);
     const synced = () => new Promise<void>((resolve) => {
       const check = () => {
         if (!provider.isSynced || provider.hasUnsyncedChanges) return;
@@ -59,10 +64,15 @@ export async function yjsBoards(): Promise<Boards> {
     },
     async open(port, id, user) {
       const { provider, synced, cards } = await connect(port, id, user);
+      const undo = new Y.UndoManager(cards);
       return {
         length: () => cards.length,
         title: (index) => cards.get(index).get("title") as string,
-        description: (index) => (cards.get(index).get("description") as InstanceType<typeof Y.Text>).toJSON(),
+        description(index, listener) {
+          const text = cards.get(index).get("description") as InstanceType<typeof Y.Text>;
+          text.observe(listener);
+          return text.toJSON();
+        },
         insert: (index, title) => cards.insert(index, [card(title)]),
         // Yjs has no move, so the card is deleted and a copy is inserted.
         move: (from, to) => provider.document.transact(() => {
@@ -73,9 +83,17 @@ export async function yjsBoards(): Promise<Boards> {
         setTitle: (index, title) => void cards.get(index).set("title", title),
         listen: (listener) => cards.observeDeep(listener),
         disconnect: () => provider.disconnect(),
-        connect: () => void provider.connect(),
+        async reconnect() {
+          void provider.connect();
+          await synced();
+          // After a reconnect, the provider reports that with the first acknowledgement, and not with the last.
+          await new Promise((resolve) => provider.on("stateless", resolve).sendStateless("done"));
+        },
         synced,
-        close: () => provider.destroy(),
+        close() {
+          undo.destroy();
+          provider.destroy();
+        },
       };
     },
   };
@@ -92,6 +110,7 @@ export async function thalwegBoards(): Promise<Boards> {
   const client = (port: number, user: string) => new ThalwegClient({
     url: `http://127.0.0.1:${port}`,
     tenant: TENANT,
+    webSocket: WebSocket,
     tokenProvider: { fetchToken: async ({ documentId }) => token(documentId ?? "", user) },
   });
 
@@ -110,14 +129,15 @@ export async function thalwegBoards(): Promise<Boards> {
       return id;
     },
     async open(port, id, user) {
-      const document = await client(port, user).open(id, schema);
+      const document = await client(port, user).open(id, schema, { undoAll: true });
       const { cards } = document.initialObjects.tree.viewWith(configuration).root;
       return {
         length: () => cards.length,
         title: (index) => cards[index].title,
-        description(index) {
+        description(index, listener) {
           const found = document.resolve(cards[index].description!);
           if (found.kind !== "structure" || !(found.object instanceof SharedString)) throw new Error(`card ${index} has no text`);
+          found.object.on("sequenceDelta", listener);
           return found.object.getText();
         },
         insert: (index, title) => document.edit(() => cards.insertAt(index, { title })),
@@ -125,11 +145,15 @@ export async function thalwegBoards(): Promise<Boards> {
         setTitle: (index, title) => document.edit(() => void (cards[index].title = title)),
         listen(listener) {
           Tree.on(cards, "treeChanged", listener);
+          document.on("changed", listener);
           // The client then looks for pending edits in removed cards, as it does with a store.
           document.onReturnedWork(listener);
         },
         disconnect: () => document.disconnect(),
-        connect: () => document.connect(),
+        reconnect() {
+          document.connect();
+          return this.synced();
+        },
         async synced() {
           while (document.connectionState !== "connected") {
             await new Promise<void>((resolve) => {

@@ -20,6 +20,10 @@ const server = new Server({
   async afterLoadDocument({ document }) {
     document.flush();
   },
+  // The answer tells a client that its earlier messages have been processed.
+  async onStateless({ connection, payload }) {
+    connection.sendStateless(payload);
+  },
   async onAuthenticate({ token, documentName }) {
     if (!permits(token, documentName)) throw new Error("invalid token");
   },

@@ -20,7 +20,7 @@ const { values } = parseArgs({
     jvm: { type: "string" },
     // For board-client.ts.
     cards: { type: "string", default: "1000,10000" },
-    edits: { type: "string", default: "1000,4000" },
+    edits: { type: "string", default: "1000,10000" },
     rounds: { type: "string", default: "3" },
     // For attachments.ts.
     photos: { type: "string", default: "100" },
