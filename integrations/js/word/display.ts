@@ -1,23 +1,27 @@
 // Shows the labels. They are attributes and texts of node views, because ProseMirror passes all decorations for each keystroke.
 
-import { DOMSerializer, type Node } from "prosemirror-model";
+import { DOMSerializer, type Attrs, type Node } from "prosemirror-model";
 import { Plugin } from "prosemirror-state";
 import type { EditorView, NodeView, NodeViewConstructor } from "prosemirror-view";
 import type { TextRange } from "../comments/characters.js";
-import { MARKER } from "../internal/blocks.js";
+import { collaborativeText } from "../internal/binding.js";
+import { attrsOf, MARKER, type Span } from "../internal/blocks.js";
 import { transformPosition } from "../internal/edits.js";
+import { labelers, labelListeners, type Labeler } from "../internal/labels.js";
 import { addStyle } from "../internal/styles.js";
 import { hasSuggestionKeys } from "../internal/suggested.js";
 import { toTextPosition } from "../prosemirror/index.js";
-import { markOfKind } from "../suggestions/inherited.js";
+import { isStruck, markOfKind } from "../suggestions/inherited.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import { targetOf } from "./commands.js";
-import { clauseOf, NOTE, noteOf, REFERENCE } from "./format.js";
+import { clauseOf, NOTE, noteOf, REFERENCE, string } from "./format.js";
 import { isEmbed, optionsOf, Outline, runsIn } from "./outline.js";
 import { STYLES } from "./styles.js";
 
 export const DANGLING = "[?]";
 const MAX_TITLE = 400;
+/* Each edit moves all changed ranges. */
+const MAX_RANGES = 100;
 
 const displays = new WeakMap<object, Display>();
 
@@ -31,6 +35,16 @@ function setAttribute(element: Element, name: string, value: string | undefined)
     }
 }
 
+/* A label has the font of the words after it. It is bold in a title, but not before a defined term. */
+function setFont({ style }: HTMLElement, { firstChild, lastChild }: Node): void {
+    const markOf = (child: Node | null, name: string) => child?.marks.find(({ type }) => type.name === name);
+    const { fontFamily, fontSize } = markOf(firstChild, "textStyle")?.attrs ?? {};
+    const weight = markOf(firstChild, "bold") && markOf(lastChild, "bold") && "bold";
+    for (const [name, value] of Object.entries({ family: string(fontFamily), size: string(fontSize), weight })) {
+        style.setProperty(`--thalweg-label-${name}`, value ?? null);
+    }
+}
+
 /** Labels can only change if ProseMirror adds or removes one of the node views, or if the tags of a marker change. */
 class Display {
     view: EditorView | undefined;
@@ -39,8 +53,8 @@ class Display {
     #outline: Outline | undefined;
     #painted = false;
     #scheduled = false;
-    /* The range of the text in which tags have changed. */
-    #retagged: TextRange | undefined;
+    /* The ranges of the text in which tags have changed. */
+    #retagged: TextRange[] = [];
 
     nodeView(node: Node, { dom: { ownerDocument } }: EditorView): NodeView {
         const { dom, contentDOM } = isEmbed(node) ? { dom: ownerDocument.createElement(node.type.name === NOTE ? "sup" : "span"), contentDOM: undefined }
@@ -49,11 +63,19 @@ class Display {
         // The copy of a long list's formats in each element would only take memory.
         dom.removeAttribute("data-thalweg-number");
         setAttribute(dom, "role", node.type.name === NOTE ? "doc-noteref" : noteOf(node) === undefined ? undefined : "doc-footnote");
+        setFont(dom, node);
         this.#elements.add(dom);
         this.#invalidate();
         return {
             dom,
             contentDOM,
+            update(next) {
+                const isSame = next.sameMarkup(node);
+                if (isSame) {
+                    setFont(dom, next);
+                }
+                return isSame;
+            },
             ignoreMutation: ({ type, target }) => (contentDOM ? type === "attributes" && target === dom : type !== "selection"),
             destroy: () => this.#invalidate(),
         };
@@ -66,23 +88,24 @@ class Display {
     }
 
     follow(edits: readonly Edit[]): void {
-        let range = this.#retagged && { from: transformPosition(this.#retagged.from, edits, false), to: transformPosition(this.#retagged.to, edits, true) };
+        this.#retagged = this.#retagged.map(({ from, to }) => ({ from: transformPosition(from, edits, false), to: transformPosition(to, edits, true) }));
         let position = 0;
         for (const edit of edits) {
             const from = position;
             position += "retain" in edit ? edit.retain : "insert" in edit ? edit.insert.length : 0;
             // A move can put an equal node at the place of another one.
-            if (hasSuggestionKeys([edit]) || "insert" in edit && edit.insert.includes(MARKER)) {
-                range = { from: Math.min(from, range?.from ?? from), to: Math.max(position, range?.to ?? position) };
+            if ("insert" in edit ? edit.insert.includes(MARKER) : this.#retagged.length > MAX_RANGES) {
+                this.#invalidate();
+            } else if ("retain" in edit && hasSuggestionKeys([edit])) {
+                this.#retagged.push({ from, to: position });
             }
         }
-        this.#retagged = range;
         this.schedule();
     }
 
     /* The binding and the suggestions learn of an edit one after the other. A microtask still runs before the page is drawn. */
     schedule(): void {
-        if (!this.#scheduled && (!this.#painted || this.#retagged)) {
+        if (!this.#scheduled && (!this.#painted || this.#retagged.length > 0)) {
             this.#scheduled = true;
             queueMicrotask(() => {
                 this.#checkTags();
@@ -97,9 +120,8 @@ class Display {
     }
 
     #checkTags(): void {
-        const [range, text] = [this.#retagged, this.view && runsIn(this.view.state)?.text];
-        this.#retagged = undefined;
-        if (range && text && hasMarker(text, range)) {
+        const text = this.view && runsIn(this.view.state)?.text;
+        if (this.#retagged.splice(0).some((range) => text && spansIn(text, range).some(({ insert }) => insert.includes(MARKER)))) {
             this.#invalidate();
         }
     }
@@ -127,11 +149,29 @@ class Display {
             }
         });
         this.#painted = true;
+        labelListeners.forEach((listener) => listener());
     }
 }
 
-function hasMarker(text: CollaborativeText, { from, to }: TextRange): boolean {
-    return text.contents(Math.min(from, text.length), Math.min(to, text.length)).some((span) => "insert" in span && span.insert.includes(MARKER));
+const spansIn = (text: CollaborativeText, { from, to }: TextRange) => text.contents(Math.min(from, text.length), Math.min(to, text.length)) as Span[];
+
+function labelerOf(display: Display, text: CollaborativeText): Labeler {
+    const labelFor = (type: unknown, attrs: Attrs, struck: boolean) =>
+        (type === REFERENCE || type === NOTE ? display.outline().describe({ type, attrs }, struck) ?? DANGLING : undefined);
+    return {
+        node: ({ type, attributes }, struck) => labelFor(type, attributes, struck),
+        quote(quote, rangeOf) {
+            const parts = quote.split(MARKER);
+            const range = parts.length > 1 && rangeOf();
+            const labels = (range ? spansIn(text, range) : []).flatMap(({ insert, attributes = {} }) => {
+                const { $embed, $block } = attributes;
+                const label = labelFor($embed, attrsOf(attributes), isStruck(attributes)) ?? MARKER;
+                return $block !== undefined && $block !== "image" ? [] : insert.split(MARKER).slice(1).map(() => ($embed === NOTE ? `[${label}]` : label));
+            });
+            // Otherwise users have changed them since.
+            return labels.length === parts.length - 1 ? parts.map((part, i) => part + (labels[i] ?? "")).join("") : quote;
+        },
+    };
 }
 
 /** Returns the label that an editor shows for one of its nodes. */
@@ -165,6 +205,11 @@ export function labelDisplay(): Plugin {
         view(view) {
             displays.set(display.view = view, display);
             const unsubscribe = runsIn(view.state)?.text.on("changed", ({ edits }) => display.follow(edits));
+            const text = optionsOf(view.state)?.text;
+            const labeler = text && labelerOf(display, collaborativeText(text));
+            if (labeler) {
+                labelers.set(text, labeler);
+            }
             const update = () => {
                 addStyle(view, STYLES);
                 display.schedule();
@@ -174,6 +219,9 @@ export function labelDisplay(): Plugin {
                 update,
                 destroy() {
                     unsubscribe?.();
+                    if (text && labelers.get(text) === labeler) {
+                        labelers.delete(text);
+                    }
                     displays.delete(view);
                     display.view = undefined;
                 },

@@ -10,7 +10,8 @@ export const NOTE = "thalwegNote";
 
 export const LEVELS = 9;
 export const MAX_START = 1_000_000;
-const MAX_TEXT = 100;
+/** The length of the text of a format, and of a label. */
+export const MAX_TEXT = 100;
 
 export interface Format {
     readonly text?: string;

@@ -1,7 +1,7 @@
 // Computes the labels of clauses, references and notes, as ComputedLabels.java does. docs/specifications/numbering.md has the rules.
 
 import type { Attrs } from "prosemirror-model";
-import { clauseOf, formatOf, ID, integer, LEVELS, MAX_START, NOTE, noteOf, REFERENCE, string, type Clause } from "./format.js";
+import { clauseOf, formatOf, ID, integer, LEVELS, MAX_START, MAX_TEXT, NOTE, noteOf, REFERENCE, string, type Clause } from "./format.js";
 import { numeral } from "./numerals.js";
 
 /** The start of a block, a reference or a note. */
@@ -15,6 +15,8 @@ interface Counted {
     readonly clause: Clause;
     /** Those of the levels up to its own. */
     readonly counters: readonly number[];
+    /** For each level, whether only a deeper clause has set its counter. */
+    readonly skipped: readonly boolean[];
 }
 
 const PLACEHOLDER = /%([1-9])/g;
@@ -25,17 +27,17 @@ function part({ clause, counters }: Counted, level: number, numeric = false): st
         const other = Number(digit) - 1;
         const { style: own = "decimal" } = formatOf(clause, other);
         return other > level ? "" : numeral(counters[other]!, legal && own !== "decimalZero" ? "decimal" : own);
-    }).trim();
+    }).slice(0, MAX_TEXT).trim();
 }
 
 function referenceTo(target: Counted, { form, numeric }: Attrs, context: Counted | undefined): string {
-    const { clause, counters } = target;
+    const { clause, counters, skipped } = target;
     const isShared = (level: number) => context?.clause.list === clause.list && counters.slice(0, level + 1).every((each, i) => each === context.counters[i]);
     let [label, level] = ["", counters.length - 1];
     do {
-        const own = part(target, level, numeric === true);
+        const [own, text = ""] = skipped[level] ? [""] : [part(target, level, numeric === true), formatOf(clause, level).text];
         label = (/^[\p{L}\p{Nd}]/u.test(label) ? own : own.replace(/\.+$/, "")) + label;
-        level = Math.min(level, ...Array.from(formatOf(clause, level).text?.matchAll(PLACEHOLDER) ?? [], ([, digit]) => Number(digit) - 1)) - 1;
+        level = Math.min(level, ...Array.from(text.matchAll(PLACEHOLDER), ([, digit]) => Number(digit) - 1)) - 1;
     } while (level >= 0 && form !== "own" && !(form === "relative" && isShared(level)));
     return label;
 }
@@ -43,7 +45,7 @@ function referenceTo(target: Counted, { form, numeric }: Attrs, context: Counted
 export class Labels {
     /** For each item, its label, which can be empty. It is undefined if the item refers to something that the text lacks. */
     readonly all: (string | undefined)[];
-    readonly #lists = new Map<string, (number | undefined)[]>();
+    readonly #lists = new Map<string, { counters: (number | undefined)[]; skipped: boolean[] }>();
     /* The levels of instances that have restarted. */
     readonly #restarted = new Set<string>();
     readonly #clauses = new Map<unknown, Counted>();
@@ -83,21 +85,22 @@ export class Labels {
 
     #countClause(clause: Clause, id: string | undefined): Counted {
         const { list, instance = "", level = 0 } = clause;
-        const counters = this.#lists.get(list) ?? this.#lists.set(list, []).get(list)!;
+        const { counters, skipped } = this.#lists.get(list) ?? this.#lists.set(list, { counters: [], skipped: [] }).get(list)!;
         const { start = 1, restart } = formatOf(clause);
         // The first clause of an instance and level uses up the restart, also if its own format has none.
         const place = JSON.stringify([list, instance, level]);
         counters[level] = counters[level] === undefined || restart && !this.#restarted.has(place) ? start : counters[level] + 1;
         this.#restarted.add(place);
+        skipped[level] = false;
         for (let other = 0; other < LEVELS; other++) {
             const format = formatOf(clause, other);
-            if (other < level) {
-                counters[other] ??= format.start ?? 1;
+            if (other < level && counters[other] === undefined) {
+                [counters[other], skipped[other]] = [format.start ?? 1, true];
             } else if (other > level && level < (format.restartAfter ?? other)) {
                 counters[other] = undefined;
             }
         }
-        const counted = { clause, counters: counters.slice(0, level + 1) as number[] };
+        const counted = { clause, counters: counters.slice(0, level + 1) as number[], skipped: [...skipped] };
         if (id !== undefined && !this.#clauses.has(id)) {
             this.#clauses.set(id, counted);
         }
@@ -108,7 +111,7 @@ export class Labels {
         if (typeof id === "string" && !this.#notes.has(id)) {
             const [kind, usual] = endnote === true ? ["endnote", "lowerRoman"] as const : ["footnote", "decimal"] as const;
             this.#notes.set(id, custom === true ? ""
-                : numeral(this.#lastNumbers[kind] = integer(MAX_START)(start) ?? this.#lastNumbers[kind] + 1, string(style) ?? usual));
+                : numeral(this.#lastNumbers[kind] = integer(MAX_START)(start) ?? this.#lastNumbers[kind] + 1, string(style) ?? usual).slice(0, MAX_TEXT));
         }
         return this.#notes.get(id);
     }

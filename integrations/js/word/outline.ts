@@ -75,9 +75,8 @@ export class Outline {
         return this.#indexes.get(attrs);
     }
 
-    /** Returns the label of a reference or a note that need not be in the text, or undefined if that is dangling. */
-    describe({ type, attrs }: Item): string | undefined {
-        const reference = type === NOTE ? { target: attrs.id as unknown, form: "note" } : attrs;
-        return this.accepted.reference(reference) ?? this.#base.reference(reference);
+    /** Returns the label of a reference or a note apart from its place, or undefined if that is dangling. */
+    describe({ type, attrs }: Item, struck: boolean): string | undefined {
+        return (struck ? this.#base : this.accepted).reference(type === NOTE ? { target: attrs.id as unknown, form: "note" } : attrs);
     }
 }

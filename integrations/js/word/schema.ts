@@ -10,7 +10,8 @@ export const BLOCKS = ["paragraph", "heading", "codeBlock", "image"];
 /* The longest string and the longest JSON that an attribute takes from HTML. */
 const MAX_STRING = 100;
 const MAX_JSON = 5000;
-const STEP_EM = 2;
+/* The steps of a heading are as wide as those of a paragraph. */
+const STEP_REM = 1.5;
 
 const readIndent = integer(1000);
 
@@ -59,7 +60,7 @@ export const BlockAttributes = Extension.create({
                         const { indent = 0, tight } = clause ? formatOf(clause) : {};
                         return {
                             ...(own > 0 && { "data-indent": own }),
-                            ...(own + indent > 0 && { style: `margin-inline-start: ${STEP_EM * (own + indent)}em` }),
+                            ...(own + indent > 0 && { style: `margin-inline-start: ${STEP_REM * (own + indent)}rem` }),
                             ...(tight && { "data-tight": "" }),
                         };
                     },

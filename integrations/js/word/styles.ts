@@ -4,14 +4,16 @@ export const STYLES = `
 :where(.thalweg-word :is(td, th)) { border: 1px solid #8886; padding: 0 .5em; text-align: start; vertical-align: top; position: relative }
 :where(.thalweg-word .selectedCell) { background: #3b82f622 }
 :where(.thalweg-word img) { max-width: 100%; object-fit: contain }
-:where(.thalweg-block[data-label]:not([data-tight])) { padding-inline-start: 2.5em; text-indent: -2.5em }
+:where(.thalweg-block[data-label]:not([data-tight])) { padding-inline-start: 3rem; text-indent: -3rem }
 :where(.thalweg-block *) { text-indent: 0 }
-:where(.thalweg-block[data-label])::before { content: attr(data-label); white-space: pre }
+:where(.thalweg-block[data-label])::before { content: attr(data-label); white-space: pre;
+    font-family: var(--thalweg-label-family); font-size: var(--thalweg-label-size); font-weight: var(--thalweg-label-weight) }
 :where(.thalweg-block[data-label]:not([data-tight]))::before {
-    display: inline-block; box-sizing: border-box; min-width: 2.5em; padding-inline-end: .5em; text-indent: 0 }
+    display: inline-block; box-sizing: border-box; min-width: 3rem; padding-inline-end: .5em; text-indent: 0 }
 :where(.thalweg-block[data-change=insertion])::before { color: var(--thalweg-insertion, #1a9850); text-decoration: underline }
 :where(.thalweg-block[data-change=deletion])::before { color: var(--thalweg-deletion, #e03131); text-decoration: line-through }
 :where(.thalweg-word [data-thalweg-note]) { font-size: .875em }
+:where(.thalweg-block[data-thalweg-note]:not([data-label])) { padding-inline-start: 3rem }
 :where(.thalweg-word > :not([data-thalweg-note]) + [data-thalweg-note]) { border-top: 1px solid #8886; margin-top: 2em; padding-top: 1em }
 :where(.thalweg-note) { line-height: 0; cursor: pointer }
 :where(sup .thalweg-note) { font-size: inherit; vertical-align: baseline }

@@ -87,6 +87,7 @@ export const en = {
     suggestedNames: {
         strong: "bold", em: "italic", strike: "strikethrough", blockquote: "quotation", orderedList: "numbered list", hardBreak: "line break",
         textAlign: "alignment", src: "address", alt: "description", colspan: "columns", rowspan: "rows", colwidth: "width",
+        thalwegNumber: "clause at level", thalwegReference: "reference", thalwegNote: "note",
     } as Readonly<Record<string, string>>,
 };
 
@@ -176,6 +177,6 @@ export const de: typeof en = {
         codeBlock: "Codeblock", bulletList: "Aufzählung", orderedList: "nummerierte Liste", taskList: "Aufgabenliste", checked: "abgehakt",
         table: "Tabelle", tableRow: "Zeile", tableCell: "Zelle", tableHeader: "Kopfzelle", image: "Bild", hardBreak: "Zeilenumbruch",
         horizontalRule: "Trennlinie", textAlign: "Ausrichtung", src: "Adresse", alt: "Beschreibung", colspan: "Spalten", rowspan: "Zeilen",
-        colwidth: "Breite", space: "Leerzeichen",
+        colwidth: "Breite", space: "Leerzeichen", clause: "Klausel", thalwegNumber: "Klausel auf Ebene", thalwegReference: "Verweis", thalwegNote: "Anmerkung",
     },
 };

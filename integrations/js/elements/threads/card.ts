@@ -4,6 +4,8 @@ import type { Comment, Comments } from "../../comments/index.js";
 import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
 import { MARKER } from "../../internal/blocks.js";
 import { randomId } from "../../internal/hash.js";
+import { labelers } from "../../internal/labels.js";
+import { suggesters } from "../../internal/suggested.js";
 import type { Suggestion } from "../../suggestions/index.js";
 import { outcomeOf, type Outcome } from "../../suggestions/outcomes.js";
 import { avatar } from "../avatar.js";
@@ -58,6 +60,8 @@ export class Card {
     #context!: Context;
     #drafts: readonly Draft[] = [];
     #proposal: ShownProposal | undefined;
+    /* Those of the references and notes that the suggestion deletes, and of those that it inserts. */
+    #labels: (string | undefined)[][] = [];
     #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
@@ -68,15 +72,17 @@ export class Card {
 
     show(item: Item, drafts: readonly Draft[], context: Context): void {
         [this.item, this.#drafts, this.#context] = [item, drafts, context];
-        const { thread, suggestion, comments, decided } = item;
+        const { thread, suggestion, suggestions, comments, decided } = item;
         const { avatarOf } = context;
         const outcome = thread && !suggestion && isOfSuggestion(item.key) ? outcomeOf(comments!, thread.id) : undefined;
         const proposal = this.#proposal = context.proposalOf(item);
+        const labeler = labelers.get(suggesters.get(suggestions!)?.string ?? this);
+        this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) => nodes.map((node) => labeler?.node(node, side === 0)));
         this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
         this.#whole.keep(this, [
             thread, suggestion, comments, context.rights, context.language, context.moderator, this.#folded, this.#deleting, decided, outcome?.decision,
-            suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal),
+            suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal), String(this.#labels), thread && this.#labelOf(thread),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject]),
         ], () => this.#render(drafts, outcome));
@@ -172,8 +178,8 @@ export class Card {
         setChildren(this.element, [
             this.#header,
             !fresh && (isInternal || drafts.length > 0) && this.#audience(isInternal),
-            suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author)],
-                () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts)))
+            suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author), String(this.#labels)],
+                () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts, this.#labels)))
                 : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
             proposal && this.#keep("proposal", [proposal.from, proposal.to], () => h("div", "outcome", {}, replacementOf(proposal.from, proposal.to, texts))),
             decision !== false && this.#keep("decision", [decision], () => h("div", "muted", {}, decision)),
@@ -210,8 +216,9 @@ export class Card {
         return group;
     }
 
-    #labelOf({ quote, target }: Pick<Subject, "quote" | "target">): string {
-        const { texts } = this.#context;
+    #labelOf({ quote: stored, target }: Pick<Subject, "quote" | "target">): string {
+        const [{ texts }, { comments, range }] = [this.#context, this.item];
+        const quote = labelers.get(anchorsOf.get(comments!)?.text ?? this)?.quote(stored, range) ?? stored;
         return quote.replaceAll(MARKER, quote.trim() === MARKER ? texts.picture : " ") || target?.field || (target?.node ? texts.thisRow : target ? texts.wholeDocument : "¶");
     }
 

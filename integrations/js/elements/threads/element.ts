@@ -4,6 +4,7 @@ import type { Comment, Comments } from "../../comments/index.js";
 import { internalsOf } from "../../comments/shared.js";
 import { activeElement, refocus } from "../../internal/focus.js";
 import { randomId } from "../../internal/hash.js";
+import { labelListeners } from "../../internal/labels.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import { BaseElement } from "../base.js";
@@ -97,10 +98,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
         addEventListener("beforeprint", unfold);
+        labelListeners.add(update);
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
         return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
-            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold));
+            this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold),
+            () => labelListeners.delete(update));
     }
 
     /* Typing a suggestion changes only its words, which must not update all other cards. */

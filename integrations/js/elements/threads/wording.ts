@@ -38,7 +38,7 @@ function valueOf(value: unknown): string {
     if (typeof value !== "object" || value === null) {
         return typeof value === "boolean" ? "" : shortened(String(value ?? ""), MAX_VALUE);
     }
-    return "href" in value ? valueOf(value.href) : "url" in value && "type" in value ? "" : Object.values(value).map(valueOf).filter(Boolean).join(" ");
+    return "formats" in value ? String(Number((value as { level?: number }).level ?? 0) + 1) : "href" in value ? valueOf(value.href) : "url" in value && "type" in value ? "" : Object.values(value).map(valueOf).filter(Boolean).join(" ");
 }
 
 const withValue = (key: string, value: unknown, texts: Messages) => `${nameOf(key, texts)} ${valueOf(value)}`.trim();
@@ -51,8 +51,9 @@ function nodeInWords({ type, text, attributes, marks, containers }: SuggestedNod
         const words = type === "text" ? text.replaceAll("\n", "¶").replaceAll("\t", " ") : valueOf(attributes.mentionSuggestionChar ?? "@") + valueOf(attributes.label ?? attributes.id);
         return words + (formats && ` (${formats})`);
     }
-    const { id: _id, ...shown } = attributes;
-    const names = [...containers.filter(isTelling).map((each) => nameOf(each, texts)), type !== "paragraph" && withValue(type, shown, texts), formats].filter(Boolean);
+    const { id: _id, thalwegId: _clause, thalwegNumber, thalwegNoteId, ...shown } = attributes;
+    const names = [...containers.filter(isTelling), thalwegNumber && "clause", thalwegNoteId && "thalwegNote"].map((each) => each && nameOf(each as string, texts))
+        .concat(type !== "paragraph" && withValue(type, type.startsWith("thalweg") ? text : shown, texts), formats).filter(Boolean);
     return names.length > 0 ? `[${names.join(", ")}] ` : "";
 }
 
@@ -69,7 +70,7 @@ function formatInWords(key: string, value: SuggestedFormat["after"], texts: Mess
             return [typeof type === "string" && isTelling(type) && nameOf(type, texts), ...details];
         }).filter(Boolean).join(", ");
     }
-    return value === null || value === false ? "" : key === "$block" ? nameOf(valueOf(value), texts) : withValue(key, value, texts);
+    return value === null || value === false || key === "$.thalwegId" ? "" : key === "$block" ? nameOf(valueOf(value), texts) : withValue(key, value, texts);
 }
 
 function sentence(template: string, before: string, after: string, text = ""): HTMLElement {
@@ -92,7 +93,11 @@ function withoutSharedMarks(nodes: readonly SuggestedNode[], replaced: readonly 
     return nodes.map((node) => ({ ...node, marks: Object.fromEntries(Object.entries(node.marks).filter(([name]) => !shared.includes(name))) }));
 }
 
-export function changeOf({ insertedNodes, deletedNodes, formats }: Suggestion, texts: Messages): HTMLElement {
+/** @param labels those of the deleted and of the inserted nodes */
+export function changeOf(suggestion: Suggestion, texts: Messages, labels: readonly (readonly (string | undefined)[])[]): HTMLElement {
+    const { formats } = suggestion;
+    const [deletedNodes = [], insertedNodes = []] = [suggestion.deletedNodes, suggestion.insertedNodes]
+        .map((nodes, side) => nodes.map((node, i) => ({ ...node, text: labels[side]![i] ?? node.text })));
     // A deletion says nothing about the marks that all its words have.
     const removed = nodesInWords(withoutSharedMarks(deletedNodes, insertedNodes.length > 0 ? insertedNodes : deletedNodes), texts);
     const added = nodesInWords(withoutSharedMarks(insertedNodes, deletedNodes), texts);
