@@ -1,11 +1,11 @@
-// The extensions that the guide to Word files names show all that an import stores.
+// WordKit shows all that an import stores.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { test } from "node:test";
 import "./dom.mjs";
 import { Editor } from "@tiptap/core";
 import { SharedString, ThalwegClient } from "thalweg/app";
 import { Collaboration } from "thalweg/tiptap";
+import { WordKit } from "thalweg/word/tiptap";
 
 const IMAGE = { "$.src": "/_blobs/plan", "$.alt": "Plan", "$.title": "Floor", "$.width": 30, "$.height": 20 };
 const LAYOUT = { "$.textAlign": "center", "$.indent": 1, "$.dir": "rtl" };
@@ -23,12 +23,7 @@ const CONTAINERS = [
 
 const block = (type, attributes, ...content) => [{ insert: "\uFFFC", attributes: { $block: type, ...attributes } }, ...content, { insert: "\n" }];
 
-test("the editor of the guide hides nothing of an imported text", async (t) => {
-    const program = new URL("target/word-extensions.mjs", import.meta.url);
-    mkdirSync(new URL(".", program), { recursive: true });
-    writeFileSync(program, /```js\n(.*?)```/s.exec(readFileSync(new URL("../../docs/word.md", import.meta.url), "utf8"))[1]);
-    const { extensions } = await import(program);
-
+test("the kit hides nothing of an imported text", async (t) => {
     const service = ThalwegClient.inMemory();
     t.after(() => service.close());
     const container = await service.client("ada").open("contract", { initialObjects: { text: SharedString } });
@@ -45,12 +40,12 @@ test("the editor of the guide hides nothing of an imported text", async (t) => {
     const removed = [];
     const editor = new Editor({
         element: document.body.appendChild(document.createElement("div")),
-        extensions: [...extensions, Collaboration.configure({ text, container, onRemoved: (each) => removed.push(each) })],
+        extensions: [WordKit, Collaboration.configure({ text, container, onRemoved: (each) => removed.push(each) })],
     });
     await new Promise((resolve) => editor.on("create", resolve));
     const html = editor.getHTML();
     editor.destroy();
     assert.deepEqual(removed, []);
     assert.match(html, /<sup>1<\/sup>/);
-    assert.match(html, /margin-inline-start: 2em/);
+    assert.match(html, /margin-inline-start: 1.5rem/);
 });
