@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
  * cannot express is missing on both sides, and is no difference.
  */
 final class Comparison {
+    private static final String REPEATED = "repeated";
+
     final Snapshot snapshot;
     final FlatText sent;
     final FlatText returned;
@@ -79,7 +81,32 @@ final class Comparison {
 
     /** Returns whether a tag of the returned file was not in the export. Programs renumber them, so ids do not tell. */
     boolean isNew(@Nullable JsonObject tag) {
-        return tag != null && !sentSignatures.contains(Tags.signature(tag));
+        return tag != null && (tag.has(REPEATED) || !sentSignatures.contains(Tags.signature(tag)));
+    }
+
+    /**
+     * Marks the tracked changes that were not sent, but have the name and the time of one that was. That happens in each
+     * round with a side whose files lack both.
+     *
+     * @return whether there are any. The texts must then be compared again
+     */
+    boolean markRepeatedSignatures() {
+        boolean found = false;
+        for (int from = 0, to; from < returned.length(); from = to) {
+            to = DecidedText.stretchEnd(returned, from, returned.length());
+            JsonObject deletion = Tags.deletion(returned.attributes(from));
+            JsonObject tag = deletion == null ? Tags.insertion(returned.attributes(from)) : deletion;
+            int[] words = IntStream.range(from, to).filter(at -> !returned.isBoundary(at)).toArray();
+            if (tag != null && !isNew(tag) && words.length > 0 && IntStream.of(words)
+                    .noneMatch(at -> Tags.insertsOrDeletes(sent.attributes(returnedToSent[at])))) {
+                String key = deletion == null ? SuggestionKeys.INSERTION
+                        : SuggestionKeys.DELETION + SuggestionKeys.author(tag);
+                IntStream.range(from, to).forEach(at -> returned.setAttributes(at,
+                        returned.attributes(at).with(key, tag.with(REPEATED, Attributes.TRUE))));
+                found = true;
+            }
+        }
+        return found;
     }
 
     /** Returns whether a returned character is no boundary, and was not sent. */

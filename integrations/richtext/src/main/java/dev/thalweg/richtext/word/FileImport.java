@@ -39,7 +39,14 @@ final class FileImport {
             }
         }
         try (SharedDocument<Container> document = client.open(id, settings.type()).join()) {
-            Runnable fill = () -> {
+            Negotiation negotiation = new Negotiation(settings, client, id);
+            // An earlier call has failed after it had filled the document, or an erasure has deleted the file.
+            boolean filled = settings.originals() && hasCharacters(FlatText.of(settings.contents(document)), text)
+                    && !negotiation.hasOriginal();
+            if (!filled) {
+                requireEmpty(settings, document);
+            }
+            Runnable fill = filled ? () -> {} : () -> {
                 Uploads uploads = new Uploads(content.file.archive);
                 for (int at = 0; at < text.length(); at = text.runEnd(at)) {
                     uploads.upload(text.attributes(at), document);
@@ -53,16 +60,9 @@ final class FileImport {
                     mergeIfUnchanged(draft);
                 }
             };
-            Negotiation negotiation = new Negotiation(settings, client, id);
-            // An earlier call has failed after it had filled the document, or an erasure has deleted the file.
-            if (settings.originals() && hasCharacters(FlatText.of(settings.contents(document)), text)
-                    && !negotiation.hasOriginal()) {
-                negotiation.create(bytes, Origin.read(content.file), () -> {});
-            } else if (settings.originals()) {
-                requireEmpty(settings, document);
+            if (settings.originals()) {
                 negotiation.create(bytes, Origin.read(content.file), fill);
             } else {
-                requireEmpty(settings, document);
                 fill.run();
             }
         }

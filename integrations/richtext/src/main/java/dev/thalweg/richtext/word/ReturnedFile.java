@@ -31,7 +31,9 @@ record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List
     /** @param verified whether the properties of the returned file prove that it was made from the other */
     static ReturnedFile of(SentFile file, FileContent returned, boolean verified) {
         FileContent sent = file.content();
-        Comparison comparison = new Comparison(file, returned.text);
+        Comparison first = new Comparison(file, returned.text);
+        Comparison comparison = file.isStored() && first.markRepeatedSignatures() ? new Comparison(file, returned.text)
+                : first;
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))

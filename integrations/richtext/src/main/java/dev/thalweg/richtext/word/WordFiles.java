@@ -253,6 +253,7 @@ public final class WordFiles<T> {
     /**
      * Returns whether a file is stored from which {@link #redline} can be made.
      *
+     * @return fails with the code 404 if the document is missing
      * @throws IllegalStateException without {@link #withOriginals}
      */
     public CompletableFuture<Boolean> hasOriginal(ThalwegClient client, String id) {

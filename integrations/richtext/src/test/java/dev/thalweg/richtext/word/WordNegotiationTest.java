@@ -178,6 +178,23 @@ class WordNegotiationTest extends WordFixture {
     }
 
     @Test
+    void numbersAreRightIfOnlySomeImportedClausesAreAccepted() {
+        begin(contract(BODY.replaceFirst("</w:p>", "$0" + newClause("Bo", "It is paved.") + newClause("Di", "It is lit."))));
+        accept("Bo");
+        decline("Di");
+        assertThat(declined()).contains("1.1 It is paved", "1.2 The tenant", "1.3 The market");
+    }
+
+    @Test
+    void changesWithTheNameAndTimeOfEarlierOnesAreNew() {
+        begin(replaced(PAPER, "Author", "power", "light"));
+        receive(edited(replaced(redline(), "Author", "thirty", "ten"), "(The pitch.*?</w:p>)",
+                "$1" + newClause("Author", "It is paved.")));
+        assertThat(suggestions()).containsExactly("word:Author - +It is paved.\n", "word:Author -thirty +ten",
+                "word:Author -power +light");
+    }
+
+    @Test
     void aReferenceToAnotherClauseIsSuggested() {
         begin(PAPER);
         byte[] file = edited(PAPER, "REF _Ref1", "REF _Ref2", "<w:r><w:t>The tenant",
@@ -262,6 +279,7 @@ class WordNegotiationTest extends WordFixture {
                 .containsExactly("accepted suggestion thirty>sixty");
         assertThat(suggestions()).containsExactly("ada -thirty +sixty", "word:Bo -water +gas");
         assertThat(LIVE.hasOriginal(client, id).join()).isTrue();
+        assertThat(TestFiles.parts(redline()).get("word/document.xml")).doesNotContain("w:author=\"Cy\"");
         change("opens", "closes");
         assertThat(receive(redline()).review()).isEqualTo(NOTHING);
     }
