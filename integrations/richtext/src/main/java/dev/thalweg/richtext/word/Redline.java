@@ -70,6 +70,7 @@ final class Redline {
                     .filter(Objects::nonNull).filter(patcher::has).toList(), patcher);
         }
         patcher.finish(file.stories());
+        content.renumberNotes();
         comments.finish(!snapshot.origin.comments());
         if (!tracking.authors.isEmpty()
                 && read.omissions.list().stream().anyMatch(each -> each.kind().equals("field")

@@ -147,15 +147,16 @@ final class RedlineContent implements Content {
         PictureWriter writer = pictures.computeIfAbsent(part, key -> new PictureWriter(
                 (name, type, bytes) -> file.addPicture(part, type, bytes), attachments, omissions, false));
         Node section = file.root(file.main).child("body").child("sectPr");
-        int room = Math.max(1_440, twips(section.child("pgSz"), "w", 11_906) - twips(section.child("pgMar"), "left", 1_440)
-                - twips(section.child("pgMar"), "right", 1_440));
+        Node margins = section.child("pgMar");
+        int room = Math.max(1_440, number(section.child("pgSz"), "w", 11_906) - number(margins, "left", 1_440)
+                - number(margins, "right", 1_440));
         Node drawing = NodeParser.fragment(file.adapted(writer.drawing(unit.traits.values(), "", room))).getFirst();
         drawing.all("docPr").forEach(description -> description.set("id", tracking.newId()));
         return drawing.set("xmlns:r", file.adapted(Xml.RELATIONSHIPS)).set("xmlns:wp",
                 file.adapted(Xml.FORMATS + "drawingml/2006/wordprocessingDrawing"));
     }
 
-    private static int twips(Node element, String name, int absent) {
+    private static int number(Node element, String name, int absent) {
         return element.get(name).matches("\\d{1,6}") ? Integer.parseInt(element.get(name)) : absent;
     }
 
@@ -206,10 +207,43 @@ final class RedlineContent implements Content {
         if (values.has("custom")) {
             return Node.of(kind + "Reference", "customMarkFollows", 1, "id", id);
         }
-        unit.children.addAll(0, List.of(
-                new Unit(RedlineText.traits(Kind.OBJECT, LABEL, JsonObject.EMPTY, values, Changes.NONE), '\uFFFC'),
-                new Unit(RedlineText.traits(Kind.CHARACTER, "", JsonObject.EMPTY, JsonObject.EMPTY, Changes.NONE), ' ')));
+        Unit.Traits plain = RedlineText.traits(Kind.CHARACTER, "", JsonObject.EMPTY, JsonObject.EMPTY, Changes.NONE);
+        unit.children.addAll(0, value(unit, "space").chars().mapToObj(each -> new Unit(plain, (char) each)).toList());
+        unit.children.addFirst(
+                new Unit(RedlineText.traits(Kind.OBJECT, LABEL, JsonObject.EMPTY, values, Changes.NONE), '\uFFFC'));
         return Node.of(kind + "Reference", "id", id);
+    }
+
+    /** Gives the notes consecutive ids in the order of the text if some have come or gone, as LibreOffice expects. */
+    void renumberNotes() {
+        for (String kind : List.of("footnote", "endnote")) {
+            Node all = file.related(kind + "s");
+            Map<String, Node> rest = new LinkedHashMap<>();
+            int id = 0;
+            for (Node note : all.children()) {
+                if (note.get("type").matches("|normal")) {
+                    rest.put(note.get("id"), note);
+                } else {
+                    id = Math.max(id, number(note, "id", 0));
+                }
+            }
+            if (all.children().stream().allMatch(note -> note.index >= 0)
+                    && all.children().size() == notes.values().stream().filter(note -> note.is(kind)).count()) {
+                continue;
+            }
+            Map<String, String> ids = new LinkedHashMap<>();
+            List<Node> references = file.root(file.main).all(kind + "Reference");
+            for (String old : Stream.concat(references.stream().map(each -> each.get("id")), rest.keySet().stream())
+                    .distinct().toList()) {
+                ids.put(old, Integer.toString(++id));
+                Node note = rest.get(old);
+                if (note != null) {
+                    note.replaceWith(List.of());
+                    all.add(note.set("w:id", Integer.toString(id)));
+                }
+            }
+            references.forEach(each -> each.set("w:id", ids.getOrDefault(each.get("id"), "")));
+        }
     }
 
     @Override

@@ -162,6 +162,9 @@ final class RedlineText {
         if (!leadsOut && marks.has("link")) {
             omissions.add("link", href);
         }
+        if (Attributes.object(marks, "textStyle").has("lineHeight")) {
+            omissions.add("change", "the height of lines");
+        }
         String title = leadsOut && kind == Kind.CHARACTER ? Xml.printable(Attributes.string(link, "title", "")) : "";
         return shared.computeIfAbsent(new Traits(kind, key + title, leadsOut ? Xml.allowed(Links.encoded(href)) : "",
                 Attributes.without(marks, "link"), values, changes(at)), traits -> traits);
@@ -199,12 +202,15 @@ final class RedlineText {
         if (type.equals("image") && !checksums.apply(source).isEmpty()) {
             unit = object(PICTURE + checksums.apply(source), Attributes.filter(marks, "link"::equals), given, at);
         } else if (note && !block.isInNote() && (struck || !targets.containsKey(id))) {
-            unit = object(NOTE + given.has("endnote") + given.has("custom"), marks, values, at);
-            unit.children = ended(units(notes.getOrDefault(id, List.of()), 0));
+            List<Unit> words = ended(units(notes.getOrDefault(id, List.of()), 0));
             // The space after the label is no part of the words.
-            while (unit.children.getFirst().is(Kind.CHARACTER) && Block.isSpace(unit.children.getFirst().character)) {
-                unit.children.removeFirst();
+            StringBuilder space = new StringBuilder();
+            while (words.getFirst().is(Kind.CHARACTER) && Block.isSpace(words.getFirst().character)) {
+                space.append(words.removeFirst().character);
             }
+            unit = object(NOTE + given.has("endnote") + given.has("custom"), marks,
+                    values.with("space", JsonValue.of(space.isEmpty() ? " " : space.toString())), at);
+            unit.children = words;
             if (!struck) {
                 targets.put(id, List.of(unit));
             }

@@ -8,6 +8,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.word.WordFiles;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.text.TextEdit;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -29,7 +30,7 @@ import java.util.zip.ZipOutputStream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code ./dev bench word}: the time to import, export and review Word files, compared with pandoc. */
+/** {@code ./dev bench word}: the time to import, export and review Word files, compared with pandoc, and to redline them. */
 @Command(name = "word", mixinStandardHelpOptions = true, sortOptions = false, description = {
     "Imports, exports and reviews Word files with ten tracked changes on each page. Needs pandoc."})
 public final class WordBenchmark implements Callable<Integer> {
@@ -67,7 +68,53 @@ public final class WordBenchmark implements Callable<Integer> {
             Files.delete(file);
             Files.delete(json);
         }
+        System.out.println("\n| pages | `redline` without edits, s | one edit on each page, s | one in each paragraph, s |");
+        System.out.println("|--:|--:|--:|--:|");
+        for (int pages : sizes) {
+            System.out.println("| " + pages + redlines(pages) + " |");
+        }
         return 0;
+    }
+
+    /* Returns the cells of a row, with the processor time of the whole process. */
+    private String redlines(int pages) {
+        WordFiles<SharedString> word = WordFiles.of(TYPE, text -> text).withOriginals();
+        StringBuilder row = new StringBuilder();
+        try (var service = ThalwegClient.inMemory()) {
+            ThalwegClient client = service.client("backend");
+            try (var document = client
+                    .open("sent", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), contract(pages))).join()) {
+                document.synced().join();
+                word.create(client, "theirs", word.export(client, "sent").join().bytes()).join();
+            }
+            for (String words : List.of("no such words", "Section", "thirty")) {
+                try (var document = client.open("theirs", TYPE).join()) {
+                    document.edit(text -> insertBefore(text, words));
+                    document.synced().join();
+                }
+                List<double[]> measured = new ArrayList<>();
+                for (int round = 0; round <= rounds; round++) {
+                    long start = processorTime();
+                    word.redline(client, "theirs", REVIEWER).join();
+                    measured.add(new double[] {(processorTime() - start) / 1e9});
+                }
+                measured.removeFirst();
+                row.append(String.format(Locale.ROOT, " | %.2f", Rounds.median(measured, times -> times[0])));
+            }
+        }
+        return row.toString();
+    }
+
+    private static void insertBefore(SharedString text, String words) {
+        String all = text.collaborative().contents().stream().map(edit -> ((TextEdit.Insert) edit).text())
+                .collect(Collectors.joining());
+        for (int at = all.lastIndexOf(words); at > 0; at = all.lastIndexOf(words, at - 1)) {
+            text.insertText(at, "about ");
+        }
+    }
+
+    private static long processorTime() {
+        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
     private static double[] round(int pages, Path file, Path json) throws Exception {

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.richtext.internal.Diff.Gap;
+import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -65,7 +66,8 @@ final class CheapestEdits {
     private static int skipping(Unit unit) {
         int cost = switch (unit.traits.kind()) {
             case CHARACTER -> 4;
-            case MARK -> 20;
+            // The end of a section cannot be deleted.
+            case MARK -> unit.node != null && unit.node.child("pPr").has("sectPr") ? 2 * CONTAINER : 20;
             case OBJECT -> unit.children.isEmpty() ? 40 : CONTAINER;
             case TABLE, ROW, CELL -> CONTAINER;
         };
@@ -81,8 +83,9 @@ final class CheapestEdits {
         if (one.children.isEmpty()) {
             return cost;
         }
-        // A suggested row or note takes the place of no other, unless that has nearly the same words.
-        return cost + (int) ((cost > 0 ? 10 : 1) * CONTAINER * (1 - similarity(words(one), words(other))));
+        // Two rows without common words cost about as much as a replacement. A suggested one needs nearly the same words.
+        int unrelated = (cost > 0 ? 10 : one.is(Kind.ROW) ? 2 : 1) * CONTAINER;
+        return cost + (int) (unrelated * (1 - similarity(words(one), words(other))));
     }
 
     private int[] words(Unit unit) {

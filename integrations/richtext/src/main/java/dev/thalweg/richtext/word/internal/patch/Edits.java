@@ -122,6 +122,7 @@ final class Edits {
 
     /** Accepts the other side's deletion of a character or an object. */
     void remove(Unit unit) {
+        line(node(unit)).decided = true;
         leaves(unit).forEach(Leaf::clear);
         removeNote(unit);
         countDeleted(unit, null);
@@ -148,7 +149,14 @@ final class Edits {
 
     /** Accepts the other side's insertion of a character or an object. */
     void accept(Unit unit) {
-        leaves(unit).forEach(leaf -> leaf.unwrap(Tracking.INSERTIONS));
+        line(node(unit)).decided = true;
+        for (Leaf leaf : leaves(unit)) {
+            leaf.unwrap(Tracking.INSERTIONS);
+            // The suggestion had the formats that its author gave it afterwards.
+            if (leaf.run != null) {
+                leaf.run.child("rPr").without("rPrChange");
+            }
+        }
         for (Field field : fields.around(unit.node)) {
             if (++field.accepted == field.units.size()) {
                 field.members.forEach(this::accept);
@@ -189,7 +197,7 @@ final class Edits {
         Line line = line(paragraph);
         for (Leaf leaf : line.after(line.start)) {
             Node node = leaf.content;
-            if (leaf.isIn(Tracking.DELETIONS) || (leaf.run != null && leaf.run.index < 0)) {
+            if (leaf.isIn(Tracking.DELETIONS) || leaf.path.stream().anyMatch(wrapper -> wrapper.index < 0)) {
                 continue;
             }
             if (node != null && OBJECTS.contains(node.name)) {
@@ -224,6 +232,10 @@ final class Edits {
                         + properties.child("alias").get("val"));
             }
         }
+    }
+
+    boolean hasDecided() {
+        return lines.values().stream().anyMatch(line -> line.decided);
     }
 
     void finish() {

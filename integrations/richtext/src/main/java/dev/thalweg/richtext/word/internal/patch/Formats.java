@@ -58,9 +58,11 @@ final class Formats {
         boolean joins = joined != null && !mark.isDeleted();
         Unit wanted = joins ? Objects.requireNonNull(joined) : mark;
         JsonObject format = wanted.traits.format();
-        if (!begun && !edits.content.isSame(Kind.MARK, has, format)) {
+        // What continues a line must have no number or heading of its own.
+        JsonObject own = begun ? JsonObject.EMPTY : format;
+        if (!edits.content.isSame(Kind.MARK, has, own)) {
             Changes changes = wanted.traits.changes();
-            Node properties = edits.content.paragraph(edits.properties(paragraph), has, format, place(paragraph));
+            Node properties = edits.content.paragraph(edits.properties(paragraph), has, own, place(paragraph));
             edits.tracking.change(edits.editable(paragraph), properties,
                     joins ? changes.deletion() : changes.format() != null ? changes.format() : changes.insertion());
         }
@@ -69,7 +71,7 @@ final class Formats {
         }
         runs(paragraph, format);
         joined = joins ? null : joined;
-        begun = !visible;
+        begun = !visible || (begun && joined != null);
     }
 
     /* A new paragraph is not yet in the file, but its words can be. */
@@ -121,6 +123,6 @@ final class Formats {
     }
 
     private Node copy(Node run, Unit unit, UnaryOperator<Node> change) {
-        return runs.computeIfAbsent(List.of(run, unit.traits), key -> change.apply(run));
+        return runs.computeIfAbsent(List.of(run, unit.traits, edits.inserted.containsKey(unit)), key -> change.apply(run));
     }
 }

@@ -36,7 +36,8 @@ final class Insertion {
         link = previous == null ? "" : previous.traits.link();
         path = previous == null ? List.of()
                 : leaf.path.stream().filter(wrapper -> replaces || leaf.next.path.contains(wrapper))
-                        .filter(wrapper -> !wrapper.name.matches("ins|del|moveFrom|moveTo|fldSimple")).toList();
+                        .filter(wrapper -> !wrapper.is("fldSimple") && !List.of(Tracking.WRAPPERS).contains(wrapper.name))
+                        .toList();
         path.forEach(edits::editing);
     }
 
@@ -123,7 +124,7 @@ final class Insertion {
             Model model = edits.content.model(unit.traits.format(), words, near);
             Node given = model.paragraph().child("pPr");
             properties = edits.content.paragraph(given, model.format(), unit.traits.format(), near)
-                    .without("pageBreakBefore").put(given.child("rPr").copy().without("rPrChange"));
+                    .without("pageBreakBefore").put(given.child("rPr").copy());
             formats.model(model.paragraph().all("r").stream().max(Comparator.comparingInt(
                     run -> run.child("t").text().length())).orElse(properties));
         } else {
@@ -133,8 +134,8 @@ final class Insertion {
                         change(unit));
             }
         }
-        properties.ensure("rPr").without(Tracking.INSERTIONS).without(Tracking.DELETIONS)
-                .without("vanish", "specVanish").put(edits.tracking.element("ins", change(unit)));
+        properties.ensure("rPr").without(Tracking.WRAPPERS).without("vanish", "specVanish", "rPrChange")
+                .put(edits.tracking.element("ins", change(unit)));
         if (unit.traits.format().has(Content.HIDDEN)) {
             properties.child("rPr").put(Node.of("vanish"));
         }

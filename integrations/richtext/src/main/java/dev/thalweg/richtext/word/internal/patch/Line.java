@@ -76,6 +76,8 @@ final class Line {
     /** The later line that gets what follows the last mark of this one. */
     @Nullable
     Line continuation;
+    /** Whether a change of the other side in it was accepted. Nothing invisible must keep that alive. */
+    boolean decided;
     private final Set<Node> expanded = new HashSet<>();
     private final List<Leaf> waiting = new ArrayList<>();
     private final Map<Node, List<Leaf>> leaves = new IdentityHashMap<>();
@@ -167,16 +169,26 @@ final class Line {
                 blocks.add(fill(leaf.content, waiting, 0));
                 waiting.clear();
             } else if (leaf.content != null || leaf.run != null) {
+                if (decided && leaf.content != null && (isBound(leaf.content) || leaf.is("commentReference")
+                        || leaf.is("lastRenderedPageBreak"))) {
+                    leaf.unwrap(Tracking.WRAPPERS);
+                }
                 waiting.add(leaf);
             }
         }
-        if (continuation != null) {
+        if (waiting.stream().allMatch(leaf -> leaf.content != null && isBound(leaf.content))) {
+            waiting.forEach(leaf -> blocks.add(Objects.requireNonNull(leaf.content)));
+        } else if (continuation != null) {
             continuation.waiting.addAll(waiting);
         } else {
-            Node rest = fill(Node.of("p"), waiting, 0);
-            blocks.addAll(rest.all("r").isEmpty() ? rest.children() : List.of(rest));
+            blocks.add(fill(Node.of("p"), waiting, 0));
         }
         host.replaceWith(blocks);
+    }
+
+    /* Such elements can also be between paragraphs. */
+    private static boolean isBound(Node node) {
+        return node.name.endsWith("Start") || node.name.endsWith("End") || node.is("proofErr");
     }
 
     /* Adds leaves to an element that stands for the first entries of their paths. */

@@ -102,7 +102,7 @@ public final class Patcher {
             place = precedes ? edits.before(base) : edits.after(base);
         }
         List<Node> path = place.path.stream().filter(place.next.path::contains).toList();
-        place.append(new Leaf(path, null, element, ' ')).unwrap("ins", "del", "moveFrom", "moveTo");
+        place.append(new Leaf(path, null, element, ' ')).unwrap(Tracking.WRAPPERS);
     }
 
     /** Writes the changed paragraphs, and completes the ids in the parts that have them. */
@@ -111,17 +111,18 @@ public final class Patcher {
         for (Node root : parts) {
             root.all("tbl").stream().filter(table -> table.all("tr").isEmpty())
                     .forEach(table -> table.replaceWith(List.of()));
-            removeDecidedMoves(root, "moveFrom");
-            removeDecidedMoves(root, "moveTo");
+            if (edits.hasDecided()) {
+                removeEmptyMoves(root, "moveFrom");
+                removeEmptyMoves(root, "moveTo");
+            }
             edits.tracking.assignIds(root);
         }
     }
 
-    /* Only the ranges in changed paragraphs can have lost their content. */
-    private void removeDecidedMoves(Node root, String kind) {
+    private static void removeEmptyMoves(Node root, String kind) {
         Map<String, Node> empty = new HashMap<>();
         root.visit(node -> {
-            if (node.is(kind + "RangeStart") && node.parent().index < 0) {
+            if (node.is(kind + "RangeStart")) {
                 empty.put(node.get("id"), node);
             } else if (node.is(kind)) {
                 empty.clear();

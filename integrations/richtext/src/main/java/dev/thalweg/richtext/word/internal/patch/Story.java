@@ -57,7 +57,7 @@ final class Story {
         while (at < base.size() || presentAt < present.size()) {
             int from = at;
             for (; at < base.size() && !isKept(base.get(at)); at++) {
-                passHiddenMark(at > from || (allDeleted && formats.isEmpty()), null);
+                passHiddenMark(at > from);
                 delete(base.get(at));
             }
             int start = presentAt;
@@ -68,10 +68,8 @@ final class Story {
                 insert(present.subList(start, presentAt), from);
             }
             if (at < base.size()) {
-                Unit partner = present.get(presentAt);
-                passHiddenMark(allDeleted && (at > from || partner.isDeleted()) && formats.isEmpty(),
-                        partner.traits.changes().deletion());
-                keep(base.get(at), partner);
+                passHiddenMark(false);
+                keep(base.get(at), present.get(presentAt));
                 at++;
                 presentAt++;
             }
@@ -92,18 +90,42 @@ final class Story {
         return inTail ? JsonObject.EMPTY : nextMark(base, position).traits.format();
     }
 
-    private void passHiddenMark(boolean deleted, @Nullable Change change) {
+    /* The mark goes with the words around it, or with all words before it. */
+    private void passHiddenMark(boolean amidDeleted) {
         Node previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1).node;
         Node next = base.get(at).node;
         Node first = previous == null || next == null || previous.equals(next) ? null : previous.closest("p");
-        if (first != null && next != null && !first.equals(next.closest("p"))) {
-            if (deleted) {
-                delete(first, change);
-            } else {
-                formats.end(first, formatAt(at), nextMark(present, presentAt), false);
-            }
-            inTail = true;
+        if (first == null || next == null || first.equals(next.closest("p"))) {
+            return;
         }
+        // The text has no unit for the mark, so a decision about the last word is one about the mark, too.
+        Unit last = base.get(at - 1);
+        Unit partner = last.partner;
+        if (last.isDeleted() && !isKept(last) && first.child("pPr").child("rPr").has("del")) {
+            if (partner == null && tracking.isTheirs(last.traits.changes().deletion())) {
+                removeMark(first, base.get(at));
+            }
+        } else if (!(last.isDeleted() && isKept(last)) && (amidDeleted || (allDeleted && formats.isEmpty()))) {
+            delete(first, partner == null ? null : partner.traits.changes().deletion());
+        } else {
+            if (partner != null && isAccepted(last, partner, tracking)) {
+                acceptMark(first);
+            }
+            formats.end(first, formatAt(at), nextMark(present, presentAt), false);
+        }
+        inTail = true;
+    }
+
+    private void acceptMark(Node paragraph) {
+        edits.line(paragraph).decided = true;
+        edits.editable(paragraph).child("pPr").child("rPr").without(Tracking.INSERTIONS).without("rPrChange");
+    }
+
+    private void removeMark(Node paragraph, @Nullable Unit next) {
+        Line line = edits.line(paragraph);
+        line.mark.clear();
+        line.decided = true;
+        line.continuation = next == null || next.is(Kind.TABLE) ? null : edits.line(Edits.node(next));
     }
 
     private void delete(Unit unit) {
@@ -111,10 +133,7 @@ final class Story {
         if (unit.is(Kind.TABLE)) {
             new Tables(edits).rows(unit, List.of());
         } else if (accepted && unit.is(Kind.MARK)) {
-            Line line = edits.line(Edits.node(unit));
-            line.mark.clear();
-            line.continuation = at + 1 == base.size() || base.get(at + 1).is(Kind.TABLE) ? null
-                    : edits.line(Edits.node(base.get(at + 1)));
+            removeMark(Edits.node(unit), at + 1 == base.size() ? null : base.get(at + 1));
         } else if (accepted) {
             edits.remove(unit);
         } else if (!unit.isDeleted() && unit.is(Kind.MARK)) {
@@ -149,10 +168,10 @@ final class Story {
             new Tables(edits).rows(unit, partner.children);
         } else if (unit.is(Kind.MARK) && unit.node != null) {
             if (accepted) {
-                edits.editable(unit.node).child("pPr").child("rPr").without(Tracking.INSERTIONS);
+                acceptMark(unit.node);
             }
             if (!inTail && partner.traits.changes().format() == null
-                    && tracking.isTheirs(unit.traits.changes().format())
+                    && (accepted || tracking.isTheirs(unit.traits.changes().format()))
                     && content.isSame(Kind.MARK, unit.traits.format(), partner.traits.format())) {
                 edits.editable(unit.node).child("pPr").without("pPrChange");
             }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tracking {
     static final String[] INSERTIONS = {"ins", "moveTo"};
     static final String[] DELETIONS = {"del", "moveFrom"};
+    static final String[] WRAPPERS = {"ins", "moveTo", "del", "moveFrom"};
     private static final Set<String> CHANGES = Set.of("ins", "moveTo", "del", "moveFrom", "rPrChange", "pPrChange",
             "tcPrChange", "cellDel", "numberingChange");
     private static final long YEAR_10000 = 253_402_300_800_000L;
