@@ -58,6 +58,7 @@ const sidebar = [
     ], true),
     section("Text editors", [
       page("Tiptap", "editors/tiptap"),
+      page("Clauses, references and notes", "editors/clauses"),
       page("ProseMirror", "editors/prosemirror"),
       page("CodeMirror", "editors/codemirror"),
       page("Quill", "editors/quill"),
@@ -70,6 +71,7 @@ const sidebar = [
       page("Suggestions", "suggestions"),
       page("Internal notes", "internal-notes"),
       page("Word files", "word"),
+      page("AI agents", "agents"),
       page("History", "history"),
     ], true),
     section("Backends", [
@@ -146,6 +148,8 @@ const sidebar = [
       page("Comments", "reference/comments"),
       page("Rich text in Java", "reference/rich-text"),
       page("Word files", "reference/word"),
+      page("Redlines", "reference/redlines"),
+      page("AI agents", "reference/agents"),
       page("Embedded service", "reference/embedded"),
       page("Managing documents", "reference/managing"),
       page("Erasure", "reference/erasure"),
@@ -172,6 +176,8 @@ const sidebar = [
       page("SharedTree format", "specifications/tree"),
       page("Presence protocol", "specifications/presence"),
       page("Rich text format", "specifications/rich-text"),
+      page("Format of clause numbers", "specifications/numbering"),
+      page("Stored Word files", "specifications/word-files"),
       page("Format of comments", "specifications/comments"),
       page("Format of suggestions", "specifications/suggestions"),
       page("Undo and restores", "specifications/undo"),

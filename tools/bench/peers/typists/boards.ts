@@ -1,4 +1,4 @@
-// A board as in the tutorial, with each product's own client: a list of cards with an id, a title and a shared text.
+// A board with each product's own client: a list of cards with an id, a title and a shared text.
 // Both use the package ws, which compresses in both directions as browsers do. The WebSocket of Node.js only decompresses.
 import { randomUUID } from "node:crypto";
 import { pathToFileURL } from "node:url";
