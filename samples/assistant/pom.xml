@@ -16,9 +16,6 @@
     <java.version>21</java.version>
     <spring-ai.version>2.0.2</spring-ai.version>
     <thalweg.version>0.1.0-SNAPSHOT</thalweg.version>
-    <!-- For the tests, which start faster without the optimizing compiler. -->
-    <argLine>--enable-native-access=ALL-UNNAMED -XX:TieredStopAtLevel=1 -XX:+UseSerialGC</argLine>
-    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencyManagement>
@@ -41,7 +38,7 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
-      <artifactId>thalweg-richtext</artifactId>
+      <artifactId>thalweg-agents</artifactId>
       <version>${thalweg.version}</version>
     </dependency>
     <dependency>
@@ -52,16 +49,34 @@
       <groupId>org.springframework.ai</groupId>
       <artifactId>spring-ai-starter-model-openai</artifactId>
     </dependency>
-    <dependency>
-      <groupId>org.springframework.boot</groupId>
-      <artifactId>spring-boot-starter-test</artifactId>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
 
   <build>
     <finalName>assistant</finalName>
     <plugins>
+      <plugin>
+        <!-- Generates the schema of the page from the records of the backend. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <version>3.6.1</version>
+        <executions>
+          <execution>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>java</goal>
+            </goals>
+            <configuration>
+              <mainClass>dev.thalweg.jvm.TypeScriptSchema</mainClass>
+              <arguments>
+                <argument>org.example.assistant.Contract.TYPE</argument>
+                <argument>${project.basedir}/page/schema.ts</argument>
+                <argument>thalweg/app</argument>
+                <argument>--formats</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.springframework.boot</groupId>
         <artifactId>spring-boot-maven-plugin</artifactId>

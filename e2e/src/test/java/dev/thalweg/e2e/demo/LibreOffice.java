@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** A reviewer who opens a Word file in LibreOffice, edits it and saves it. */
-final class LibreOffice implements AutoCloseable {
+public final class LibreOffice implements AutoCloseable {
     private static final String SCRIPT = """
             import os, pathlib, subprocess, sys, time, uno
             from com.sun.star.beans import PropertyValue
@@ -63,13 +63,13 @@ final class LibreOffice implements AutoCloseable {
     private final Path log;
 
     /** @param edits statements in Python, which can use {@code document}, {@code find} and {@code comment} */
-    LibreOffice(Path file, String name, String edits) throws IOException {
+    public LibreOffice(Path file, String name, String edits) throws IOException {
         log = file.resolveSibling("libreoffice.log");
         process = new ProcessBuilder(InstalledProgram.pythonForLibreOffice(), "-c", SCRIPT, file.toString(), name,
                 edits).redirectErrorStream(true).redirectOutput(log.toFile()).start();
     }
 
-    void awaitSaved() throws InterruptedException, IOException {
+    public void awaitSaved() throws InterruptedException, IOException {
         boolean saved = process.waitFor(3, TimeUnit.MINUTES) && process.exitValue() == 0;
         assertThat(saved).as("LibreOffice has saved the file: %s", Files.readString(log)).isTrue();
     }

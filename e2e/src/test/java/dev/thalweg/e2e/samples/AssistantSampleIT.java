@@ -8,89 +8,235 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dev.thalweg.e2e.demo.LibreOffice;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.IOException;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The script and the page of the assistant. The sample's own tests cover its tools and its use of a model. */
+/** Ada negotiates in the sample's pages with a scripted model as her assistant. Carl answers in LibreOffice. */
 @Tag("interop")
 class AssistantSampleIT {
     private static final String PASSWORD = "only-for-this-test";
+    private static final String ID = "carl:Supply+~26+care";
+    private static final String CHANGES = """
+            {"id": "%s", "version": %s, "changes": [
+              {"op": "replace", "path": "/text", "find": "ninety", "with": "thirty"},
+              {"op": "replace", "path": "/text", "find": "unlimited", "with": "capped"},
+              {"op": "replace", "path": "/text", "find": "weekly", "with": "yearly"},
+              {"op": "set", "path": "/terms/paymentDays", "value": 30, "body": "As in the first clause."}]}""";
+    private static final String CARLS_EDITS = """
+            def decide(words, command):
+                document.CurrentController.select(words.Text.createTextCursorByRange(words))
+                dispatcher = services.createInstance("com.sun.star.frame.DispatchHelper")
+                dispatcher.executeDispatch(document.CurrentController.Frame, ".uno:" + command, "", 0, ())
+            decide(find("ninetythirty"), "AcceptTrackedChange")
+            decide(find("unlimitedcapped"), "RejectTrackedChange")
+            find("Lisbon").setString("Porto")
+            comment(find("Liability"), "Not negotiable")
+            document.RecordChanges = False
+            find("Draft of Carl").setString("Final offer")
+            """;
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
+    @TempDir
+    Path folder;
+    private String address = "";
 
     @Test
-    void aUserSeesTheAssistantAndDecidesOnItsSuggestions(@TempDir Path data) throws Exception {
-        ProcessCommand run = ProcessCommand.of(Samples.install("samples/assistant").resolve("run").toString(),
-                "--assistant.data=" + data, "--assistant.password=" + PASSWORD, "--server.port=0")
-                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
-                .limit(Duration.ofMinutes(2));
-        browser.expect("503 .* at .*/api/revise");
-        try (ChildProcess sample = run.start()) {
-            String address = sample.awaitLine("Open ");
-            Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(900, 700));
-            page.getByLabel("Username").fill("ada");
-            page.getByLabel("Password").fill(PASSWORD);
-            page.getByLabel("Password").press("Enter");
-            Locator notes = page.getByLabel("Notes");
-            assertThat(notes).containsText("We leave on Monday");
-            notes.press("Control+End");
-            notes.pressSequentially(" And tea.");
-            Locator lastPeriod = page.locator(".thalweg-period").first();
-            assertThat(lastPeriod).containsText("ada");
+    void aWholeNegotiation() throws Exception {
+        Path script = Samples.install("samples/assistant").resolve("run");
+        browser.expect("400 .* at .*/api/staff/contracts");
+        browser.expect("403 .* at .*/thalweg/token");
+        try (ScriptedModel model = new ScriptedModel();
+                ChildProcess sample = ProcessCommand.of(script.toString(), "--assistant.data=" + folder.resolve("data"),
+                        "--assistant.password=" + PASSWORD, "--server.port=0", "--spring.ai.model.chat=openai",
+                        "--spring.ai.openai.base-url=" + model.url(), "--spring.ai.openai.api-key=unused",
+                        "--spring.ai.openai.chat.model=scripted")
+                        .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                        .limit(Duration.ofMinutes(5)).start()) {
+            address = sample.awaitLine("Open ");
+            Page ada = logIn("ada");
+            upload(ada);
+            discuss(ada);
+            instruct(ada, model);
+            Page carl = logIn("carl");
+            lookAsCustomer(carl);
+            decide(ada);
 
-            // The point 0 is the first content, without Ada's words.
-            revise(address, 0, "# Field trip\\n\\nWe leave on Friday at eight. Everyone brings skis and lunch.");
-            assertThat(page.getByLabel("Presence")).hasText("Assistant is revising");
-            assertThat(notes.locator(".thalweg-insertion")).hasText(new String[] {"Friday", "skis"});
-            assertThat(lastPeriod).containsText("Assistant, ada");
-
-            page.getByLabel("Instruction").fill("Shorten it");
-            page.getByLabel("Instruction").press("Enter");
-            assertThat(page.getByLabel("Answer")).containsText("No model is configured.");
-            page.screenshot(
-                    new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/assistant.png")));
-            Axe.findsNothingSerious(page, "assistant");
-
-            Locator suggestions = threadsOf(page).suggestions();
-            assertThat(suggestions.first()).containsText("Replace Monday with Friday");
-            suggestions.first().getByText("Accept").click();
-            assertThat(suggestions).hasCount(1);
-            suggestions.getByText("Decline").click();
-            assertThat(notes).containsText("We leave on Friday at eight. Everyone brings boots and lunch. And tea.");
-            assertThat(suggestions).hasCount(0);
-            assertThat(page.locator("thalweg-status")).hasText("Saved");
-            page.navigate("about:blank");
+            Path redline = folder.resolve("redline.docx");
+            ada.waitForDownload(() -> button(ada, "Download redline").click()).saveAs(redline);
+            assertThat(CustomerFile.read(redline)).contains("Draft of Carl", "Which port?", "Assistant for ada")
+                    .doesNotContain("could go", "at least", "yearly");
+            try (LibreOffice office = new LibreOffice(redline, "Carl", CARLS_EDITS)) {
+                requestAsCustomers();
+                office.awaitSaved();
+            }
+            receive(ada, redline);
+            assertThat(carl.locator(".tiptap p")).containsText(new String[] {"Payment is due after thirty days.",
+                "Liability is unlimited.", "Deliveries are weekly.", "Goods are delivered to Porto. Freight is paid."});
+            assertThat(carl.getByLabel("Days for payment")).hasValue("30");
+            assertThat(carl.locator("body")).not().containsText("could go");
+            List.of(ada, carl).forEach(page -> page.navigate("about:blank"));
         }
     }
 
-    private static void revise(String address, int point, String markdown) throws Exception {
-        String call = """
+    private Page logIn(String user) {
+        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1280, 1000));
+        page.getByLabel("Username").fill(user);
+        page.getByLabel("Password").fill(PASSWORD);
+        page.getByLabel("Password").press("Enter");
+        return page;
+    }
+
+    private void upload(Page ada) throws IOException {
+        Locator chooser = ada.getByLabel("Their Word file");
+        assertThat(ada.locator("#contracts")).hasText("There are no contracts yet.");
+        chooser.setInputFiles(Files.writeString(folder.resolve("Letter.docx"), "Dear Ada"));
+        button(ada, "Upload").click();
+        assertThat(report(ada)).containsText(".docx");
+        chooser.setInputFiles(CustomerFile.write(folder.resolve("Supply & care.docx"), "Draft of Carl",
+                "Payment is due after ninety days.", "Liability is unlimited.", "Deliveries are weekly.",
+                "Goods are delivered to Lisbon."));
+        button(ada, "Upload").click();
+        assertThat(report(ada)).containsText("footer: Draft of Carl");
+        assertThat(ada.locator("#contracts a")).hasText(new String[] {"Supply & care"});
+        check(ada, "list");
+        ada.locator("#contracts a").click();
+    }
+
+    private static void discuss(Page ada) {
+        threadsOf(ada).button("Add comment").waitFor();
+        ada.getByLabel("Annual fee").click();
+        threadsOf(ada).add("We need at least 9000");
+        selectFirstWord(ada, "Payment is due");
+        threadsOf(ada).add("We could go to sixty");
+        selectFirstWord(ada, "Goods are");
+        threadsOf(ada).button("Add comment").click();
+        ada.getByLabel("Everyone").check();
+        threadsOf(ada).input().pressSequentially("Which port?\n");
+        assertThat(threadsOf(ada).threads()).containsText(
+                new String[] {"InternalAnnual fee", "InternalPayment", "Which port?"});
+    }
+
+    private static void instruct(Page ada, ScriptedModel model) throws IOException {
+        model.calls("read_contract", instruction -> "{\"id\": \"" + ID + "\"}")
+                .calls("change_contract", read -> CHANGES.formatted(ID, read.replaceFirst("(?s)\\D*(\\d+).*", "$1")))
+                .reports();
+        ada.getByLabel("Ask the assistant").fill("Improve it for us");
+        button(ada, "Ask").click();
+        assertThat(report(ada)).containsText("stored as edit");
+        assertThat(ada.locator(".tiptap .thalweg-insertion")).hasText(new String[] {"thirty", "capped", "yearly"});
+        assertThat(threadsOf(ada).suggestions().first()).hasAttribute("aria-label", "Suggestion by Assistant for ada");
+        ada.getByLabel("Days for payment").click();
+        check(ada, "staff");
+    }
+
+    private static void lookAsCustomer(Page carl) throws IOException {
+        carl.locator("#contracts a").click();
+        assertThat(threadsOf(carl).threads()).containsText(new String[] {"As in the first clause.", "Which port?"});
+        assertThat(threadsOf(carl).threads()).hasCount(2);
+        assertThat(carl.locator("[data-staff]:visible, .thalweg-internal")).hasCount(0);
+        assertThat(threadsOf(carl).threads().getByText("Apply")).isDisabled();
+        check(carl, "customer");
+    }
+
+    private static void decide(Page ada) {
+        Locator days = ada.getByLabel("Days for payment");
+        button(ada, "Apply").click();
+        assertThat(days).hasValue("30");
+        days.fill("120");
+        days.press("Enter");
+        assertThat(ada.locator("#terms").getByRole(AriaRole.ALERT)).containsText("90 days at most");
+        days.press("Escape");
+        decideOn(ada, "yearly", "Decline");
+        ada.getByLabel("Text", new Page.GetByLabelOptions().setExact(true)).press("Control+End");
+        ada.keyboard().type(" Freight is paid.");
+    }
+
+    private void requestAsCustomers() throws Exception {
+        for (String route : List.of("contracts", "redlines", "answers", "instructions")) {
+            String path = "api/staff/" + route + "?id=" + URLEncoder.encode(ID, UTF_8);
+            assertThat(request("carl", path, "{}").statusCode()).as(route).isEqualTo(403);
+        }
+        String read = """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
-                 "params": {"name": "revise_notes", "arguments": {"sequenceNumber": %d, "markdown": "%s"}}}"""
-                .formatted(point, markdown);
-        HttpRequest request = HttpRequest.newBuilder(URI.create(address + "mcp")).timeout(Duration.ofMinutes(1))
+                 "params": {"name": "read_contract", "arguments": {"id": "%s"}}}""".formatted(ID);
+        assertThat(request("carl", "mcp", read).body()).contains("Which port?").doesNotContain("could go", "at least");
+        assertThat(request("dora", "mcp", read).body()).contains("\"isError\":true").doesNotContain("Liability");
+        assertThat(request("dora", "api/contracts", "").body()).isEqualTo("[]");
+    }
+
+    private static void receive(Page ada, Path file) throws IOException {
+        ada.waitForFileChooser(() -> button(ada, "Upload answer").click()).setFiles(file);
+        assertThat(report(ada)).containsText("New suggestions: 1. New comments: 1.");
+        assertThat(report(ada).locator("li")).containsText(
+                new String[] {"Final offer", "accepted: ninety → thirty", "declined: unlimited → capped"});
+        assertThat(threadsOf(ada).threads()).containsText(new String[] {"Not negotiable"});
+        check(ada, "answer");
+        button(ada, "Apply their decisions").click();
+        assertThat(threadsOf(ada).suggestions()).hasCount(1);
+        decideOn(ada, "Porto", "Accept");
+        assertThat(ada.locator("thalweg-status")).hasText("Saved");
+        ada.reload();
+        assertThat(threadsOf(ada).threads()).containsText(new String[] {"at least 9000", "could go to sixty"});
+        assertThat(threadsOf(ada).suggestions()).hasCount(0);
+        button(ada, "History").click();
+        assertThat(ada.locator("thalweg-history")).containsText("Assistant for ada");
+    }
+
+    private static void decideOn(Page page, String inserted, String decision) {
+        page.locator(".tiptap").getByText(inserted).click();
+        page.locator(".thalweg-thread[aria-current]").getByText(decision).click();
+    }
+
+    private static void selectFirstWord(Page page, String clause) {
+        page.locator(".tiptap").getByText(clause).dblclick(new Locator.DblclickOptions().setPosition(60, 10));
+        assertThat(page.locator(".thalweg-bubble")).isVisible();
+    }
+
+    private static Locator report(Page page) {
+        return page.locator("#report");
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    private static void check(Page page, String name) throws IOException {
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/assistant-" + name + ".png")));
+        Axe.findsNothingSerious(page, name);
+    }
+
+    /* It is a GET without a body. */
+    private HttpResponse<String> request(String user, String path, String json) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address + path)).timeout(Duration.ofMinutes(1))
                 .header("Authorization",
-                        "Basic " + Base64.getEncoder().encodeToString(("grace:" + PASSWORD).getBytes(UTF_8)))
+                        "Basic " + Base64.getEncoder().encodeToString((user + ":" + PASSWORD).getBytes(UTF_8)))
                 .header("Content-Type", "application/json").header("Accept", "application/json, text/event-stream")
-                .POST(HttpRequest.BodyPublishers.ofString(call)).build();
+                .method(json.isEmpty() ? "GET" : "POST", HttpRequest.BodyPublishers.ofString(json)).build();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            assertThat(http.send(request, HttpResponse.BodyHandlers.ofString()).body()).contains("\"isError\":false");
+            return http.send(request, HttpResponse.BodyHandlers.ofString());
         }
     }
 }

@@ -1,10 +1,7 @@
 package org.example.assistant;
 
-import dev.thalweg.spring.DocumentAuthorizer;
-import dev.thalweg.spring.DocumentRole;
-import java.util.Optional;
-import org.springframework.ai.tool.ToolCallbackProvider;
-import org.springframework.ai.tool.method.MethodToolCallbackProvider;
+import dev.thalweg.agents.AgentTools;
+import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -19,34 +16,38 @@ import org.springframework.security.web.SecurityFilterChain;
 /** Starts the backend, with Thalweg's service and an MCP server inside it. */
 @SpringBootApplication
 public class AssistantApplication {
+    static final List<String> STAFF = List.of("ada", "grace");
+    static final List<String> CUSTOMERS = List.of("carl", "dora");
+
     public static void main(String[] args) {
         var settings = SpringApplication.run(AssistantApplication.class, args).getEnvironment();
         System.out.println("Open http://localhost:" + settings.getProperty("local.server.port") + "/");
     }
 
-    /** Spring AI's MCP server offers the tools of such beans at /mcp. */
+    /** The tools for MCP clients and for the application's own model. They suggest, comment and propose, and edit nothing. */
     @Bean
-    ToolCallbackProvider mcpTools(NotesTools tools) {
-        return MethodToolCallbackProvider.builder().toolObjects(tools).build();
-    }
-
-    @Bean
-    DocumentAuthorizer access() {
-        return (user, documentId) -> documentId.equals(Notes.ID) ? Optional.of(DocumentRole.EDITOR) : Optional.empty();
+    AgentTools contractTools() {
+        return AgentTools.of("contract", Contract.TYPE, id -> true)
+                .describe("A contract under negotiation with a customer, and its key terms")
+                .comments("comments").richText("text");
     }
 
     /** Replace these users by your own. */
     @Bean
     UserDetailsService users(@Value("${assistant.password}") String password) {
-        System.out.println("Log in as ada or grace with the password " + password);
-        return new InMemoryUserDetailsManager(User.withUsername("ada").password("{noop}" + password).build(),
-                User.withUsername("grace").password("{noop}" + password).build());
+        System.out.println("Log in as staff " + STAFF + " or as a customer " + CUSTOMERS + " with the password " + password);
+        var users = new InMemoryUserDetailsManager();
+        var user = User.builder().password("{noop}" + password);
+        STAFF.forEach(name -> users.createUser(user.username(name).roles("STAFF").build()));
+        CUSTOMERS.forEach(name -> users.createUser(user.username(name).roles("CUSTOMER").build()));
+        return users;
     }
 
     /** The page logs in with a form and gets a session. MCP clients send their password with each request. */
     @Bean
     SecurityFilterChain security(HttpSecurity http) {
-        return http.authorizeHttpRequests(paths -> paths.requestMatchers("/error").permitAll().anyRequest().authenticated())
+        return http.authorizeHttpRequests(paths -> paths.requestMatchers("/error").permitAll()
+                        .requestMatchers("/api/staff/**").hasRole("STAFF").anyRequest().authenticated())
                 .formLogin(login -> login.defaultSuccessUrl("/", true))
                 .httpBasic(Customizer.withDefaults())
                 .csrf(csrf -> csrf.spa().ignoringRequestMatchers(request -> request.getHeader("Authorization") != null))
