@@ -150,7 +150,7 @@ export async function thalwegBoards(): Promise<Boards> {
           document.onReturnedWork(listener);
         },
         disconnect: () => document.disconnect(),
-        reconnect() {
+        reconnect(this: Board) {
           document.connect();
           return this.synced();
         },
