@@ -133,11 +133,8 @@ const sidebar = [
     section("Details of the guides", [
       page("Clients", "reference/clients"),
       page("Spring Boot", "reference/spring-boot"),
-      page("React, Vue and Angular", "reference/frameworks"),
       page("Forms", "reference/forms"),
-      page("Types of values", "reference/values"),
       page("SharedTree", "reference/tree"),
-      page("Other data structures", "reference/data-structures"),
       page("Offline work", "reference/offline"),
       page("Rejections and access", "reference/rejected-edits"),
       page("New releases", "reference/releases"),
@@ -154,11 +151,7 @@ const sidebar = [
       page("Managing documents", "reference/managing"),
       page("Erasure", "reference/erasure"),
       page("Tokens and revocation", "reference/access"),
-      page("Webhooks", "reference/webhooks"),
       page("Accounts", "reference/accounts"),
-      page("Local-first documents", "reference/local-first"),
-      page("Peer to peer", "reference/peers"),
-      page("Cloudflare Workers and Deno", "reference/edge"),
     ], true),
     section("About Thalweg", [
       page("Release notes", "release-notes"),

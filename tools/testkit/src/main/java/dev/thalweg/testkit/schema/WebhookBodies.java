@@ -14,7 +14,7 @@ import dev.thalweg.testkit.schema.JsonType.Either;
 import dev.thalweg.testkit.schema.JsonType.Member;
 import java.util.List;
 
-/** The events of webhooks, and the bodies of requests that manage them; see {@code docs/reference/webhooks.md}. */
+/** The events of webhooks, and the bodies of requests that manage them; see {@code docs/webhooks.md}. */
 final class WebhookBodies {
     private static final Member TENANT = required("tenant", TEXT, "");
     private static final Member DOCUMENT = required("document", TEXT, "");
