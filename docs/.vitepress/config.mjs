@@ -136,7 +136,7 @@ const sidebar = [
       page("Forms", "reference/forms"),
       page("SharedTree", "reference/tree"),
       page("Offline work", "reference/offline"),
-      page("Rejections and access", "reference/rejected-edits"),
+      page("Rejections", "reference/rejected-edits"),
       page("New releases", "reference/releases"),
       page("Editors", "reference/editors"),
       page("Bindings for other editors", "reference/bindings"),
