@@ -15,7 +15,8 @@ import { LEASE, select, shown } from "./contracts.mjs";
 import { collaboration as releasedQuill } from "./target/58de32c2-editors/quill.js";
 
 const STYLE = `body { display: grid; grid-template-columns: 2fr 1fr; gap: 12px 24px; font: 16px/1.4 serif }
-    header { grid-column: 1 / -1; position: sticky; top: 0; z-index: 1; background: white } .tiptap { padding: 0 24px; border: 1px solid #999 }`;
+    header { grid-column: 1 / -1; position: sticky; top: 0; z-index: 1; background: white } .tiptap { padding: 0 24px; border: 1px solid #999 }
+    .ql-editor { white-space: pre-wrap }`;
 
 const add = (name, properties) => document.body.appendChild(Object.assign(document.createElement(name), properties));
 

@@ -39,7 +39,7 @@ function serializer(schema: Schema, view: () => EditorView): DOMSerializer {
         }
         return { dom, contentDOM };
     };
-    return new DOMSerializer({ ...nodes, paragraph: withLabel, ...(nodes.heading && { heading: withLabel }) }, marks);
+    return new DOMSerializer({ ...nodes, paragraph: withLabel, ...("heading" in nodes && { heading: withLabel }) }, marks);
 }
 
 /* An empty result leaves a text without labelled blocks to other plugins. */

@@ -1,8 +1,10 @@
 // Buttons for the commands, and a picker for references.
 
-import type { ChainedCommands, Editor } from "@tiptap/core";
+import type { Editor } from "@tiptap/core";
+import type { Command } from "prosemirror-state";
 import { randomId } from "../internal/hash.js";
 import { addStyle } from "../internal/styles.js";
+import { changeLevel, goToTarget, insertNote, insertReference, toggleClause } from "./commands.js";
 import { clauseOf, ID, noteOf, string } from "./format.js";
 import { Outline } from "./outline.js";
 import { CONTROL_STYLES } from "./styles.js";
@@ -129,25 +131,22 @@ function openPicker(editor: Editor, button: HTMLElement, texts: typeof TEXTS): v
 export function clauseControls(editor: Editor, texts: ControlTexts = {}): HTMLElement {
     const all = { ...TEXTS, ...texts };
     const group = element("div", { "class": "thalweg-clause-controls", "role": "group", "aria-label": all.controls });
-    const commands: [keyof typeof TEXTS, (chain: ChainedCommands) => ChainedCommands][] = [
-        ["clause", (chain) => chain.toggleClause()],
-        ["promote", (chain) => chain.liftClause()],
-        ["demote", (chain) => chain.sinkClause()],
-        ["reference", (chain) => chain.insertReference("")],
-        ["note", (chain) => chain.insertNote()],
-        ["goTo", (chain) => chain.goToTarget()],
+    // Tiptap's `can` would wrap all commands of the editor for each button and keystroke.
+    const commands: [keyof typeof TEXTS, Command][] = [
+        ["clause", toggleClause], ["promote", changeLevel(-1)], ["demote", changeLevel(1)],
+        ["reference", insertReference("", "full")], ["note", insertNote(false)], ["goTo", goToTarget()],
     ];
     const updates = commands.map(([name, command]) => {
         const button = group.appendChild(element("button", { "type": "button", "data-control": name }, all[name]));
-        const applies = () => (editor.isEditable || name === "goTo") && command(editor.can().chain()).run();
+        const applies = () => (editor.isEditable || name === "goTo") && command(editor.state);
         // The editor keeps the focus and its selection.
         button.onmousedown = (event) => event.preventDefault();
         button.onclick = () => {
+            editor.view.focus();
             if (applies() && name === "reference") {
-                editor.view.focus();
                 openPicker(editor, button, all);
             } else if (applies()) {
-                command(editor.chain().focus()).run();
+                command(editor.state, editor.view.dispatch);
             }
         };
         return () => {

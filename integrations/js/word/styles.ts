@@ -1,10 +1,10 @@
-/** The look of an imported text. Each rule of an application overrides it, because its selectors have no specificity. */
+/** The look of an imported text. Only the spacing has specificity, because a page's reset of it would push the labels out of sight. */
 export const STYLES = `
 :where(.thalweg-word table) { border-collapse: collapse; width: 100% }
 :where(.thalweg-word :is(td, th)) { border: 1px solid #8886; padding: 0 .5em; text-align: start; vertical-align: top; position: relative }
 :where(.thalweg-word .selectedCell) { background: #3b82f622 }
 :where(.thalweg-word img) { max-width: 100%; object-fit: contain }
-:where(.thalweg-block[data-label]:not([data-tight])) { padding-inline-start: 3rem; text-indent: -3rem }
+.thalweg-block[data-label]:where(:not([data-tight])) { padding-inline-start: 3rem; text-indent: -3rem }
 :where(.thalweg-block *) { text-indent: 0 }
 :where(.thalweg-block[data-label])::before { content: attr(data-label); white-space: pre;
     font-family: var(--thalweg-label-family); font-size: var(--thalweg-label-size); font-weight: var(--thalweg-label-weight) }
@@ -13,8 +13,8 @@ export const STYLES = `
 :where(.thalweg-block[data-change=insertion])::before { color: var(--thalweg-insertion, #1a9850); text-decoration: underline }
 :where(.thalweg-block[data-change=deletion])::before { color: var(--thalweg-deletion, #e03131); text-decoration: line-through }
 :where(.thalweg-word [data-thalweg-note]) { font-size: .875em }
-:where(.thalweg-block[data-thalweg-note]:not([data-label])) { padding-inline-start: 3rem }
-:where(.thalweg-word > :not([data-thalweg-note]) + [data-thalweg-note]) { border-top: 1px solid #8886; margin-top: 2em; padding-top: 1em }
+.thalweg-block[data-thalweg-note]:where(:not([data-label])) { padding-inline-start: 3rem }
+.thalweg-word > :where(:not([data-thalweg-note])) + [data-thalweg-note] { border-top: 1px solid #8886; margin-top: 2em; padding-top: 1em }
 :where(.thalweg-note) { line-height: 0; cursor: pointer }
 :where(sup .thalweg-note) { font-size: inherit; vertical-align: baseline }
 :where(.thalweg-labelled[data-dangling]) { color: var(--thalweg-deletion, #e03131) }

@@ -107,9 +107,9 @@ class ClausesIT {
             // The Enter of a released Quill copies the number and the id, of which the first counts.
             ada.evaluate("() => quillAfter('Keys')");
             ada.keyboard().type("\nLocks");
-            ada.evaluate("() => quillAfter('See ')");
-            ada.keyboard().type("also ");
-            await("1. Rent / 1.1 Pay monthly^1! despite <2> / 2. Keys / 3. Locks / 4. Pets / See also <4> and <1.1>"
+            ada.evaluate("() => quillAfter('See')");
+            ada.keyboard().type("n");
+            await("1. Rent / 1.1 Pay monthly^1! despite <2> / 2. Keys / 3. Locks / 4. Pets / Seen <4> and <1.1>"
                     + " / 1 Only By transfer", ada, bob);
             Assertions.assertThat(List.of(ada.evaluate("problems"), bob.evaluate("problems")))
                     .containsOnly(List.of());
