@@ -3,10 +3,12 @@ import { Editor } from "@tiptap/core";
 import { Comments } from "thalweg/comments";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import { SharedMap, SharedString, SharedTree } from "thalweg/full";
+import { AttachedImages } from "thalweg/images/tiptap";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration, setInitialContent } from "thalweg/tiptap";
-import { addButtons, starterKit } from "../toolbar.js";
+import { clauseControls, WordKit } from "thalweg/word/tiptap";
+import { addButtons } from "../toolbar.js";
 import { Board, initializeBoard } from "./board.js";
 import { openBoth, type Client, type Service } from "./clients.js";
 import { button, element } from "./dom.js";
@@ -16,7 +18,7 @@ import { wordControls } from "./word.js";
 
 const SCHEMA = { initialObjects: { text: SharedString, comments: SharedMap, board: SharedTree } };
 
-const KIT = starterKit.configure({ trailingNode: false });
+const KIT = WordKit.configure({ starterKit: { link: { openOnClick: false } } });
 const CONTENT = `<h2>Flood plan</h2>
 <p>The river rises tonight. We close <strong>the low ford</strong> at six.</p>
 <ul><li>Sandbags go to the mill asap</li></ul>`;
@@ -27,33 +29,68 @@ const EXPLANATIONS: Record<string, string> = {
 };
 const TOOLBAR_BUTTONS = 3;
 
+/** The parameter of the address that names the visitor's own contract, so that a reload opens that again. */
+const CONTRACT = "contract";
+
 export async function openReport(service: Service, latency: HTMLInputElement): Promise<Tab> {
-    let created = false;
-    const clients = await openBoth(service, "thalweg-demo-report-", SCHEMA, ({ text, board }) => {
-        setInitialContent(text, CONTENT, [KIT]);
-        initializeBoard(board);
-        created = true;
-    }, () => latency.valueAsNumber);
-    const contents = clients.map((client) => new Report(client, service));
-    if (created) {
-        contents[1].comment("at six", "Is that early enough?");
-        void contents[0].proofreading.ask();
+    let name = "document";
+    let tab = await openDocument(new URLSearchParams(location.search).get(CONTRACT));
+
+    async function replace(fill: (document: string) => Promise<string>): Promise<void> {
+        const [old, address, contract] = [tab, new URL(location.href), String(crypto.getRandomValues(new Uint32Array(1)))];
+        tab = await openDocument(contract, fill);
+        old.element.replaceWith(tab.element);
+        tab.shown(name);
+        old.close();
+        address.searchParams.set(CONTRACT, contract);
+        window.history.replaceState(window.history.state, "", address);
     }
-    const history = historyOf(clients[0]);
-    const action = button("Race: type and move at once", "race", () => {
-        contents[0].race(" Bring lamps.", 1);
-        contents[1].race(" Bring ropes.", 2);
-    });
-    const frame = new Frame({ clients, contents, latency, action, middle: history });
-    const word = wordControls(service, clients[0]);
-    frame.element.append(word);
+
+    async function openDocument(contract: string | null, fill?: (document: string) => Promise<string>): Promise<Tab & { close(): void }> {
+        let created = false;
+        const clients = await openBoth(service, `thalweg-demo-report-${contract ? `${contract}-` : ""}`, SCHEMA, ({ text, board }) => {
+            created = !fill && setInitialContent(text, CONTENT, [KIT]);
+            initializeBoard(board);
+        }, () => latency.valueAsNumber);
+        const closeClients = () => clients.forEach(({ container }) => void container.close());
+        const status = await fill?.(clients[0].container.id!).catch((error) => {
+            closeClients();
+            throw error;
+        }) ?? "";
+        const imported = contract !== null && !created;
+        const contents = clients.map((client) => new Report(client, service));
+        if (created) {
+            contents[1].comment("at six", "Is that early enough?");
+            void contents[0].proofreading.ask();
+        }
+        const history = historyOf(clients[0]);
+        const action = button("Race: type and move at once", "race", () => {
+            contents[0].race(" Bring lamps.", 1);
+            contents[1].race(" Bring ropes.", 2);
+        });
+        const frame = new Frame({ clients, contents, latency, action, middle: history });
+        const word = wordControls({ service, client: clients[0], suggestions: contents[0].suggestions, imported, status, replace });
+        frame.element.classList.toggle("contract", imported);
+        frame.element.append(word);
+        return {
+            element: frame.element,
+            shown(shown) {
+                history.hidden = shown !== "history";
+                word.hidden = shown !== "document";
+                frame.show(shown, EXPLANATIONS[shown]);
+            },
+            close() {
+                contents.forEach((content) => content.close());
+                closeClients();
+            },
+        };
+    }
+
     return {
-        element: frame.element,
-        shown(name) {
-            history.hidden = name !== "history";
-            word.hidden = name !== "document";
-            frame.show(name, EXPLANATIONS[name]);
+        get element() {
+            return tab.element;
         },
+        shown: (shown) => tab.shown(name = shown),
     };
 }
 
@@ -69,6 +106,7 @@ function historyOf({ client, container, user }: Client<typeof SCHEMA>): HTMLElem
 class Report implements Content {
     readonly elements: HTMLElement[];
     readonly proofreading: Proofreading<typeof SCHEMA>;
+    readonly suggestions: Suggestions;
     readonly #objects;
     readonly #editor: Editor;
     readonly #comments: Comments;
@@ -79,7 +117,7 @@ class Report implements Content {
         const { text, board } = (this.#objects = container.initialObjects);
         const writing = element("div", { class: "writing" });
         this.#comments = new Comments({ container, text, user });
-        const suggestions = new Suggestions({ container, text, user });
+        const suggestions = (this.suggestions = new Suggestions({ container, text, user }));
         this.#editor = new Editor({
             element: writing,
             extensions: [
@@ -87,6 +125,7 @@ class Report implements Content {
                 Collaboration.configure({ text, container, suggestions, user }),
                 CommentHighlights.configure({ comments: this.#comments }),
                 SuggestionHighlights.configure({ suggestions }),
+                AttachedImages.configure({ container }),
             ],
             editorProps: { attributes: { role: "textbox", "aria-label": `Text of client ${user.name}`, "aria-multiline": "true", spellcheck: "false" } },
         });
@@ -96,12 +135,16 @@ class Report implements Content {
         this.#board = new Board(board);
         const toolbar = element("div", { class: "toolbar" });
         addButtons(toolbar, this.#editor, TOOLBAR_BUTTONS);
-        toolbar.append(this.proofreading.button, this.proofreading.hint);
+        toolbar.append(this.proofreading.button, clauseControls(this.#editor), this.proofreading.hint);
         this.elements = [element("div", { class: "report" }, toolbar, writing, threads, this.#board.element)];
     }
 
     update(): void {
         this.#board.update();
+    }
+
+    close(): void {
+        this.#editor.destroy();
     }
 
     state(): string {

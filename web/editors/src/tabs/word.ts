@@ -1,26 +1,52 @@
-// The buttons that download the document as a Word file, and merge a reviewed one. See DemoWordFiles.java.
+// The buttons that open a Word file, download the document as one, and merge a reviewed one. See DemoWordFiles.java.
 import type { ContainerSchema } from "thalweg/full";
+import type { Suggestions } from "thalweg/suggestions";
 import { post, type Client, type Service } from "./clients.js";
 import { button, element, enable, messageOf, setText } from "./dom.js";
 
 const MAX_BYTES = 500_000;
 const MEDIA_TYPE = "application/vnd.openxmlformats-officedocument.wordprocessingml.document";
 
-export function wordControls<S extends ContainerSchema>(service: Service, { container, link }: Client<S>): HTMLElement {
-    const status = element("p", { class: "note", role: "status" });
+interface Decision {
+    readonly suggestion?: string;
+    readonly accepted: boolean;
+}
+
+export interface WordOptions<S extends ContainerSchema> {
+    readonly service: Service;
+    readonly client: Client<S>;
+    readonly suggestions: Suggestions;
+    /** Whether the document has begun as a Word file. */
+    readonly imported: boolean;
+    /** What the status says at first. */
+    readonly status: string;
+    /** Replaces the document by a new one, which a function fills. That returns the new status. */
+    replace(fill: (document: string) => Promise<string>): Promise<void>;
+}
+
+export function wordControls<S extends ContainerSchema>(options: WordOptions<S>): HTMLElement {
+    const { service, client: { container, link }, suggestions, imported } = options;
+    const status = element("p", { class: "note", role: "status" }, options.status);
     const chooser = element("input", { type: "file", accept: ".docx", hidden: "" });
+    let decisions: Decision[] = [];
+    const apply = Object.assign(button("Apply their decisions", "decisions", applyDecisions), { hidden: true });
     const buttons = [
-        button("Download as Word", "download", () => void run(download)),
-        button("Upload a reviewed file", "upload", () => chooser.click()),
+        button(imported ? "Download the redline" : "Download as Word", "download", () => void run(download)),
+        button("Upload a reviewed file", "upload", () => choose(review)),
+        button("Open your own contract", "import", () => choose(open)),
     ];
-    chooser.onchange = () => {
-        const file = chooser.files?.[0];
-        // So that the same file can be chosen again.
-        chooser.value = "";
-        if (file) {
-            void run(() => upload(file));
-        }
-    };
+
+    function choose(action: (file: string) => Promise<string>): void {
+        chooser.onchange = () => {
+            const file = chooser.files?.[0];
+            // So that the same file can be chosen again.
+            chooser.value = "";
+            if (file) {
+                void run(async () => action(await encoded(file)));
+            }
+        };
+        chooser.click();
+    }
 
     async function run(action: () => Promise<string>): Promise<void> {
         buttons.forEach((each) => enable(each, false));
@@ -29,8 +55,8 @@ export function wordControls<S extends ContainerSchema>(service: Service, { cont
         buttons.forEach((each) => enable(each, true));
     }
 
-    async function request(file?: string) {
-        const response = await post(service.url, "word", { document: container.id, file });
+    async function request(file?: string, document = container.id) {
+        const response = await post(service.url, "word", { document, file });
         const answer = await response.json();
         if (!response.ok) {
             throw new Error(answer.message);
@@ -44,23 +70,53 @@ export function wordControls<S extends ContainerSchema>(service: Service, { cont
             await container.synced();
         }
         const { file } = await request();
-        element("a", { href: `data:${MEDIA_TYPE};base64,${file}`, download: "Flood plan.docx" }).click();
-        return "Edit the file in Word or LibreOffice and upload it. You can keep typing here.";
+        element("a", { href: `data:${MEDIA_TYPE};base64,${file}`, download: imported ? "Redline.docx" : "Flood plan.docx" }).click();
+        return `${imported ? "It is your file, with the edits as tracked changes. " : ""}Edit the file in Word or LibreOffice and upload it. You can keep typing here.`;
     }
 
-    async function upload(file: File): Promise<string> {
-        if (file.size > MAX_BYTES) {
-            throw new Error(`the file has ${file.size} bytes, and the limit of this demo is ${MAX_BYTES}`);
-        }
-        const bytes = new Uint8Array(await file.arrayBuffer());
-        const { suggestions, comments, conflicts, omissions } = await request(btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join("")));
-        return `The file has added ${counted(suggestions, "suggestion")} and ${counted(comments, "comment")}`
+    async function review(file: string): Promise<string> {
+        const answer = await request(file);
+        const { comments, conflicts, omissions } = answer;
+        decisions = answer.decisions;
+        const accepted = decisions.filter((each) => each.accepted).length;
+        apply.hidden = pending(true).length + pending(false).length === 0;
+        return `The file has added ${counted(answer.suggestions, "suggestion")} and ${counted(comments, "comment")}`
             + (conflicts > 0 ? `, with ${counted(conflicts, "conflict")}.` : ".")
-            + (omissions.length > 0 ? ` Left out: ${omissions.join(", ")}.` : "");
+            + (decisions.length > 0 ? ` The reviewer has accepted ${counted(accepted, "change")} and declined ${decisions.length - accepted}.` : "")
+            + leftOut(omissions.filter((kind: string) => kind !== "decision"));
     }
 
-    return element("div", { class: "word" }, ...buttons, chooser, status);
+    async function open(file: string): Promise<string> {
+        await options.replace(async (document) => {
+            const { omissions } = await request(file, document);
+            return `Add a clause with Enter: numbers and references follow.${omissions.length > 0 ? ` Only the file has: ${omissions.join(", ")}.` : ""}`;
+        });
+        return "";
+    }
+
+    function pending(accepted: boolean): string[] {
+        return decisions.flatMap((each) => (each.accepted === accepted && each.suggestion && suggestions.range(each.suggestion) ? [each.suggestion] : []));
+    }
+
+    function applyDecisions(): void {
+        for (const accepted of [true, false]) {
+            suggestions[accepted ? "accept" : "decline"](pending(accepted));
+        }
+        buttons[0].focus();
+        apply.hidden = true;
+    }
+
+    return element("div", { class: "word" }, ...buttons, apply, chooser, status);
 }
+
+async function encoded(file: File): Promise<string> {
+    if (file.size > MAX_BYTES) {
+        throw new Error(`the file has ${file.size} bytes, and the limit of this demo is ${MAX_BYTES}`);
+    }
+    return btoa(Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte)).join(""));
+}
+
+const leftOut = (kinds: readonly string[]) => (kinds.length > 0 ? ` Left out: ${kinds.join(", ")}.` : "");
 
 function counted(count: number, noun: string): string {
     return `${count} ${noun}${count === 1 ? "" : "s"}`;

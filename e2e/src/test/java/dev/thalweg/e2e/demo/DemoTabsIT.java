@@ -15,6 +15,8 @@ import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.DemoPage;
 import dev.thalweg.e2e.support.TestBrowser;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -195,6 +197,42 @@ class DemoTabsIT {
         Path other = Files.writeString(folder.resolve("notes.docx"), "notes");
         page.waitForFileChooser(() -> control(tab, "upload").click()).setFiles(other);
         assertThat(status).containsText("the file is no .docx");
+    }
+
+    @Test
+    void anOpenedContractHasLiveNumbersAndReturnsAsARedline(@TempDir Path folder) throws IOException {
+        use(browser.visit(browser.server().address("/?latency=0&tab=document"),
+                new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT)));
+        converges();
+        typeAfter(a, "at six.", " See ");
+        control(a, "clause").click();
+        control(a, "reference").click();
+        page.keyboard().press("Enter");
+        control(a, "note").click();
+        page.keyboard().type("Or earlier");
+        converges();
+        Path file = folder.resolve("contract.docx");
+        page.waitForDownload(() -> control(tab, "download").click()).saveAs(file);
+
+        page.waitForFileChooser(() -> control(tab, "import").click()).setFiles(file);
+        assertThat(control(tab, "download")).hasText("Download the redline");
+        assertThat(b.locator(".thalweg-reference")).hasText("1");
+        typeAfter(a, "Flood plan", "\nWatch the gauge.");
+        control(a, "clause").click();
+        assertThat(b.locator(".thalweg-reference")).hasText("2");
+        converges();
+        page.reload();
+        assertThat(b.locator("[data-label='2.']")).containsText("The river rises");
+        // The label is in the padding, which the page resets for all paragraphs.
+        assertThat(b.locator("[data-label='2.']")).not().hasCSS("padding-left", "0px");
+        assertThat(b.locator("[role=doc-footnote]")).hasText("Or earlier");
+        screenshot("contract-laptop");
+        Axe.findsNothingSerious(page, "contract");
+        page.waitForDownload(() -> control(tab, "download").click()).saveAs(file);
+        try (FileSystem parts = FileSystems.newFileSystem(file)) {
+            Assertions.assertThat(parts.getPath("word/document.xml")).content()
+                    .containsPattern("<w:ins [^>]*w:author=\"Editor\"");
+        }
     }
 
     @Test
