@@ -41,6 +41,10 @@ final class Decisions {
             // Other words in the place of all inserted ones are a counter-offer, which accepts nothing.
             boolean countered = fates.remove(Fate.REPLACED) && !insertionStays;
             boolean accepted = fates.equals(Set.of(Fate.ACCEPTED)) && !countered;
+            // A direct edit without words would tell an application nothing.
+            if (suggestion == null && before.toString().isBlank() && after.toString().isBlank()) {
+                return null;
+            }
             return accepted || fates.equals(Set.of(Fate.DECLINED))
                     ? new Decision(suggestion, accepted, before.toString().strip(), after.toString().strip()) : null;
         }

@@ -2,7 +2,6 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Attributes;
-import dev.thalweg.richtext.internal.Schema;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -10,16 +9,16 @@ import java.util.stream.IntStream;
 final class Rewriting {
     private Rewriting() {}
 
-    /** Returns whether a change is not tracked, and concerns only empty paragraphs, indentation or the look of embeds. */
+    /** Returns whether an untracked change has only empty paragraphs, indentation, or formats of spaces and embeds. */
     static boolean isNoise(Proposal proposal, Comparison comparison) {
         FlatText stored = comparison.snapshot.stored;
         return proposal.tag == null && proposal.steps.stream().allMatch(step -> switch (step) {
             case Proposal.Insert insert -> isEmpty(comparison.returned, insert.returnedFrom(), insert.returnedTo());
             case Proposal.Delete delete -> isEmpty(stored, delete.from(), delete.to());
-            case Proposal.Format format -> stored.attributes(format.from()).has(Schema.EMBED)
-                    ? format.to() == format.from() + 1
-                    : isEmpty(stored, format.from(), format.to()) || Attributes.without(format.before(), "$.indent")
-                            .equals(Attributes.without(format.after(), "$.indent"));
+            case Proposal.Format format -> stored.startsBlock(format.from())
+                    ? isEmpty(stored, format.from(), format.to()) || Attributes.without(format.before(), "$.indent")
+                            .equals(Attributes.without(format.after(), "$.indent"))
+                    : stored.words(format.from(), format.to()).isBlank();
         });
     }
 

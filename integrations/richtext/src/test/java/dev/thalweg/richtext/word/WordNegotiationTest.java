@@ -255,6 +255,13 @@ class WordNegotiationTest extends WordFixture {
     }
 
     @Test
+    void knownFailureAnUntrackedEmptyParagraphIsNotSuggested() {
+        begin(PAPER);
+        assertThat(receive(edited(redline(), "The pitch.*?</w:p>", "$0<w:p/>")).review()).isEqualTo(NOTHING);
+        assertThat(body(redline())).contains("w:author=\"Cy\"");
+    }
+
+    @Test
     void changesOfAFooterAreReported() {
         byte[] paper = TestFiles.file(BODY, "footer", paragraph("", run("Draft of May")));
         begin(paper);
