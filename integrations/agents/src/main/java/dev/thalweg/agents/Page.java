@@ -1,16 +1,16 @@
 package dev.thalweg.agents;
 
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Selects the lines of a result, and cuts out one page of their characters. */
 final class Page {
     private static final int SIZE = 8000;
-    /* The characters on each side of found words in a long line. */
-    private static final int CONTEXT = 1000;
+    /* Of a longer line, a search returns only the surroundings of the words. */
+    private static final int WHOLE_LINE = 2000;
+    private static final int CONTEXT = 300;
 
-    private final @Nullable Pattern find;
+    private final @Nullable Words find;
     private final int from;
     private final StringBuilder lines = new StringBuilder();
     /* It is written before the first line of its section that is found. */
@@ -21,8 +21,7 @@ final class Page {
      * @param from the number of characters to skip
      */
     Page(String find, int from) {
-        this.find = find.isEmpty() ? null
-                : Pattern.compile(find, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
+        this.find = find.isEmpty() ? null : new Words(find);
         this.from = from;
     }
 
@@ -32,7 +31,7 @@ final class Page {
 
     void heading(String line) {
         heading = line;
-        if (find == null || find.matcher(line).find()) {
+        if (find == null || !find.in(line).isEmpty()) {
             writeHeading();
         }
     }
@@ -46,16 +45,19 @@ final class Page {
             lines.append(line).append('\n');
             return;
         }
-        Matcher found = find.matcher(line);
-        int end = 0;
-        while (end < line.length() && found.find(end)) {
+        List<Words.Range> found = find.in(line);
+        int context = line.length() <= WHOLE_LINE ? WHOLE_LINE : CONTEXT;
+        int next = 0;
+        while (next < found.size()) {
+            int start = Errors.boundary(line, Math.max(0, found.get(next).from() - context));
+            int end = start;
+            while (next < found.size() && found.get(next).from() - context <= end + 1) {
+                end = Math.max(end, Errors.boundary(line, Math.min(line.length(), found.get(next++).to() + context)));
+            }
             writeHeading();
             // A row keeps its path.
-            int start = found.start() < 2 * CONTEXT ? 0 : Errors.boundary(line, found.start() - CONTEXT);
-            end = Errors.boundary(line, Math.min(line.length(), found.end() + CONTEXT));
-            lines.append(start == 0 ? "" : line.startsWith("/") ? Errors.cut(line, CONTEXT / 10) : "…")
+            lines.append(start == 0 ? "" : line.startsWith("/") ? Errors.cut(line, 100) : "…")
                     .append(line, start, end).append(end < line.length() ? "…\n" : "\n");
-            end = end < line.length() ? Math.max(found.end(), end - found.group().length()) : end;
         }
     }
 

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The tool that reads. Each object has a line with its path, so that a model never counts rows. */
 final class Reading {
+    private static final int CONTEXT = 40;
+
     private final Call call;
     private final Page page;
     private final @Nullable Comments comments;
@@ -126,10 +128,17 @@ final class Reading {
         (rich ? RichTextFormat.MARKDOWN.export(text.collaborative()) : Texts.plain(text)).lines().forEach(page::add);
         for (Suggestion each : rich ? Suggestions.list(text) : List.<Suggestion>of()) {
             page.add("pending, by " + name(each.author()) + ": " + json(each.deleted()) + " -> " + json(each.inserted())
+                    + (each.deleted().isEmpty() && each.from() > 0 ? ", after " + json(before(text, each)) : "")
                     + (each.formats().isEmpty() ? "" : ", formatting " + Errors.quote(each.formats().getFirst().text())));
         }
         writeThreads(place.document().handle(text), place);
         page.endSection();
+    }
+
+    /* Without the preceding words, a model cannot tell where an insertion is. */
+    private static String before(SharedString text, Suggestion insertion) {
+        String words = text.getText(Math.max(0, insertion.from() - CONTEXT), insertion.from());
+        return !words.isEmpty() && Character.isLowSurrogate(words.charAt(0)) ? words.substring(1) : words;
     }
 
     /** @param place the text, or the node of the target; null if the document does not have it */

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Replaces words that occur once in a text. */
 final class Texts {
@@ -29,6 +30,8 @@ final class Texts {
 
     private static final Pattern REFERENCE = Pattern
             .compile("<span data-type=\"thalweg-reference\"[^>]*>([^<]+)</span>");
+    private static final int CONTEXT = 40;
+    private static final int MAX_PLACES = 15;
 
     private Texts() {}
 
@@ -41,11 +44,35 @@ final class Texts {
     /** Returns the index of the only occurrence. */
     static int locate(String text, String find) {
         require(!find.isEmpty(), "The member \"find\" is empty. To insert, replace the words next to that place.");
-        int index = text.indexOf(find);
-        require(index >= 0, "The text does not have %s. Copy the words exactly as you have read them; those of a"
-                + " pending suggestion are not in it yet.", Errors.quote(find));
-        require(text.indexOf(find, index + 1) < 0, "%s occurs several times. Add words around it.", Errors.quote(find));
-        return index;
+        int[] places = IntStream.iterate(text.indexOf(find), at -> at >= 0, at -> text.indexOf(find, at + 1)).toArray();
+        if (places.length == 0) {
+            List<Words.Range> similar = new Words(find).in(text);
+            require(similar.isEmpty(), "The text does not have %s in this spelling. Copy it from here, and keep its"
+                    + " markup:%s", Errors.quote(find), surroundings(text, similar));
+            throw Errors.invalid("The text does not have %s. Copy the words exactly as you have read them; those of a"
+                    + " pending suggestion are not in it yet.", Errors.quote(find));
+        } else if (places.length > 1) {
+            throw Errors.invalid("%s occurs several times (%d). Add words around it, in one change for each place:%s",
+                    Errors.quote(find), places.length, surroundings(text,
+                            IntStream.of(places).mapToObj(at -> new Words.Range(at, at + find.length())).toList()));
+        }
+        return places[0];
+    }
+
+    private static String surroundings(String text, List<Words.Range> places) {
+        return places.stream().limit(MAX_PLACES).map(place -> {
+            int from = Math.max(text.lastIndexOf('\n', place.from() - 1) + 1, place.from() - CONTEXT);
+            int lineEnd = text.indexOf('\n', place.to());
+            int to = Math.min(lineEnd < 0 ? text.length() : lineEnd, place.to() + CONTEXT);
+            return "\n" + text.substring(Errors.boundary(text, from), Errors.boundary(text, to));
+        }).collect(joining());
+    }
+
+    /** Returns the characters of a string for words that a model may have copied with their Markdown. */
+    static String spelling(SharedString text, String find) {
+        String plain = plain(text);
+        List<Words.Range> similar = plain.contains(find) ? List.of() : new Words(find).in(plain);
+        return similar.size() == 1 ? plain.substring(similar.getFirst().from(), similar.getFirst().to()) : find;
     }
 
     /** Returns the edit of a plain text that leaves the equal ends of both versions as they are. */
