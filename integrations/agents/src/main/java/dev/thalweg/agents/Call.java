@@ -74,13 +74,31 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
         }
     }
 
-    /** Stores a draft. The model cannot wait for a service that defers it, for example because the storage is full. */
-    static int merge(Draft<Container> draft) {
+    /**
+     * Stores a draft. If the document had no later edit when it was checked, the service refuses the merge after any
+     * other edit, which is then checked as well. Otherwise that condition cannot hold, as it refers to the draft's point.
+     *
+     * @param unedited whether the checks have seen no edit after the point of the draft
+     * @param recheck  throws if the edits that have arrived since forbid the merge
+     */
+    static int merge(Draft<Container> draft, boolean unedited, Runnable recheck) {
+        // The model cannot wait for a service that defers the edit, for example because the storage is full.
         Subscription unused = draft.onDeferredEdit(edit -> {
             if (edit != null) {
                 edit.discard();
             }
         });
+        if (unedited) {
+            try {
+                return await(draft.mergeIfUnchanged());
+            } catch (ServiceException e) {
+                // A service of an earlier release answers with 501.
+                if (e.failure().code() != 409 && e.failure().code() != 501) {
+                    throw e;
+                }
+                recheck.run();
+            }
+        }
         return await(draft.merge());
     }
 

@@ -36,17 +36,19 @@ final class Changes {
     private static final int MAX_LABEL = 1000;
 
     private final Call call;
-    private final Conflicts later;
+    private final int version;
     private final Fields fields;
     private final List<String> report = new ArrayList<>();
-    /* They run on the latest state, which is then discarded. */
+    /* They run last, because replacements take long, and people go on editing meanwhile. */
+    private final List<Consumer<Conflicts>> checks = new ArrayList<>();
+    /* The checks add these, which run on the latest state, which is then discarded. */
     private final List<Consumer<Container>> trials = new ArrayList<>();
     /* The replacements in plain texts so far. Their positions are those of the version. */
     private final Map<SharedString, List<Texts.TextChange>> replaced = new HashMap<>();
 
-    private Changes(Call call, Conflicts later) {
+    private Changes(Call call, int version) {
         this.call = call;
-        this.later = later;
+        this.version = version;
         fields = new Fields(call.layout());
     }
 
@@ -57,12 +59,7 @@ final class Changes {
         require(WriteScopes.allowAny(call.scopes()), "You may only read this document.");
         return call.inTurn(() -> {
             try (Draft<Container> draft = call.draft(version)) {
-                List<StoredEdit> edits = call.editsSince(version);
-                for (StoredEdit edit : edits) {
-                    require(!edit.user().equals(call.agent()), "You have already changed this version, in edit %d."
-                            + " Read the document again.", edit.sequenceNumber());
-                }
-                return new Changes(call, new Conflicts(edits)).store(draft, changes);
+                return new Changes(call, version).store(draft, changes);
             }
         });
     }
@@ -79,16 +76,31 @@ final class Changes {
             }
             fields.requireReadable();
         });
+        int base = draft.sequenceNumber();
+        int point = Call.merge(draft, checkLaterEdits().isEmpty(), this::checkLaterEdits);
+        require(point != base, "These changes change nothing.");
+        report.addFirst("stored as edit " + point);
+        return String.join("\n", report);
+    }
+
+    /** Returns the edits since the version, unless they conflict with the changes. */
+    private List<StoredEdit> checkLaterEdits() {
+        Conflicts later = new Conflicts(call.editsSince(version));
+        for (StoredEdit edit : later.edits()) {
+            require(!edit.user().equals(call.agent()), "You have already changed this version, in edit %d."
+                    + " Read the document again.", edit.sequenceNumber());
+        }
+        checks.forEach(check -> check.accept(later));
         if (!trials.isEmpty()) {
             try (Draft<Container> latest = call.draft()) {
                 latest.edit(document -> trials.forEach(trial -> trial.accept(document)));
             }
         }
-        int version = draft.sequenceNumber();
-        int point = Call.merge(draft);
-        require(point != version, "These changes change nothing.");
-        report.addFirst("stored as edit " + point);
-        return String.join("\n", report);
+        return later.edits();
+    }
+
+    private void check(int number, Consumer<Conflicts> check) {
+        checks.add(later -> numbered(number, () -> check.accept(later)));
     }
 
     private static void numbered(int number, Runnable step) {
@@ -110,31 +122,32 @@ final class Changes {
         List<String> ops = List.of("replace", "set", "clear", "add", "move", "remove", "comment", "reply");
         require(ops.contains(op), "There is no op %s. The ops are %s.", Errors.quote(op), ops);
         Place place = Place.at(document, call.layout(), string(change, "path"));
-        later.requirePresent(place);
+        check(number, Conflicts.present(place));
         return switch (op) {
             case "replace" -> replace(number, place, string(change, "find"), string(change, "with"));
             case "comment" -> comment(number, place, change);
-            case "set", "clear" -> set(number, place, op.equals("set") ? value(change) : null, change);
-            default -> editRows(op, place, change);
+            case "set", "clear" -> set(number, place,
+                    op.equals("set") ? Values.accepted(place.type(), value(change)) : null, change);
+            default -> editRows(number, op, place, change);
         };
     }
 
-    private Runnable editRows(String op, Place place, JsonObject change) {
+    private Runnable editRows(int number, String op, Place place, JsonObject change) {
         requireEditable(place);
         if (op.equals("add")) {
             return fields.add(place, value(change));
         } else if (op.equals("remove")) {
-            later.requireUnchanged(place);
+            check(number, Conflicts.unchanged(place));
             return fields.remove(place);
         }
         Place to = Place.at(place.document(), call.layout(), string(change, "to"));
-        later.requirePresent(to);
+        check(number, Conflicts.present(to));
         return fields.move(place, to);
     }
 
     private Runnable set(int number, Place place, @Nullable JsonValue value, JsonObject change) {
         require(place.text() == null, "%s is a text. Use replace.", place.path());
-        later.requireUnchanged(place);
+        check(number, Conflicts.unchanged(place));
         if (call.layout().editable().contains(place.part().key()) || call.layout().comments() == null) {
             requireEditable(place);
             return fields.set(place, value);
@@ -154,7 +167,8 @@ final class Changes {
         String body = string(change, "body");
         SharedString text = place.text();
         if (text != null && change.get("find") instanceof JsonString find && !find.value().isEmpty()) {
-            return () -> report(number, "thread " + comments.add(text, find.value(), call.agent(), body));
+            String words = Texts.spelling(text, find.value());
+            return () -> report(number, "thread " + comments.add(text, words, call.agent(), body));
         }
         Target target = Fields.target(place);
         return () -> report(number, "thread " + comments.add(target, label(target), call.agent(), body));
@@ -200,11 +214,13 @@ final class Changes {
 
     /* A merge would join the new words with those that somebody has written in the same place. */
     private void requireInLatest(int number, Handle text, Predicate<SharedString> applies) {
-        if (later.edited(text)) {
-            trials.add(latest -> numbered(number,
-                    () -> require(applies.test(latest.channel(text.path(), SharedString.TYPE)),
-                            "These words are not in the text any more. Read it again.")));
-        }
+        checks.add(later -> {
+            if (later.edited(text)) {
+                trials.add(latest -> numbered(number,
+                        () -> require(applies.test(latest.channel(text.path(), SharedString.TYPE)),
+                                "These words are not in the text any more. Read it again.")));
+            }
+        });
     }
 
     private void requireEditable(Place place) {
@@ -234,11 +250,6 @@ final class Changes {
 
     /* Spring AI leaves out members that are null, so clearing is an op of its own. */
     private static JsonValue value(JsonObject change) {
-        JsonValue value = change.get("value");
-        if (value == null || value instanceof JsonNull) {
-            throw Errors.invalid("The member \"value\" is missing. To empty a field, use clear.");
-        }
-        Values.requireNoHandle(value);
-        return value;
+        return Objects.requireNonNullElse(change.get("value"), JsonNull.NULL);
     }
 }

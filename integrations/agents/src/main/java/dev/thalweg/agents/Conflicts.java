@@ -5,6 +5,7 @@ import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.rules.Change;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,29 +16,33 @@ import org.jspecify.annotations.Nullable;
  * @param edits those after the state on which the agent works
  */
 record Conflicts(List<StoredEdit> edits) {
-    /** Checks that nobody has changed a place, something in it, or something around it. */
-    void requireUnchanged(Place place) {
-        require(place, Integer.MAX_VALUE);
+    /** Returns the check that nobody has changed a place, something in it, or something around it. */
+    static Consumer<Conflicts> unchanged(Place place) {
+        return check(place, Integer.MAX_VALUE);
     }
 
-    /** Checks that nobody has removed, moved or replaced a place or something around it. */
-    void requirePresent(Place place) {
-        require(place, place.keys().size());
+    /** Returns the check that nobody has removed, moved or replaced a place or something around it. */
+    static Consumer<Conflicts> present(Place place) {
+        return check(place, place.keys().size());
     }
 
     /** @param depth the length of the longest paths whose changes count */
-    private void require(Place place, int depth) {
+    private static Consumer<Conflicts> check(Place place, int depth) {
         List<String> path = place.keys();
         List<String> identifiers = place.lineage().stream().map(Place::identifier).filter(Objects::nonNull).toList();
         boolean tree = place.part().root() != null;
         // An insertion overwrites nothing, unless it is inside the place.
-        String user = userOf(change -> change.part().equals(place.part().key()) && change.path().size() <= depth
+        Predicate<Change> rival = change -> change.part().equals(place.part().key()) && change.path().size() <= depth
                 && (change.path().size() > path.size()
                         || change.kind() != Change.Kind.INSERT && change.position() < 0)
-                && overlaps(path, identifiers, tree, change));
-        if (user != null) {
-            throw Errors.invalid("%s has changed %s since you read it. Read it again.", user, place.path());
-        }
+                && overlaps(path, identifiers, tree, change);
+        String name = place.path();
+        return later -> {
+            String user = later.userOf(rival);
+            if (user != null) {
+                throw Errors.invalid("%s has changed %s since you read it. Read it again.", user, name);
+            }
+        };
     }
 
     /** Returns the name of the last user who has made such a change, or null. */

@@ -129,9 +129,10 @@ final class Fields {
     }
 
     /** @param place a list, or the row before which the new one goes */
-    Runnable add(Place place, JsonValue value) {
+    Runnable add(Place place, JsonValue given) {
         Place list = list(place);
         TreeType<?> type = Objects.requireNonNull(TYPES.child(Objects.requireNonNull(list.variant()), null));
+        JsonValue value = Values.accepted(type, given);
         return () -> list.present().insert(index(place, list), List.of(content(list, type, value)));
     }
 

@@ -87,7 +87,10 @@ final class Undo {
         trees.forEach(part -> revertTree(part, Objects.requireNonNull(part.root())));
         require(!steps.isEmpty(), "Nothing of this edit can be taken back. %s", String.join(" ", kept));
         after.edit(document -> steps.forEach(step -> step.accept(document)));
-        return ("taken back in edit " + Call.merge(after) + "\n" + String.join("\n", kept)).strip();
+        int point = after.sequenceNumber();
+        int stored = Call.merge(after, later.edits().isEmpty(), () -> require(call.editsSince(point).isEmpty(),
+                "The document has just been edited. Repeat this call."));
+        return ("taken back in edit " + stored + "\n" + String.join("\n", kept)).strip();
     }
 
     private void requireUnchanged(Part part, Change own) {

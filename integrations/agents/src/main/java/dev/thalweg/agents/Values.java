@@ -11,11 +11,13 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.TreeType;
 import dev.thalweg.schema.internal.Declarations;
@@ -47,9 +49,26 @@ record Values(Layout layout, Container document) {
         return Arrays.stream(constants).map(each -> ((TreeContent.Json) type.content(each)).value().toJson()).toList();
     }
 
-    /** With a handle, an agent could make a structure of another part one of those that it may edit. */
-    static void requireNoHandle(JsonValue value) {
+    /** Returns the value that a model means for a place of a type, which is null outside trees. */
+    static JsonValue accepted(@Nullable TreeType<?> type, JsonValue given) {
+        JsonValue value = unquoted(type, given);
+        require(!(value instanceof JsonNull), "The member \"value\" is missing. To empty a field, use clear.");
+        // With a handle, an agent could make a structure of another part one of those that it may edit.
         require(EncodedHandles.in(value).isEmpty(), "A value must not contain handles.");
+        return value;
+    }
+
+    /** Returns the JSON in a string if the type has no strings. Some clients send each untyped argument as a string. */
+    private static JsonValue unquoted(@Nullable TreeType<?> type, JsonValue value) {
+        if (type == null || !(value instanceof JsonString text) || TYPES.values(type) == Handle.class
+                || TYPES.composition(type).names().contains(TreeSchema.STRING)) {
+            return value;
+        }
+        try {
+            return JsonValue.parse(text.value());
+        } catch (ProtocolException e) {
+            return value; // The check of the type reports it.
+        }
     }
 
     /** Returns the content for a value, with a new string for each rich text in it. */
