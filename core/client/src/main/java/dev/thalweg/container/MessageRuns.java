@@ -4,10 +4,7 @@ import dev.thalweg.platform.Timers;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Tracks a run: the messages that are processed in one go. Work can be postponed until it ends. An interrupted run ends
- * with the last task that continues it.
- */
+/** Tracks a run: the messages that are processed in one go. Work can be postponed until it ends. */
 final class MessageRuns {
     /** The time after which a run that may be interrupted lets other tasks of the event loop run, in milliseconds. */
     private static final double SLICE_MILLIS = 25;
@@ -15,8 +12,6 @@ final class MessageRuns {
     private final Timers timers;
     private final List<Runnable> postponed = new ArrayList<>();
     private int depth;
-    /* The number of scheduled tasks that continue a run. */
-    private int continuations;
     /* When the present run should be interrupted, and when the previous one was; -1 if there is no such time. */
     private double deadline = -1;
     private double interruptedAt = -1;
@@ -33,7 +28,7 @@ final class MessageRuns {
         } finally {
             if (--depth == 0) {
                 deadline = -1;
-                endUnlessInterrupted();
+                runPostponed();
             }
         }
     }
@@ -41,11 +36,7 @@ final class MessageRuns {
     /** Runs a task that does not throw at the end of the run, or immediately if there is none. */
     void postpone(Runnable task) {
         postponed.add(task);
-        endUnlessInterrupted();
-    }
-
-    private void endUnlessInterrupted() {
-        if (depth == 0 && continuations == 0) {
+        if (depth == 0) {
             runPostponed();
         }
     }
@@ -64,18 +55,16 @@ final class MessageRuns {
         double now = timers.now();
         if (deadline < 0) {
             // A run takes at least as long as the interruption before it, so interruptions at most double the time.
-            // They are long if the application's work is, and in hidden pages, whose timers are throttled.
+            // They are long if the postponed work is, and in hidden pages, whose timers are throttled.
             deadline = now + Math.max(SLICE_MILLIS, interruptedAt < 0 ? 0 : now - interruptedAt);
             interruptedAt = -1;
         }
         if (now < deadline) {
             return false;
         }
-        continuations++;
         timers.schedule(0, () -> {
-            continuations--;
             interruptedAt = now;
-            run(resume);
+            resume.run();
             interruptedAt = interruptedAt == now ? -1 : interruptedAt;
         });
         return true;

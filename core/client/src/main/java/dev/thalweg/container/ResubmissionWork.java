@@ -47,7 +47,7 @@ final class ResubmissionWork {
     }
 
     private void resume() {
-        work();
+        container.deltas.runs.run(this::work);
         if (!interrupted) {
             try {
                 container.connection.advanced();

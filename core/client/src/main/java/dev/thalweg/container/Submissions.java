@@ -457,7 +457,7 @@ final class Submissions implements BatchOrder {
     /* Lets the batches that are left wait for another task, if there are many and this one has taken long. */
     private void interruptIfSlow(int left) {
         if (left > MAX_UNINTERRUPTED_BATCHES && !window.interrupted) {
-            window.interrupted = container.deltas.runs.interrupt(this::writeMore);
+            window.interrupted = container.deltas.runs.interrupt(() -> container.deltas.runs.run(this::writeMore));
         }
     }
 

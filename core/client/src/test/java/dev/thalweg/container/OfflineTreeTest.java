@@ -203,18 +203,22 @@ class OfflineTreeTest {
     }
 
     @Test
-    void aSlowReturnAppliesNoMoreCommitsThanAFastOne() {
-        OfflineTreeTest fast = new OfflineTreeTest();
-        millisPerStep = 5;
-
-        assertThat(commitsAppliedToReturn()).isEqualTo(fast.commitsAppliedToReturn());
-        assertThat(busyMillis).as("time for dozens of tasks").isGreaterThan(1_000);
+    void encodingAndSendingInMoreTasksApplyNoMoreCommits() {
+        assertThat(commitsAppliedToReturn(5)).isLessThanOrEqualTo(new OfflineTreeTest().commitsAppliedToReturn(1));
+        assertThat(busyMillis).as("time for dozens of tasks").isGreaterThan(24 * 25);
     }
 
-    private int commitsAppliedToReturn() {
+    /* Each step after the last missed message takes some milliseconds. */
+    private int commitsAppliedToReturn(double millis) {
         write(ada, 0, EDITS);
         write(ben, EDITS, EDITS);
+        int last = ben.container.sequenceNumber();
         List<TreeEvent> events = remoteEvents();
+        ada.container.subscribe(event -> {
+            if (event instanceof ContainerEvent.Sequenced done && done.message().sequenceNumber() == last) {
+                millisPerStep = millis;
+            }
+        });
         TreeKernel kernel = (TreeKernel) Objects.requireNonNull(ChannelDriver.positional(tree(ada)));
         int before = kernel.applications();
         comeBack();
@@ -222,24 +226,28 @@ class OfflineTreeTest {
         return kernel.applications() - before;
     }
 
+    /* A click between two tasks acts on the rows that the page has rendered, so these must be the rows of the tree. */
     @Test
-    void listenersLearnOfTheMissedEditsIfASlowReturnLosesItsConnection() {
+    void noOtherTaskSeesMissedEditsBeforeTheListeners() {
         write(ada, 0, EDITS);
-        write(ben, EDITS, EDITS);
-        int middle = ben.container.sequenceNumber() - EDITS / 2;
-        List<TreeEvent> events = remoteEvents();
-        millisPerStep = 5;
+        for (int i = 0; i < EDITS; i++) {
+            notes(ben).add(new TreeContent.Fields("Note", Map.of("text", text("new"))));
+            ben.container.flush();
+        }
+        rig.service.settle();
+        int[] rendered = {notes(ada).children().size()};
+        notes(ada).onChanged(event -> rendered[0] = notes(ada).children().size());
+        List<Integer> unrendered = new ArrayList<>();
         ada.container.subscribe(event -> {
-            if (event instanceof ContainerEvent.Sequenced done && done.message().sequenceNumber() == middle) {
-                rig.timers.schedule(0, ada.container::disconnect);
+            if (event instanceof ContainerEvent.Sequenced) {
+                rig.timers.schedule(0, () -> unrendered.add(notes(ada).children().size() - rendered[0]));
             }
         });
+        millisPerStep = 5;
 
-        ada.container.connect();
-        rig.service.settle();
+        comeBack();
 
-        assertThat(ada.container.connectionState()).isEqualTo(ConnectionState.DISCONNECTED);
-        assertThat(events).hasSize(1);
+        assertThat(unrendered).hasSizeGreaterThan(EDITS).containsOnly(0);
     }
 
     @ParameterizedTest
