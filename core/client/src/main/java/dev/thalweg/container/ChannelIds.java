@@ -12,7 +12,8 @@ final class ChannelIds {
     private static final int SERIES = 0x10000;
 
     private final Ids random;
-    private @Nullable String last;
+    @Nullable
+    String last;
 
     ChannelIds(Ids random) {
         this.random = random;

@@ -122,6 +122,24 @@ class ChannelIdsTest {
     }
 
     @Test
+    void knownFailureAnIdThatAnotherClientTakesAtTheSameMomentCollides() {
+        Peer ada = rig.create();
+        Peer ben = rig.join();
+        String first = create(ada.container);
+        rig.service.settle();
+        ben.container.stores.channelIds.last = first;
+
+        create(ben.container);
+        ben.container.flush();
+        create(ada.container);
+        rig.service.settle();
+
+        assertThat(ids.get(2)).isEqualTo(ids.get(1));
+        assertThat(ada.events(ContainerEvent.OperationUnreadable.class)).singleElement().asString()
+                .contains("already exists");
+    }
+
+    @Test
     void othersCannotPredictTheIdsOfAnOfflineClient() {
         Peer ada = rig.create();
         createThree(ada.container);
