@@ -208,8 +208,8 @@ final class RedlineContent implements Content {
             return Node.of(kind + "Reference", "customMarkFollows", 1, "id", id);
         }
         Unit.Traits plain = RedlineText.traits(Kind.CHARACTER, "", JsonObject.EMPTY, JsonObject.EMPTY, Changes.NONE);
-        unit.children.addAll(0, value(unit, "space").chars().mapToObj(each -> new Unit(plain, (char) each)).toList());
-        unit.children.addFirst(
+        unit.children().addAll(0, value(unit, "space").chars().mapToObj(each -> new Unit(plain, (char) each)).toList());
+        unit.children().addFirst(
                 new Unit(RedlineText.traits(Kind.OBJECT, LABEL, JsonObject.EMPTY, values, Changes.NONE), '\uFFFC'));
         return Node.of(kind + "Reference", "id", id);
     }

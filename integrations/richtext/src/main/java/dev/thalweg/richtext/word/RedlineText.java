@@ -208,9 +208,9 @@ final class RedlineText {
             while (words.getFirst().is(Kind.CHARACTER) && Block.isSpace(words.getFirst().character)) {
                 space.append(words.removeFirst().character);
             }
-            unit = object(NOTE + given.has("endnote") + given.has("custom"), marks,
-                    values.with("space", JsonValue.of(space.isEmpty() ? " " : space.toString())), at);
-            unit.children = words;
+            unit = new Unit.Parent(inline(Kind.OBJECT, NOTE + given.has("endnote") + given.has("custom"), marks,
+                    values.with("space", JsonValue.of(space.isEmpty() ? " " : space.toString())), at), words);
+            unit.node = nodes.apply(at);
             if (!struck) {
                 targets.put(id, List.of(unit));
             }
@@ -282,10 +282,9 @@ final class RedlineText {
     private static Unit container(Kind kind, String key, List<Unit> children, String element, JsonObject format,
             JsonObject values) {
         // A cell that lies under a merged one has no changes of its own.
-        List<Unit> own = children.stream().filter(child -> kind != Kind.ROW || !child.children.isEmpty()).toList();
-        Unit unit = new Unit(traits(kind, key, format, values,
-                new Changes(common(own, Changes::insertion), common(own, Changes::deletion), null)), '\6');
-        unit.children = children;
+        List<Unit> own = children.stream().filter(child -> kind != Kind.ROW || !child.children().isEmpty()).toList();
+        Unit unit = new Unit.Parent(traits(kind, key, format, values,
+                new Changes(common(own, Changes::insertion), common(own, Changes::deletion), null)), children);
         unit.node = children.stream().map(child -> child.node).filter(Objects::nonNull).findFirst()
                 .map(node -> node.parent().closest(element)).orElse(null);
         return unit;

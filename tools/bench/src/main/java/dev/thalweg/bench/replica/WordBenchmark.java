@@ -68,8 +68,8 @@ public final class WordBenchmark implements Callable<Integer> {
             Files.delete(file);
             Files.delete(json);
         }
-        System.out.println("\n| pages | `redline` without edits, s | one edit on each page, s | one in each paragraph, s |");
-        System.out.println("|--:|--:|--:|--:|");
+        System.out.println("\n| pages | `redline` without edits, s | one edit on each page, s |");
+        System.out.println("|--:|--:|--:|");
         for (int pages : sizes) {
             System.out.println("| " + pages + redlines(pages) + " |");
         }
@@ -85,9 +85,9 @@ public final class WordBenchmark implements Callable<Integer> {
             try (var document = client
                     .open("sent", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), contract(pages))).join()) {
                 document.synced().join();
-                word.create(client, "theirs", word.export(client, "sent").join().bytes()).join();
             }
-            for (String words : List.of("no such words", "Section", "thirty")) {
+            word.create(client, "theirs", word.export(client, "sent").join().bytes()).join();
+            for (String words : List.of("no such words", "Section")) {
                 try (var document = client.open("theirs", TYPE).join()) {
                     document.edit(text -> insertBefore(text, words));
                     document.synced().join();

@@ -68,7 +68,7 @@ final class CheapestEdits {
             case CHARACTER -> 4;
             // The end of a section cannot be deleted.
             case MARK -> unit.node != null && unit.node.child("pPr").has("sectPr") ? 2 * CONTAINER : 20;
-            case OBJECT -> unit.children.isEmpty() ? 40 : CONTAINER;
+            case OBJECT -> unit.children().isEmpty() ? 40 : CONTAINER;
             case TABLE, ROW, CELL -> CONTAINER;
         };
         return unit.state() == 0 ? cost : cost / 4;
@@ -80,7 +80,7 @@ final class CheapestEdits {
             return NEVER;
         }
         int cost = (other.isInserted() && !one.isInserted() ? 2 : 0) + (one.isDeleted() && !other.isDeleted() ? 1 : 0);
-        if (one.children.isEmpty()) {
+        if (one.children().isEmpty()) {
             return cost;
         }
         // Two rows without common words cost about as much as a replacement. A suggested one needs nearly the same words.
@@ -89,7 +89,7 @@ final class CheapestEdits {
     }
 
     private int[] words(Unit unit) {
-        return words.computeIfAbsent(unit, key -> Arrays.stream(Unit.words(unit.children).split(" +", -1))
+        return words.computeIfAbsent(unit, key -> Arrays.stream(Unit.words(unit.children()).split(" +", -1))
                 .mapToInt(String::hashCode).sorted().toArray());
     }
 

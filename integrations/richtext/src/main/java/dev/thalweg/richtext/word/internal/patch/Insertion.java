@@ -88,7 +88,7 @@ final class Insertion {
             edits.inserted.put(unit, leaves);
             formats.add(unit);
             if (unit.node != null) {
-                new Story(edits, List.of(), unit.children, unit.node, unit.node, change(unit)).write();
+                new Story(edits, List.of(), unit.children(), unit.node, unit.node, change(unit)).write();
             }
         }
         if (field) {

@@ -73,11 +73,11 @@ final class Matching {
         one.partner = other;
         other.partner = one;
         if (one.is(Kind.ROW)) {
-            for (int i = 0; i < one.children.size(); i++) {
-                pair(one.children.get(i), other.children.get(i));
+            for (int i = 0; i < one.children().size(); i++) {
+                pair(one.children().get(i), other.children().get(i));
             }
-        } else if (!one.children.isEmpty()) {
-            match(one.children, other.children);
+        } else if (!one.children().isEmpty()) {
+            match(one.children(), other.children());
         }
     }
 
@@ -148,9 +148,9 @@ final class Matching {
             if (pass.comparesChanges && unit.state() != 0) {
                 key.append((char) unit.state());
             }
-            if (!unit.traits.key().isEmpty() || !unit.traits.link().isEmpty() || !unit.children.isEmpty()) {
+            if (!unit.traits.key().isEmpty() || !unit.traits.link().isEmpty() || !unit.children().isEmpty()) {
                 key.append('\4').append(unit.traits.key()).append(unit.traits.link().hashCode());
-                append(key, unit.children, pass);
+                append(key, unit.children(), pass);
                 key.append('\5');
             }
         }

@@ -40,7 +40,7 @@ public final class Patcher {
     private void findFollowers(List<Unit> present) {
         Unit previous = null;
         for (Unit unit : present) {
-            findFollowers(unit.children);
+            findFollowers(unit.children());
             if (!unit.isDeleted() || (unit.partner != null && !unit.partner.isDeleted())) {
                 if (previous != null && (isShape(previous) || !edits.fields.around(previous.node).isEmpty())) {
                     followers.put(previous, unit);
@@ -58,14 +58,14 @@ public final class Patcher {
     private void separateChanged(List<Unit> base) {
         Map<Node, List<Unit>> objects = new HashMap<>();
         for (Unit unit : base) {
-            separateChanged(unit.children);
+            separateChanged(unit.children());
             if (isShape(unit)) {
                 objects.computeIfAbsent(unit.node, node -> new ArrayList<>()).add(unit);
             }
             // The text fills short rows with cells that the file lacks.
             if (unit.partner != null && (unit.is(Kind.OBJECT) ? !edits.content.keeps(unit, unit.partner)
-                    : unit.is(Kind.ROW) && unit.children.stream().anyMatch(cell -> cell.node == null
-                            && Objects.requireNonNull(cell.partner).children.size() > 1))) {
+                    : unit.is(Kind.ROW) && unit.children().stream().anyMatch(cell -> cell.node == null
+                            && Objects.requireNonNull(cell.partner).children().size() > 1))) {
                 unit.separate();
             }
         }

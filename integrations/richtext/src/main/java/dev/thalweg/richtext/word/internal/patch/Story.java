@@ -165,7 +165,7 @@ final class Story {
         Change deletion = unit.isDeleted() ? null : partner.traits.changes().deletion();
         boolean accepted = isAccepted(unit, partner, tracking);
         if (unit.is(Kind.TABLE)) {
-            new Tables(edits).rows(unit, partner.children);
+            new Tables(edits).rows(unit, partner.children());
         } else if (unit.is(Kind.MARK) && unit.node != null) {
             if (accepted) {
                 acceptMark(unit.node);
@@ -198,8 +198,8 @@ final class Story {
     /* Writes the differences in a note, or the new label of a reference. */
     private void update(Unit object, Unit partner) {
         Node note = content.note(object);
-        if (note != null && !object.children.isEmpty()) {
-            new Story(edits, object.children, partner.children, note, note, null).write();
+        if (note != null && !object.children().isEmpty()) {
+            new Story(edits, object.children(), partner.children(), note, note, null).write();
         }
         String label = partner.isDeleted() ? null : content.shownText(object, partner);
         if (label == null) {

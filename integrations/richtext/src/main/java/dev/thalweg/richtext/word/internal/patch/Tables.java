@@ -16,7 +16,7 @@ record Tables(Edits edits) {
 
     /** Gives a table of the base some rows. */
     void rows(Unit table, List<Unit> present) {
-        List<Unit> base = table.children;
+        List<Unit> base = table.children();
         List<Node> removed = new ArrayList<>();
         for (int at = 0, presentAt = 0; at < base.size() || presentAt < present.size(); at++, presentAt++) {
             for (; at < base.size() && !Story.isKept(base.get(at)); at++) {
@@ -46,7 +46,7 @@ record Tables(Edits edits) {
     private void delete(Unit row, List<Node> removed) {
         if (row.partner == null && edits.tracking.isTheirs(row.traits.changes().deletion())) {
             removed.add(Edits.node(row));
-            Unit.visit(row.children, edits::removeNote);
+            Unit.visit(row.children(), edits::removeNote);
         } else if (!row.isDeleted()) {
             strike(row, null);
         }
@@ -54,7 +54,7 @@ record Tables(Edits edits) {
 
     private void strike(Unit row, @Nullable Change change) {
         edits.strikeAll(Edits.node(row), change);
-        Unit.visit(row.children, unit -> {
+        Unit.visit(row.children(), unit -> {
             Node note = unit.is(Kind.OBJECT) ? edits.content.note(unit) : null;
             if (note != null) {
                 edits.strikeAll(note, change);
@@ -70,7 +70,7 @@ record Tables(Edits edits) {
             strike(row, partner.traits.changes().deletion());
             return;
         }
-        for (Unit cell : row.children) {
+        for (Unit cell : row.children()) {
             Unit wanted = Objects.requireNonNull(cell.partner);
             if (cell.node != null) {
                 keep(cell, wanted, cell.node);
@@ -92,7 +92,7 @@ record Tables(Edits edits) {
         if (changed.size() > 0) {
             edits.content.omit("change", "the layout of a cell: " + String.join(", ", Attributes.names(changed)));
         }
-        new Story(edits, cell.children, wanted.children, element, element, null).write();
+        new Story(edits, cell.children(), wanted.children(), element, element, null).write();
     }
 
     private static int span(Unit cell, String name) {
@@ -101,16 +101,16 @@ record Tables(Edits edits) {
 
     /** Adds the grid and the rows to a new table. */
     void fill(Node element, Unit table, @Nullable Unit replaced, @Nullable Change inherited) {
-        int columns = table.children.getFirst().children.stream().mapToInt(cell -> span(cell, "colspan")).sum();
+        int columns = table.children().getFirst().children().stream().mapToInt(cell -> span(cell, "colspan")).sum();
         Node grid = Node.of("tblGrid");
         for (int i = 0; i < columns; i++) {
             grid.add(Node.of("gridCol", "w", WIDTH / columns));
         }
         element.add(grid);
-        for (int i = 0; i < table.children.size(); i++) {
-            Unit model = replaced == null ? null : replaced.children.get(Math.min(i, replaced.children.size() - 1));
-            if (!table.children.get(i).isDeleted()) {
-                element.add(row(table.children.get(i), model, element, inherited));
+        for (int i = 0; i < table.children().size(); i++) {
+            Unit model = replaced == null ? null : replaced.children().get(Math.min(i, replaced.children().size() - 1));
+            if (!table.children().get(i).isDeleted()) {
+                element.add(row(table.children().get(i), model, element, inherited));
             }
         }
     }
@@ -121,17 +121,17 @@ record Tables(Edits edits) {
         Node given = model == null ? element : Edits.node(model);
         Node properties = given.child("trPr").copy().without("del", "trPrChange", "gridBefore", "gridAfter", "wBefore",
                 "wAfter", "tblHeader");
-        if (row.children.stream().allMatch(cell -> cell.traits.values().has("header"))) {
+        if (row.children().stream().allMatch(cell -> cell.traits.values().has("header"))) {
             properties.put(Node.of("tblHeader"));
         }
         if (given.has("tblPrEx")) {
             element.put(given.child("tblPrEx").copy().without("tblPrExChange"));
         }
         element.put(properties.put(edits.tracking.element("ins", change)));
-        int columns = row.children.stream().mapToInt(cell -> span(cell, "colspan")).sum();
-        for (int i = 0; i < row.children.size(); i++) {
-            Unit cell = row.children.get(i);
-            Node like = model == null ? null : model.children.get(Math.min(i, model.children.size() - 1)).node;
+        int columns = row.children().stream().mapToInt(cell -> span(cell, "colspan")).sum();
+        for (int i = 0; i < row.children().size(); i++) {
+            Unit cell = row.children().get(i);
+            Node like = model == null ? null : model.children().get(Math.min(i, model.children().size() - 1)).node;
             Node own = like == null ? Node.of("tcPr") : like.child("tcPr").copy()
                     .without("gridSpan", "hMerge", "vMerge", "cellIns", "cellDel", "cellMerge", "tcPrChange");
             if (like == null || model == null || !model.traits.key().equals(row.traits.key())) {
@@ -140,15 +140,15 @@ record Tables(Edits edits) {
             if (span(cell, "colspan") > 1) {
                 own.put(Node.of("gridSpan", "val", span(cell, "colspan")));
             }
-            if (span(cell, "rowspan") > 1 || cell.children.isEmpty()) {
-                own.put(Node.of("vMerge", "val", cell.children.isEmpty() ? "continue" : "restart"));
+            if (span(cell, "rowspan") > 1 || cell.children().isEmpty()) {
+                own.put(Node.of("vMerge", "val", cell.children().isEmpty() ? "continue" : "restart"));
             }
             Node added = Node.of("tc").add(own);
             element.add(added);
-            if (cell.children.isEmpty()) {
+            if (cell.children().isEmpty()) {
                 added.add(Node.of("p"));
             } else {
-                new Story(edits, List.of(), cell.children, added, like == null ? added : like.child("p"), change).write();
+                new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"), change).write();
             }
         }
         return element;

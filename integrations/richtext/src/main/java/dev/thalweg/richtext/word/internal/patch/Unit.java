@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * The smallest thing that is compared. A text, a cell and a note are lists of units, in which a paragraph is its content
  * followed by its mark, as in Word. The base is the text of the file, and the present text is what it is to become.
  */
-public final class Unit {
+public sealed class Unit {
     /** What a unit is. An object is a picture, a reference or a note. */
     public enum Kind {
         CHARACTER, OBJECT, MARK, TABLE, ROW, CELL
@@ -37,10 +37,23 @@ public final class Unit {
         }
     }
 
+    /** A unit with others in it. A field for these would make each character a quarter larger. */
+    public static final class Parent extends Unit {
+        private final List<Unit> children;
+
+        public Parent(Traits traits, List<Unit> children) {
+            super(traits, '\6');
+            this.children = children;
+        }
+
+        @Override
+        public List<Unit> children() {
+            return children;
+        }
+    }
+
     public Traits traits;
     public final char character;
-    /** The rows of a table, the cells of a row, or the text of a cell or a note. A covered cell has none. */
-    public List<Unit> children = List.of();
     /** Its element in the file: a child of a run, or a paragraph, table, row or cell. */
     public @Nullable Node node;
     /** The position of a character in the text of its element. */
@@ -51,6 +64,11 @@ public final class Unit {
     public Unit(Traits traits, char character) {
         this.traits = traits;
         this.character = character;
+    }
+
+    /** Returns the rows of a table, the cells of a row, or the text of a cell or a note. A covered cell has none. */
+    public List<Unit> children() {
+        return List.of();
     }
 
     public boolean is(Kind kind) {
@@ -79,7 +97,7 @@ public final class Unit {
     public static void visit(List<Unit> units, Consumer<Unit> visitor) {
         for (Unit unit : units) {
             visitor.accept(unit);
-            visit(unit.children, visitor);
+            visit(unit.children(), visitor);
         }
     }
 
@@ -94,7 +112,7 @@ public final class Unit {
         if (partner != null) {
             partner.partner = null;
             partner = null;
-            visit(children, Unit::separate);
+            visit(children(), Unit::separate);
         }
     }
 }
