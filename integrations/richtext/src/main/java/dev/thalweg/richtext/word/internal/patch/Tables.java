@@ -99,9 +99,18 @@ record Tables(Edits edits) {
         return Attributes.integer(cell.traits.format(), name, 1);
     }
 
+    /* Like struck words, struck cells are left out of a new row, unless other rows continue them. */
+    private static boolean isWritten(Unit cell) {
+        return !cell.isDeleted() || span(cell, "rowspan") > 1;
+    }
+
+    private static int columns(Unit row) {
+        return row.children().stream().filter(Tables::isWritten).mapToInt(cell -> span(cell, "colspan")).sum();
+    }
+
     /** Adds the grid and the rows to a new table. */
     void fill(Node element, Unit table, @Nullable Unit replaced, @Nullable Change inherited) {
-        int columns = table.children().getFirst().children().stream().mapToInt(cell -> span(cell, "colspan")).sum();
+        int columns = table.children().stream().mapToInt(Tables::columns).max().orElse(0);
         Node grid = Node.of("tblGrid");
         for (int i = 0; i < columns; i++) {
             grid.add(Node.of("gridCol", "w", WIDTH / columns));
@@ -128,9 +137,12 @@ record Tables(Edits edits) {
             element.put(given.child("tblPrEx").copy().without("tblPrExChange"));
         }
         element.put(properties.put(edits.tracking.element("ins", change)));
-        int columns = row.children().stream().mapToInt(cell -> span(cell, "colspan")).sum();
+        int columns = columns(row);
         for (int i = 0; i < row.children().size(); i++) {
             Unit cell = row.children().get(i);
+            if (!isWritten(cell)) {
+                continue;
+            }
             Node like = model == null ? null : model.children().get(Math.min(i, model.children().size() - 1)).node;
             Node own = like == null ? Node.of("tcPr") : like.child("tcPr").copy()
                     .without("gridSpan", "hMerge", "vMerge", "cellIns", "cellDel", "cellMerge", "tcPrChange");
@@ -145,7 +157,8 @@ record Tables(Edits edits) {
             }
             Node added = Node.of("tc").add(own);
             element.add(added);
-            if (cell.children().isEmpty()) {
+            // Word refuses a file with a cell that has no paragraph.
+            if (cell.children().stream().allMatch(Unit::isDeleted)) {
                 added.add(Node.of("p"));
             } else {
                 new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"), change).write();
