@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,12 +82,30 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
             IntStream.range(0, pairs.length).filter(i -> pairs[i] != Diff.NONE)
                     .forEach(i -> matching[struck[i]] = gap.otherFrom() + pairs[i]);
         }
+        matchAcrossMarks(shown, blocks, matching);
         for (int at = 0; at < matching.length; at++) {
             if (matching[at] != Diff.NONE) {
                 int start = blocks.source(matching[at]);
                 file.setSource(start, at);
                 if (file.startsBlock(start) && NewText.isBlockImage(file, start)) {
                     file.setSource(start + 1, at);
+                }
+            }
+        }
+    }
+
+    /* A file and a text can strike the marks on different ends of a paragraph, so a mark that stays can hide its words. */
+    private static void matchAcrossMarks(FlatText shown, FlatText file, int[] matching) {
+        IntPredicate movable = at -> shown.isBoundary(at) || Tags.deletion(shown.attributes(at)) != null;
+        int[] words = IntStream.range(0, matching.length).map(at -> movable.test(at) ? Diff.NONE : matching[at]).toArray();
+        for (Diff.Gap gap : Diff.gaps(words, file.length())) {
+            int[] own = IntStream.range(gap.from(), gap.to()).filter(movable).toArray();
+            if (IntStream.of(own).anyMatch(at -> !shown.isBoundary(at) && matching[at] == Diff.NONE)) {
+                int[] pairs = Alignment.equal(characters(shown, IntStream.of(own)),
+                        characters(file, IntStream.range(gap.otherFrom(), gap.otherTo())));
+                if (IntStream.range(0, own.length).allMatch(i -> shown.isBoundary(own[i]) || pairs[i] != Diff.NONE)) {
+                    IntStream.range(0, own.length).forEach(
+                            i -> matching[own[i]] = pairs[i] == Diff.NONE ? Diff.NONE : gap.otherFrom() + pairs[i]);
                 }
             }
         }

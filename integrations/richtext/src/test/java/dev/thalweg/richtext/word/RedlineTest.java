@@ -177,6 +177,55 @@ class RedlineTest extends RedlineFixture {
         assertThat(omissions).containsExactly("reference: its target is deleted: 1.1");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aClauseThatBackspaceHasJoinedLosesItsOwnMark(boolean accepted) {
+        open(contract(paragraph(numbered(0), run("Payment")) + clause("", run("Fees")) + clause("", run("Taxes"))));
+        edit(page -> Suggestions.by(SENDER, page.text()).apply(List.of(
+                new TextEdit.Retain("#Payment".length(), JsonObject.EMPTY), new TextEdit.Delete("\n#Fees".length()))));
+        byte[] redline = redline();
+        assertThat(TrackedFiles.shown(redline, "main")).isEqualTo("Payment¶[-Sam Fees][-Sam]¶Taxes¶");
+        checkAccepted(redline);
+        assertThat(ORIGINALS.receive(client, id, redline, SENDER).join().decisions()).isEmpty();
+        assertThat(shown("main")).isEqualTo("Payment¶[-Sam Fees][-Sam]¶Taxes¶");
+        checkDecision(redline, accepted);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theDeletionOfTheLastParagraphIsDecided(boolean accepted) {
+        open(file(line("Payment") + line("Fees")));
+        edit(page -> RichTexts.setMarkdown(Suggestions.by(SENDER, page.text()), "Payment"));
+        checkDecision(redline(), accepted);
+    }
+
+    private void checkDecision(byte[] redline, boolean accepted) {
+        byte[] answer = TrackedFiles.decided(redline, accepted, author -> true);
+        WordFiles.Response response = ORIGINALS.receive(client, id, answer, SENDER).join();
+        assertThat(response.review().suggestions()).isZero();
+        assertThat(accepted ? response.accepted() : response.declined()).hasSize(1);
+    }
+
+    @Test
+    void theirJoinStaysAsItIs() {
+        open(file(paragraph(mark("del", "Bo"), run("Payment"))
+                + line(tracked("del", "Bo", "<w:r><w:delText>Fees</w:delText></w:r>")) + line("End")));
+        assertThat(changedParts(redline())).doesNotContainKey("text/main.xml");
+    }
+
+    @Test
+    void aReplacedTableLacksItsStruckCells() {
+        open(file(table(cell("", "Item") + cell("", "Price"), cell("", "Tent") + cell("", "90")) + line("End")));
+        edit(page -> {
+            RichTexts.setHtml(page.text().collaborative(),
+                    "<table><tr><td>Item<td>Price<td>Size<tr><td>Tent<td>90<td>L</table><p>End</p>");
+            RichTexts.setHtml(Suggestions.by(SENDER, page.text()),
+                    "<table><tr><td>Price<td>Size<tr><td>90<td>L</table><p>End</p>");
+        });
+        checked();
+        assertThat(xml("text/main.xml")).doesNotContain("</w:tcPr></w:tc>");
+    }
+
     @Test
     void notesAreEditedAndAdded() {
         open(withNote(contract(line(run("Fees") + NOTE)), "Net of tax."));

@@ -2,12 +2,15 @@ package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Diff.Gap;
+import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Changes;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import dev.thalweg.richtext.word.internal.patch.Unit.Traits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Gives the units of two texts their partners: first equal paragraphs, and then the cheapest edits between them. */
@@ -34,6 +37,9 @@ final class Matching {
         }
     }
 
+    /** The marks before and after paragraphs whose words one author has struck. */
+    private record Join(Unit struck, Unit kept) {}
+
     private final List<Unit> base;
     private final List<Unit> present;
 
@@ -43,6 +49,7 @@ final class Matching {
     }
 
     static void match(List<Unit> base, List<Unit> present) {
+        moveJoins(base, present);
         // Word cannot insert or delete the last paragraph mark of a text or a cell.
         int last = !base.isEmpty() && base.getLast().is(Kind.MARK) && base.getLast().state() == 0
                 && !present.isEmpty() && present.getLast().is(Kind.MARK) ? 1 : 0;
@@ -51,6 +58,49 @@ final class Matching {
             pair(base.getLast(), present.getLast());
         }
         new Matching(base, present).divide(new Gap(0, base.size() - last, 0, present.size() - last), 0);
+    }
+
+    /*
+     * Backspace in an emptied paragraph strikes the mark before it. Word would then strike the number of the clause that
+     * stays, so the emptied paragraph takes its own mark instead. Authors whose joins the file already has keep them.
+     */
+    private static void moveJoins(List<Unit> base, List<Unit> present) {
+        Set<String> tracked = joins(base).stream().map(join -> deleter(join.struck())).collect(Collectors.toSet());
+        for (Join join : joins(present)) {
+            if (!tracked.contains(deleter(join.struck()))) {
+                Traits struck = join.struck().traits;
+                Traits kept = join.kept().traits;
+                join.struck().traits = struck.with(struck.format(), new Changes(null, null, struck.changes().format()));
+                join.kept().traits = kept.with(kept.format(),
+                        new Changes(null, struck.changes().deletion(), kept.changes().format()));
+            }
+        }
+    }
+
+    private static List<Join> joins(List<Unit> units) {
+        List<Join> joins = new ArrayList<>();
+        boolean hasWords = false;
+        for (int at = 0; at < units.size(); at++) {
+            Unit unit = units.get(at);
+            if (hasWords && unit.is(Kind.MARK) && unit.isDeleted() && !unit.isInserted()) {
+                int end = at + 1;
+                while (end < units.size() && !units.get(end).is(Kind.TABLE)
+                        && deleter(units.get(end)).equals(deleter(unit))) {
+                    end++;
+                }
+                // Word cannot delete the mark at the end of a text or before a table.
+                if (end + 1 < units.size() && units.get(end).is(Kind.MARK) && units.get(end).state() == 0
+                        && !units.get(end + 1).is(Kind.TABLE)) {
+                    joins.add(new Join(unit, units.get(end)));
+                }
+            }
+            hasWords = !unit.endsLine() && (hasWords || !unit.isDeleted());
+        }
+        return joins;
+    }
+
+    private static String deleter(Unit unit) {
+        return unit.traits.changes().deletion() instanceof Change change ? change.author() : "";
     }
 
     /* A suggested last paragraph takes the mark before it instead of its own. */
