@@ -112,14 +112,17 @@ final class FlatText {
 
     /** Returns some of the characters. Their sources are their positions in this text. */
     FlatText filter(IntPredicate kept) {
+        return select(IntStream.range(0, length()).filter(kept));
+    }
+
+    /** Returns the characters at some positions, in that order. These are their sources. */
+    FlatText select(IntStream positions) {
         FlatText result = new FlatText();
-        for (int at = 0; at < length(); at++) {
-            if (kept.test(at)) {
-                result.setSource(result.length(), at);
-                result.characters.append(charAt(at));
-                result.attributes.add(attributes(at));
-            }
-        }
+        positions.forEachOrdered(at -> {
+            result.setSource(result.length(), at);
+            result.characters.append(charAt(at));
+            result.attributes.add(attributes(at));
+        });
         return result;
     }
 

@@ -2,7 +2,10 @@ package dev.thalweg.richtext.word;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.FileContent.Purpose;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -40,7 +43,7 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
 
     /** @param snapshot the text when the file was sent, or after it was received */
     static SentFile ofStored(Snapshot snapshot, FileContent content, FileContent returned) {
-        findSources(content.text, snapshot.shown);
+        findSources(content.text, withNotesInOrder(snapshot.shown));
         shareIds(snapshot, content, returned);
         ChangedPictures.shareNames(content, returned);
         Map<String, List<CommentThread>> byWords = new HashMap<>();
@@ -57,6 +60,26 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
     private static void shareIds(Snapshot snapshot, FileContent sent, FileContent returned) {
         SharedIds.adopt(sent, snapshot.shown);
         SharedIds.adopt(returned, sent.text);
+    }
+
+    /* A file has the bodies of notes in the order of their marks. In a text, a body stays when its clause is moved. */
+    private static FlatText withNotesInOrder(FlatText text) {
+        Map<String, Integer> ranks = new HashMap<>();
+        for (int at : text.markers()) {
+            JsonObject embed = text.attributes(at);
+            if (Attributes.string(embed, Schema.EMBED, "").equals(ComputedLabels.NOTE)) {
+                ranks.merge(Attributes.string(embed, ComputedLabels.ID, ""),
+                        ComputedLabels.isEndnote(embed) ? text.length() + at : at,
+                        (earlier, own) -> Tags.deletion(embed) == null ? own : earlier);
+            }
+        }
+        Comparator<Integer> byRank = Comparator.comparingInt(start -> {
+            String note = ComputedLabels.noteOf(text.attributes(start));
+            return note == null ? -1 : ranks.getOrDefault(note, Integer.MAX_VALUE);
+        });
+        return text.select(Stream.iterate(0, start -> start < text.length(), start -> text.lineEnd(start) + 1)
+                .sorted(byRank)
+                .flatMapToInt(start -> IntStream.range(start, Math.min(text.length(), text.lineEnd(start) + 1))));
     }
 
     /*
@@ -86,18 +109,19 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         for (int at = 0; at < matching.length; at++) {
             if (matching[at] != Diff.NONE) {
                 int start = blocks.source(matching[at]);
-                file.setSource(start, at);
+                file.setSource(start, shown.source(at));
                 if (file.startsBlock(start) && NewText.isBlockImage(file, start)) {
-                    file.setSource(start + 1, at);
+                    file.setSource(start + 1, shown.source(at));
                 }
             }
         }
     }
 
-    /* A file and a text can strike the marks on different ends of a paragraph, so a mark that stays can hide its words. */
+    /* A file and a text can strike the marks at different ends of a paragraph, so the one that stays can be first. */
     private static void matchAcrossMarks(FlatText shown, FlatText file, int[] matching) {
         IntPredicate movable = at -> shown.isBoundary(at) || Tags.deletion(shown.attributes(at)) != null;
-        int[] words = IntStream.range(0, matching.length).map(at -> movable.test(at) ? Diff.NONE : matching[at]).toArray();
+        int[] words = IntStream.range(0, matching.length).map(at -> movable.test(at) ? Diff.NONE : matching[at])
+                .toArray();
         for (Diff.Gap gap : Diff.gaps(words, file.length())) {
             int[] own = IntStream.range(gap.from(), gap.to()).filter(movable).toArray();
             if (IntStream.of(own).anyMatch(at -> !shown.isBoundary(at) && matching[at] == Diff.NONE)) {

@@ -199,6 +199,21 @@ class RedlineTest extends RedlineFixture {
         checkDecision(redline(), accepted);
     }
 
+    @Test
+    void theirEditReachesTheNoteOfAMovedClause() {
+        open(TestFiles.edited(withNote(contract(line(run("Fees") + NOTE) + line(run("Keys") + NOTE.replace('1', '2'))
+                + line("End")), "Paid in money."), "</w:footnotes>",
+                "<w:footnote w:id='2'>" + line("Handed over at the door.") + "</w:footnote>$0"));
+        FlatText text = stored();
+        int end = text.lineEnd(0) + 1;
+        change(find("End") - 1, text.filter(at -> at < end).contents(each -> each).toArray(TextEdit[]::new));
+        change(0, new TextEdit.Delete(end));
+        ORIGINALS.receive(client, id, TestFiles.edited(TrackedFiles.decided(redline(), true, author -> true),
+                "money", "cash", "door", "gate"), SENDER).join();
+        String accepted = read(page -> RichTexts.toPlainText(Suggestions.accepted(page.text())));
+        assertThat(accepted).endsWith("[2] Paid in cash.\n[1] Handed over at the gate.");
+    }
+
     private void checkDecision(byte[] redline, boolean accepted) {
         byte[] answer = TrackedFiles.decided(redline, accepted, author -> true);
         WordFiles.Response response = ORIGINALS.receive(client, id, answer, SENDER).join();

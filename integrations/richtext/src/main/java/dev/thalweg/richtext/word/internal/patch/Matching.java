@@ -61,8 +61,8 @@ final class Matching {
     }
 
     /*
-     * Backspace in an emptied paragraph strikes the mark before it. Word would then strike the number of the clause that
-     * stays, so the emptied paragraph takes its own mark instead. Authors whose joins the file already has keep them.
+     * Backspace in an emptied paragraph strikes the mark before it. The file would show the number of the clause that
+     * stays as struck, so the emptied one takes its own mark instead. Authors whose joins the file has keep them.
      */
     private static void moveJoins(List<Unit> base, List<Unit> present) {
         Set<String> tracked = joins(base).stream().map(join -> deleter(join.struck())).collect(Collectors.toSet());
