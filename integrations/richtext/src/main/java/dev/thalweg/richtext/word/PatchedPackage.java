@@ -64,14 +64,19 @@ final class PatchedPackage {
                 : StandardCharsets.UTF_8);
     }
 
-    /** Returns new XML with the namespaces of this file. */
+    /** Returns new XML with the namespaces of this file, and its name for the side of an indent or a label. */
     String adapted(String xml) {
         return strict ? TRANSITIONAL.matcher(xml).replaceAll("http://purl.oclc.org/ooxml/$1/")
-                .replace("custom-properties", "customProperties") : xml;
+                .replace("custom-properties", "customProperties").replace(" w:left=\"", " w:start=\"")
+                .replace("<w:lvlJc w:val=\"left\"", "<w:lvlJc w:val=\"start\"") : xml;
     }
 
     /** Returns the elements of a part by their {@link Element#index}. */
     List<Node> elements(String name) {
+        return part(name).elements;
+    }
+
+    private Part part(String name) {
         return parts.computeIfAbsent(Archive.key(name), key -> {
             if (!name.equals(main)) {
                 file.read(name);
@@ -79,7 +84,7 @@ final class PatchedPackage {
             List<Node> elements = NodeParser.part(decoded(file.archive.read(name)),
                     count -> Limit.PATCHED_NODES.check(++nodes));
             return new Part(name, elements, Origin.hashOf(elements.getFirst()));
-        }).elements;
+        });
     }
 
     Node root(String name) {
@@ -196,7 +201,7 @@ final class PatchedPackage {
 
     private boolean writeChanged(String name) {
         Node root = root(name);
-        if (Origin.hashOf(root).equals(parts.getOrDefault(Archive.key(name), new Part(name, List.of(), "")).hash)) {
+        if (Origin.hashOf(root).equals(part(name).hash)) {
             return false;
         }
         if (root.get("w").isEmpty() && !root.name.matches("Types|Relationships|Properties")) {

@@ -215,7 +215,8 @@ final class RedlineParagraphs {
         if (steps != Attributes.integer(has, INDENT, 0)) {
             Clause clause = clause(wanted);
             if (clause != null) {
-                properties.put(NodeParser.fragment(ClauseLists.indent(clause.format(), steps)).getFirst());
+                String indent = file.adapted(ClauseLists.indent(clause.format(), steps));
+                properties.put(NodeParser.fragment(indent).getFirst());
             } else {
                 properties.ensure("ind").unset("start").unset("left").unset("leftChars").set("w:" + file.side("left"),
                         Integer.toString((steps + ("Quote".equals(Attributes.string(wanted, STYLE))
@@ -265,7 +266,7 @@ final class RedlineParagraphs {
     }
 
     private String define(String xml, int id) {
-        NodeParser.fragment(xml).forEach(file.ensure("numbering")::insert);
+        NodeParser.fragment(file.adapted(xml)).forEach(file.ensure("numbering")::insert);
         return Integer.toString(id);
     }
 

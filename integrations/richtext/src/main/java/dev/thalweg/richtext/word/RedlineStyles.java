@@ -40,7 +40,7 @@ final class RedlineStyles {
     String id(String own) {
         String id = ids.get(own);
         if (id == null) {
-            Node style = NodeParser.fragment(Template.STANDARD.styles()).getFirst().children().stream()
+            Node style = NodeParser.fragment(file.adapted(Template.STANDARD.styles())).getFirst().children().stream()
                     .filter(each -> each.get("styleId").equals(own)).findFirst().orElseThrow();
             id = named(style.child("name").get("val"));
             if (id == null) {
