@@ -181,7 +181,8 @@ final class Line {
         } else if (continuation != null) {
             continuation.waiting.addAll(waiting);
         } else {
-            blocks.add(fill(Node.of("p"), waiting, 0));
+            // What stays before a table needs a mark, so an accepted deletion of it stays tracked.
+            blocks.add(fill(host.shell(), waiting, 0));
         }
         host.replaceWith(blocks);
     }

@@ -62,6 +62,10 @@ public final class Patcher {
             if (isShape(unit)) {
                 objects.computeIfAbsent(unit.node, node -> new ArrayList<>()).add(unit);
             }
+            // Equal lines are found by the hash codes of their links.
+            if (unit.partner != null && !unit.traits.link().equals(unit.partner.traits.link())) {
+                unit.separate();
+            }
             // The text fills short rows with cells that the file lacks.
             if (unit.partner != null && (unit.is(Kind.OBJECT) ? !edits.content.keeps(unit, unit.partner)
                     : unit.is(Kind.ROW) && unit.children().stream().anyMatch(cell -> cell.node == null

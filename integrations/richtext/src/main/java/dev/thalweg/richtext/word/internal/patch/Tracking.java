@@ -84,7 +84,7 @@ public final class Tracking {
     }
 
     /** Gives ids to the new changes in a part, and to the later pieces of divided changes and content controls. */
-    public void assignIds(Node root) {
+    void assignIds(Node root) {
         Set<String> seen = new HashSet<>();
         root.visit(node -> {
             if (node.index < 0 && CHANGES.contains(node.name)
