@@ -5,6 +5,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.word.internal.patch.Node;
 import dev.thalweg.richtext.word.internal.patch.NodeParser;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -62,6 +64,7 @@ final class Redline {
         Patcher patcher = new Patcher(tracking, content);
         patcher.write(file.root(file.main).child("body"), base.body, present.body);
         content.addBookmarks(patcher);
+        reportJoins(text, omissions);
         List<CommentThread> threads = Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream()).toList();
         RedlineComments comments = new RedlineComments(read, file, tracking, omissions, threads);
         IntUnaryOperator positions = positions(snapshot, text);
@@ -84,6 +87,29 @@ final class Redline {
         writeProperties(snapshot.origin, file);
         file.finish();
         return new Result(omissions.list(), tracking.authors);
+    }
+
+    /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */
+    private static void reportJoins(FlatText text, Omissions omissions) {
+        IntPredicate struck = at -> Tags.deletion(text.attributes(at)) != null;
+        for (int start : text.markers()) {
+            int end = text.startsBlock(start) && !struck.test(start) ? text.lineEnd(start) : FlatText.NONE;
+            int next = end;
+            while (struck.test(next)) {
+                next++;
+            }
+            if (next > end && text.startsBlock(next)
+                    && story(text.attributes(start)).equals(story(text.attributes(next)))) {
+                omissions.add("change", "a pending deletion removes the end of a paragraph only in the file: "
+                        + Xml.cut(text.words(start, end), 60).strip());
+            }
+        }
+    }
+
+    /* Returns the cell and the note of a block. */
+    private static List<?> story(JsonObject marker) {
+        List<JsonObject> path = Entries.of(marker);
+        return List.of(path.subList(0, Entries.cellDepth(path)), Attributes.string(marker, ComputedLabels.NOTE_ID, ""));
     }
 
     private static String checksum(Picture.@Nullable Fingerprint picture) {

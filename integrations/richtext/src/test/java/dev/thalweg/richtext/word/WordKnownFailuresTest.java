@@ -1,8 +1,10 @@
 package dev.thalweg.richtext.word;
 
+import static dev.thalweg.richtext.word.TestFiles.cell;
 import static dev.thalweg.richtext.word.TestFiles.clause;
 import static dev.thalweg.richtext.word.TestFiles.contract;
 import static dev.thalweg.richtext.word.TestFiles.edited;
+import static dev.thalweg.richtext.word.TestFiles.file;
 import static dev.thalweg.richtext.word.TestFiles.inRun;
 import static dev.thalweg.richtext.word.TestFiles.mark;
 import static dev.thalweg.richtext.word.TestFiles.newClause;
@@ -21,7 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 /** Expects the wrong results that docs/known-faults.md lists for Word files. */
-class WordKnownFailuresTest extends WordFixture {
+class WordKnownFailuresTest extends RedlineFixture {
     private static final String TEXT = "Keys come on Monday.\n\nPay within thirty days.";
 
     @Test
@@ -94,6 +96,29 @@ class WordKnownFailuresTest extends WordFixture {
         accept("Rita");
         decline("Bo");
         assertThat(declined().replace("\\", "")).isEqualTo("1.1 Rent\n\n1.2 Pets\n\n1.3 Keys\n\n1.3 End");
+    }
+
+    @Test
+    void knownFailureARunInHeadingStaysApartAfterADeclinedChange() {
+        open(contract(clause(mark("del", "Bo"), run("Rent")) + clause("<w:rPr><w:vanish/></w:rPr>", run("Late fees."))
+                + line("Interest is due.")));
+        decline("Bo");
+        assertThat(accepted()).contains("Late fees.\n\nInterest is due.");
+        assertThat(xml("text/main.xml")).contains("<w:vanish/>");
+        assertThat(omissions)
+                .containsExactly("change: the next paragraph continues the line of a run-in heading: Late fees.");
+    }
+
+    @Test
+    void knownFailureADeletionAcrossATableDoesNotJoinTheParagraphs() {
+        open(file(paragraph(mark("del", "Bo"), run("Prices "))
+                + table("<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Tent")) + line("are fixed.")));
+        redline();
+        assertThat(omissions)
+                .containsExactly("change: a pending deletion removes the end of a paragraph only in the file: Prices");
+        accept("Bo");
+        assertThat(html()).contains("Prices </p>", "<p>are fixed.");
+        assertThat(shown("main")).isEqualTo("Prices [-Bo]¶[+Ada]¶are fixed.¶");
     }
 
     @Test

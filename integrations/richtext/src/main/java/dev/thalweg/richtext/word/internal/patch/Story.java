@@ -1,11 +1,13 @@
 package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the differences of one text, cell or note whose units have their partners. */
@@ -178,6 +180,8 @@ final class Story {
             if (deletion != null) {
                 formats.join(partner);
                 delete(unit.node, deletion);
+            } else if (!partner.isDeleted() && !unit.traits.format().has(Content.HIDDEN)) {
+                reportRunIn(unit.node);
             }
             formats.end(unit.node, formatAt(at), partner, true);
         } else if (!unit.is(Kind.MARK)) {
@@ -193,6 +197,20 @@ final class Story {
             allDeleted &= partner.isDeleted();
         }
         passed(unit);
+    }
+
+    /* The text shows a hidden mark as an ordinary one before a number, and if a tracked change begins its paragraph. */
+    private void reportRunIn(Node paragraph) {
+        if (paragraph.child("pPr").child("rPr").children().stream()
+                .noneMatch(each -> each.name.matches("vanish|specVanish") && !each.get("val").matches("0|false|off"))
+                || presentAt + 1 == present.size() || present.get(presentAt + 1).is(Kind.TABLE)) {
+            return;
+        }
+        Unit next = nextMark(present, presentAt + 1);
+        if (!next.traits.format().has(Clause.NUMBER) || !nextMark(base, at + 1).equals(next.partner)) {
+            content.omit("change", "the next paragraph continues the line of a run-in heading: "
+                    + paragraph.all("t").stream().map(Node::text).collect(Collectors.joining()).strip());
+        }
     }
 
     /* Writes the differences in a note, or the new label of a reference. */
