@@ -81,6 +81,25 @@ class RedlineSpecialCasesTest extends RedlineFixture {
     }
 
     @Test
+    void aSplitAfterARunInHeadingNumbersTheRest() {
+        open(contract(clause("<w:rPr><w:vanish/></w:rPr>", run("Late fees. ")) + line("Interest is due.")));
+        change(find("Interest"), plain("\n"),
+                new TextEdit.Insert(Schema.MARKER, stored().attributes(0).with(Clause.ID, JsonValue.of("new"))));
+        assertThat(checked()).isEqualTo("Late fees. ¶[+Ada]¶Interest is due.[~Ada]¶");
+    }
+
+    @Test
+    void aNewClauseDoesNotTakeTheBookmarkOfOneWhoseFirstWordIsReplaced() {
+        open(contract(clause("", bookmarked("Fees are net of all taxes."))
+                + line(run("See ") + field("REF _Ref1 \\r", "1.1"))));
+        replace("Fees", "Costs");
+        change(0, new TextEdit.Insert(Schema.MARKER, stored().attributes(0).with(Clause.ID, JsonValue.of("new"))),
+                plain("Deposit\n"));
+        assertThat(checked()).isEqualTo("[+Ada Deposit][+Ada]¶[-Ada Fees][+Ada Costs] are net of all taxes.¶"
+                + "See {REF _Ref1 \\r|[-Ada 1.1][+Ada 1.2]}¶");
+    }
+
+    @Test
     void aDeletedMarkBeforeATableLeavesNoUntrackedParagraph() {
         open(file(paragraph(mark("del", "Bo"), tracked("del", "Bo", "<w:r><w:delText>Our prices are </w:delText></w:r>"))
                 + table("<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Tent")) + line("fixed.")));

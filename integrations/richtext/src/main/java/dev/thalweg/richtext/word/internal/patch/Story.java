@@ -57,26 +57,64 @@ final class Story {
 
     void write() {
         while (at < base.size() || presentAt < present.size()) {
-            int from = at;
-            for (; at < base.size() && !isKept(base.get(at)); at++) {
-                passHiddenMark(at > from);
-                delete(base.get(at));
+            int to = at;
+            while (to < base.size() && !isKept(base.get(to))) {
+                to++;
             }
-            int start = presentAt;
-            while (presentAt < present.size() && !isKept(present.get(presentAt).partner)) {
-                presentAt++;
+            int presentTo = presentAt;
+            while (presentTo < present.size() && !isKept(present.get(presentTo).partner)) {
+                presentTo++;
             }
-            if (start < presentAt) {
-                insert(present.subList(start, presentAt), from);
+            int line = lineStart(base, at, to);
+            int presentLine = lineStart(present, presentAt, presentTo);
+            // New paragraphs must precede the deleted first words of a bookmarked one, or references would lead to them.
+            if (line < to && presentAt < presentLine && beginsWithBookmark(line)) {
+                replace(line, presentLine);
             }
+            boolean passed = replace(to, presentTo);
             if (at < base.size()) {
-                passHiddenMark(false);
+                if (!passed) {
+                    passHiddenMark(false);
+                }
                 keep(base.get(at), present.get(presentAt));
                 at++;
                 presentAt++;
             }
         }
         formats.runs(Node.of("p"), JsonObject.EMPTY);
+    }
+
+    /* Returns the start of the last line among some units, or their first position. */
+    private static int lineStart(List<Unit> units, int from, int to) {
+        int start = to;
+        while (start > from && !units.get(start - 1).endsLine()) {
+            start--;
+        }
+        return start;
+    }
+
+    private boolean beginsWithBookmark(int position) {
+        return (position == 0 || base.get(position - 1).endsLine())
+                && !Edits.paragraph(Edits.node(base.get(position))).all("bookmarkStart").isEmpty();
+    }
+
+    /* Replaces the next units of the base by the next present ones. Returns whether it has passed a hidden mark after them. */
+    private boolean replace(int to, int presentTo) {
+        int from = at;
+        for (; at < to; at++) {
+            passHiddenMark(at > from);
+            delete(base.get(at));
+        }
+        List<Unit> units = present.subList(presentAt, presentTo);
+        if (units.isEmpty()) {
+            return false;
+        }
+        // A hidden mark without words hides its number, too, so a split at such a mark must follow it.
+        boolean passed = !allDeleted && units.getLast().is(Kind.MARK) && !units.getLast().isDeleted()
+                && at < base.size() && passHiddenMark(false);
+        presentAt = presentTo;
+        insert(units, from, passed);
+        return passed;
     }
 
     private static Unit nextMark(List<Unit> units, int from) {
@@ -92,13 +130,13 @@ final class Story {
         return inTail ? JsonObject.EMPTY : nextMark(base, position).traits.format();
     }
 
-    /* The mark goes with the words around it, or with all words before it. */
-    private void passHiddenMark(boolean amidDeleted) {
+    /* The mark goes with the words around it, or with all words before it. Returns whether there is one. */
+    private boolean passHiddenMark(boolean amidDeleted) {
         Node previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1).node;
         Node next = base.get(at).node;
         Node first = previous == null || next == null || previous.equals(next) ? null : previous.closest("p");
         if (first == null || next == null || first.equals(next.closest("p"))) {
-            return;
+            return false;
         }
         // The text has no unit for the mark, so a decision about the last word is one about the mark, too.
         Unit last = base.get(at - 1);
@@ -116,6 +154,7 @@ final class Story {
             formats.end(first, formatAt(at), nextMark(present, presentAt), false);
         }
         inTail = true;
+        return true;
     }
 
     private void acceptMark(Node paragraph) {
@@ -238,14 +277,17 @@ final class Story {
         }
     }
 
-    /** @param from the first unit of the base that the new ones replace */
-    private void insert(List<Unit> units, int from) {
+    /**
+     * @param from            the first unit of the base that the new ones replace
+     * @param afterHiddenMark whether they belong into the paragraph of the next unit, instead of the previous one
+     */
+    private void insert(List<Unit> units, int from, boolean afterHiddenMark) {
         Unit previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1);
         Unit next = at == base.size() || base.get(at).is(Kind.TABLE) ? null : base.get(at);
         // The label of a note precedes its first unit.
-        Unit divided = at == 0 && container.name.endsWith("note") ? next : previous;
+        Unit divided = afterHiddenMark || (at == 0 && container.name.endsWith("note")) ? next : previous;
         Insertion insertion = new Insertion(edits, formats, container, inherited);
-        if (previous != null) {
+        if (previous != null && !afterHiddenMark) {
             insertion.moveTo(edits.after(previous), previous, from < at);
         } else {
             insertion.moveTo(divided != null ? edits.before(divided)
