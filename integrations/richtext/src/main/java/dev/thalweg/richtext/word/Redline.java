@@ -92,8 +92,8 @@ final class Redline {
     /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */
     private static void reportJoins(FlatText text, Omissions omissions) {
         IntPredicate struck = at -> Tags.deletion(text.attributes(at)) != null;
-        for (int start : text.markers()) {
-            int end = text.startsBlock(start) && !struck.test(start) ? text.lineEnd(start) : FlatText.NONE;
+        for (int start = 0; start < text.length(); start = text.lineEnd(start) + 1) {
+            int end = struck.test(start) ? FlatText.NONE : text.lineEnd(start);
             int next = end;
             while (struck.test(next)) {
                 next++;

@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Clause;
@@ -21,6 +22,7 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +88,24 @@ class RedlineSpecialCasesTest extends RedlineFixture {
         change(find("Interest"), plain("\n"),
                 new TextEdit.Insert(Schema.MARKER, stored().attributes(0).with(Clause.ID, JsonValue.of("new"))));
         assertThat(checked()).isEqualTo("Late fees. ¶[+Ada]¶Interest is due.[~Ada]¶");
+        returnUnchanged();
+        assertThat(suggestions()).isEmpty();
+        checkAccepted(redline());
+    }
+
+    @Test
+    void aJoinKeepsTheFormatOfTheFirstParagraphInTheNextRedline() {
+        open(contract(clause("", run("Fees are net.")) + line("Taxes are added.") + line("End")));
+        edit(page -> Suggestions.by(RandomEdits.SUGGESTER, page.text())
+                .apply(List.of(new TextEdit.Retain(14, JsonObject.EMPTY), new TextEdit.Delete(2))));
+        assertThat(checked()).isEqualTo("Fees are net.[-Sue]¶Taxes are added.[~Sue]¶End¶");
+        returnUnchanged();
+        assertThat(changedParts(redline())).containsOnlyKeys("docProps/custom.xml");
+    }
+
+    private void returnUnchanged() {
+        original = redline();
+        ORIGINALS.receive(client, id, original, SENDER).join();
     }
 
     @Test
@@ -107,6 +127,14 @@ class RedlineSpecialCasesTest extends RedlineFixture {
         change(find("\n"), new TextEdit.Delete(find("fixed") - find("\n")));
         checkAccepted(redline());
         assertThat(shown("main")).isEqualTo("[-Bo Our prices are ][-Bo]¶[+Ada Our prices are ]fixed.¶");
+    }
+
+    @Test
+    void anEmptyParagraphSeparatesANewTableFromAnother() {
+        open(file(table(cell("", "Tent")) + line("End")));
+        edit(page -> RichTexts.setHtml(page.text().collaborative(),
+                "<table><tr><td>Tent</table><table><tr><td>A<td>B</table><p>End</p>"));
+        assertThat(shown("main")).isEqualTo("Tent¶[+Ada]¶[+Ada][+Ada A][+Ada]¶[+Ada B][+Ada]¶End¶");
     }
 
     @Test

@@ -44,6 +44,13 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
+    void knownFailureARedlineOnlyReportsAJoinOfDifferentKinds() {
+        open(contract(clause(mark("del", "Bo"), run("Keys")) + line("Pay now.")));
+        assertThat(shown("main")).isEqualTo("Keys[-Bo]¶Pay now.¶");
+        assertThat(omissions).singleElement().asString().startsWith("change: a pending join").endsWith("Keys");
+    }
+
+    @Test
     void knownFailureADeletedItemStaysEmptyAboveItsChildren() {
         review(edited(sent("- oak\n  - elm\n- ash"), "</w:pPr>(<w:r>.*?oak.*?</w:r>)",
                 mark("del", "Rita") + "</w:pPr>" + tracked("del", "Rita", "$1")));

@@ -98,7 +98,7 @@ final class Story {
                 && !Edits.paragraph(Edits.node(base.get(position))).all("bookmarkStart").isEmpty();
     }
 
-    /* Replaces the next units of the base by the next present ones. Returns whether it has passed a hidden mark after them. */
+    /* Replaces the next units of the base. Returns whether it has also passed a hidden mark after them. */
     private boolean replace(int to, int presentTo) {
         int from = at;
         for (; at < to; at++) {
@@ -219,7 +219,11 @@ final class Story {
             if (deletion != null) {
                 formats.join(partner);
                 delete(unit.node, deletion);
-            } else if (!partner.isDeleted() && !unit.traits.format().has(Content.HIDDEN)) {
+            } else if (tracking.isTheirs(unit.traits.changes().deletion())) {
+                reportJoin(unit.node, partner);
+            } else if (unit.isDeleted()) {
+                formats.join(partner);
+            } else if (!unit.traits.format().has(Content.HIDDEN)) {
                 reportRunIn(unit.node);
             }
             formats.end(unit.node, formatAt(at), partner, true);
@@ -238,6 +242,21 @@ final class Story {
         passed(unit);
     }
 
+    /* Word gives joined paragraphs the format of the last one. We do not add to a join of the other side. */
+    private void reportJoin(Node paragraph, Unit mark) {
+        if (!formats.isEmpty() && present.subList(presentAt, present.size()).stream()
+                .filter(unit -> unit.endsLine() && !unit.isDeleted()).limit(1).anyMatch(last -> last.is(Kind.MARK)
+                        && !content.isSame(Kind.MARK, mark.traits.format(), last.traits.format()))) {
+            content.omit("change", "a pending join gives a paragraph the format of the next one only in the file: "
+                    + beginning(paragraph));
+        }
+    }
+
+    private static String beginning(Node paragraph) {
+        return paragraph.all("t").stream().flatMapToInt(text -> text.text().codePoints()).limit(60)
+                .mapToObj(Character::toString).collect(Collectors.joining()).strip();
+    }
+
     /* The text shows a hidden mark as an ordinary one before a number, and if a tracked change begins its paragraph. */
     private void reportRunIn(Node paragraph) {
         if (paragraph.child("pPr").child("rPr").children().stream()
@@ -247,8 +266,7 @@ final class Story {
         }
         Unit next = nextMark(present, presentAt + 1);
         if (!next.traits.format().has(Clause.NUMBER) || !nextMark(base, at + 1).equals(next.partner)) {
-            content.omit("change", "the next paragraph continues the line of a run-in heading: "
-                    + paragraph.all("t").stream().map(Node::text).collect(Collectors.joining()).strip());
+            content.omit("change", "the next paragraph continues the line of a run-in heading: " + beginning(paragraph));
         }
     }
 
