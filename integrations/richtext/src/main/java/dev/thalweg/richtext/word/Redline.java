@@ -93,12 +93,12 @@ final class Redline {
     private static void reportJoins(FlatText text, Omissions omissions) {
         IntPredicate struck = at -> Tags.deletion(text.attributes(at)) != null;
         for (int start = 0; start < text.length(); start = text.lineEnd(start) + 1) {
-            int end = struck.test(start) ? FlatText.NONE : text.lineEnd(start);
+            int end = text.lineEnd(start);
             int next = end;
             while (struck.test(next)) {
                 next++;
             }
-            if (next > end && text.startsBlock(next)
+            if (next > end && text.startsBlock(next) && !IntStream.range(start, end).allMatch(struck)
                     && story(text.attributes(start)).equals(story(text.attributes(next)))) {
                 omissions.add("change", "a pending deletion removes the end of a paragraph only in the file: "
                         + Xml.cut(text.words(start, end), 60).strip());

@@ -17,10 +17,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.text.TextEdit;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Expects the wrong results that docs/known-faults.md lists for Word files. */
 class WordKnownFailuresTest extends RedlineFixture {
@@ -126,6 +130,60 @@ class WordKnownFailuresTest extends RedlineFixture {
         accept("Bo");
         assertThat(html()).contains("Prices </p>", "<p>are fixed.");
         assertThat(shown("main")).isEqualTo("Prices [-Bo]¶[+Ada]¶are fixed.¶");
+    }
+
+    @Test
+    void knownFailureARedlineOnlyReportsThatWordsInAStruckParagraphJoinTheNext() {
+        open(file(line("Rent") + paragraph(mark("del", "Bo"), tracked("del", "Bo", run("No pets."))) + line("End")));
+        change(find("pets"), plain("big "));
+        assertThat(accepted()).matches("Rent\n\nbig.*\n\nEnd");
+        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
+                .isEqualTo("Rent¶big End¶");
+        assertThat(omissions).containsExactly(
+                "change: a pending deletion removes the end of a paragraph only in the file: No big pets.");
+    }
+
+    @Test
+    void knownFailureASuggestionThatReplacesACellAddsAnEmptyColumn() {
+        open(file(table(cell("", "To be agreed") + cell("", "To be agreed"), cell("", "Tent") + cell("", "90"))
+                + line("End")));
+        edit(page -> RichTexts.setHtml(Suggestions.by(SENDER, page.text()),
+                "<table><tr><td>To be paid<td>To be agreed<tr><td>Tent<td>90<tr><td>Van<td>40</table><p>End</p>"));
+        assertThat(read(page -> RichTexts.toHtml(Suggestions.accepted(page.text()))).split("<td")).hasSize(1 + 6);
+        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
+                .isEqualTo("To be paid¶To be agreed¶Tent¶90¶¶Van¶40¶¶End¶");
+        assertThat(omissions).isEmpty();
+    }
+
+    @Test
+    void knownFailureADeclinedMoveSuggestsTheSameNoteAgain() {
+        open(edited(withNote(contract(line(run("Fees") + NOTE) + line(run("Keys") + NOTE.replace('1', '2'))
+                + line("End")), "Paid in money."), "</w:footnotes>",
+                "<w:footnote w:id='2'>" + line("Handed over at the door.") + "</w:footnote>$0"));
+        FlatText text = stored();
+        int end = text.lineEnd(0) + 1;
+        change(find("End") - 1, text.filter(at -> at < end).contents(each -> each).toArray(TextEdit[]::new));
+        change(0, new TextEdit.Delete(end));
+        ORIGINALS.receive(client, id, TrackedFiles.decided(redline(), false, author -> true), SENDER).join();
+        assertThat(suggestions()).contains("sam - + Paid in money.\n", "sam - Paid in money.\n +");
+    }
+
+    /* The answer imitates LibreOffice 7.4, which saves the old and the new words there without tracking. */
+    @ParameterizedTest
+    @ValueSource(strings = {"plain-text control", "control around paragraphs", "field"})
+    void knownFailureAnAnswerThatHasLostTheTrackingSuggestsTheOldWords(String place) {
+        String words = run("Pay in thirty days.");
+        String control = "<w:sdt><w:sdtPr>%s</w:sdtPr><w:sdtContent>%s</w:sdtContent></w:sdt>";
+        open(file(line("The tenant rents a stall.") + switch (place) {
+            case "plain-text control" -> line(control.formatted("<w:text/>", words));
+            case "control around paragraphs" -> control.formatted("", line(words) + line("Net"));
+            default -> line(field("DOCPROPERTY Terms", "Pay in thirty days.</w:t></w:r></w:p><w:p><w:r><w:t>Net"));
+        } + line("End")));
+        replace("thirty", "sixty");
+        byte[] answer = edited(redline(), "<w:del .*?</w:ins>", run("thirtysixty"));
+        ORIGINALS.receive(client, id, answer, SENDER).join();
+        assertThat(declined()).contains("Pay in sixty days.");
+        assertThat(accepted()).contains("Pay in thirtysixty days.");
     }
 
     @Test
