@@ -60,7 +60,7 @@ final class BlockMarkers {
             case HEADING -> "heading";
             case CODE -> "codeBlock";
             case RULE -> empty ? "horizontalRule" : "paragraph";
-            case NONE, QUOTE, LIST_CONTINUATION, TABLE_HEADING, LINK, NOTE -> "paragraph";
+            case NONE, QUOTE, LIST_CONTINUATION, TABLE_HEADING, LINK, NOTE, PLACEHOLDER -> "paragraph";
         };
         return Entries.with(Schema.STANDARD.marker(Schema.BLOCK, type, values.build()), path);
     }

@@ -239,7 +239,9 @@ final class InlineReader {
             return JsonObject.EMPTY;
         }
         Style character = content.styles.character(properties.value("rStyle"));
-        boolean meaningful = character.role() == Role.LINK || character.role() == Role.CODE;
+        // Words that replace a placeholder would inherit its grey. The original keeps it for the placeholder itself.
+        boolean meaningful = character.role() == Role.LINK || character.role() == Role.CODE
+                || (character.role() == Role.PLACEHOLDER && content.live.enabled);
         JsonObject marks = Colors.readable(Marks.read(content.styles.run(properties, style),
                 meaningful ? character.run().over(usual.run(), StyleSheet.RUN_PROPERTIES) : usual.run()), fill);
         return character.role() == Role.CODE && style.role() != Role.CODE ? marks.with("code", Attributes.TRUE) : marks;

@@ -82,7 +82,8 @@ final class RedlineContent implements Content {
     public Node run(Node properties, Unit unit, Node paragraph, JsonObject format) {
         JsonObject marks = unit.traits.format();
         boolean label = is(unit, RedlineText.NOTE) || is(unit, LABEL);
-        Node given = label && unit.partner == null ? styles.label(unit.traits.values().has("endnote")) : properties;
+        Node given = unit.partner != null ? properties
+                : label ? styles.label(unit.traits.values().has("endnote")) : styles.typed(properties);
         return is(unit, LABEL) ? given
                 : styles.run(given, label ? marks.with("superscript", Attributes.TRUE) : marks,
                         unit.is(Kind.CHARACTER) && unit.partner == null && !unit.traits.link().isEmpty(),

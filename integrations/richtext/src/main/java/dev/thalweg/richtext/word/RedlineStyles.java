@@ -90,7 +90,7 @@ final class RedlineStyles {
             run.without("rStyle");
         }
         Style character = styles.character(run.child("rStyle").get("val"));
-        if (character.role() == Role.CODE || character.role() == Role.LINK) {
+        if (character.role() == Role.CODE || character.role() == Role.LINK || character.role() == Role.PLACEHOLDER) {
             usual = character.run().over(usual, StyleSheet.RUN_PROPERTIES);
         }
         Node wanted = written(marks);
@@ -108,6 +108,12 @@ final class RedlineStyles {
             }
         }
         return run;
+    }
+
+    /** Returns the properties of a neighbouring run for new words, which must not look like a placeholder. */
+    Node typed(Node neighbour) {
+        return styles.character(neighbour.child("rStyle").get("val")).role() == Role.PLACEHOLDER
+                ? neighbour.copy().without("rStyle") : neighbour;
     }
 
     private boolean has(Node run, Style style, Element usual, Node wanted, String name) {

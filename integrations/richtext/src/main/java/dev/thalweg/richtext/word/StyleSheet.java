@@ -12,7 +12,7 @@ import java.util.regex.Pattern;
 final class StyleSheet {
     /** What a style stands for in the text. */
     enum Role {
-        NONE, HEADING, QUOTE, CODE, RULE, LIST_CONTINUATION, TABLE_HEADING, LINK, NOTE
+        NONE, HEADING, QUOTE, CODE, RULE, LIST_CONTINUATION, TABLE_HEADING, LINK, NOTE, PLACEHOLDER
     }
 
     /**
@@ -102,6 +102,7 @@ final class StyleSheet {
             case "horizontal line" -> Role.RULE;
             case "table heading" -> Role.TABLE_HEADING;
             case "hyperlink", "followedhyperlink", "internet link", "visited internet link" -> Role.LINK;
+            case "placeholder text" -> Role.PLACEHOLDER;
             case "footnote text", "endnote text" -> Role.NOTE;
             default -> name.startsWith("list continue") ? Role.LIST_CONTINUATION : inherited;
         };

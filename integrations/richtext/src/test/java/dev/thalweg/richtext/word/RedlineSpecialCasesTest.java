@@ -4,6 +4,7 @@ import static dev.thalweg.richtext.word.TestFiles.cell;
 import static dev.thalweg.richtext.word.TestFiles.clause;
 import static dev.thalweg.richtext.word.TestFiles.contract;
 import static dev.thalweg.richtext.word.TestFiles.file;
+import static dev.thalweg.richtext.word.TestFiles.formatted;
 import static dev.thalweg.richtext.word.TestFiles.mark;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.run;
@@ -142,5 +143,42 @@ class RedlineSpecialCasesTest extends RedlineFixture {
         open(sent("See the [terms](https://a.example/Aa) here."));
         write("See the [terms](https://a.example/BB) here.");
         assertThat(shown("document")).contains("[-Ada terms]", "https://a.example/BB");
+    }
+
+    @Test
+    void wordsThatReplaceAPlaceholderAreOrdinaryText() {
+        String control = "<w:sdt><w:sdtPr><w:showingPlcHdr/></w:sdtPr><w:sdtContent>%s</w:sdtContent></w:sdt>";
+        String grey = "<w:rStyle w:val='Platzhalter'/>";
+        open(file(line(run("Buyer: ") + control.formatted(formatted(grey, "Name")) + run(", ")
+                + control.formatted(formatted(grey, "Form"))) + control.formatted(line(formatted(grey, "Address")))
+                + line(control.formatted(formatted(grey, "Day"))),
+                "styles", "<w:style w:type='character' w:styleId='Platzhalter'><w:name w:val='Placeholder Text'/>"
+                        + "<w:rPr><w:color w:val='808080'/></w:rPr></w:style>"));
+        assertThat(html()).doesNotContain("color");
+        replace("Name", "Acme");
+        replace("Form", "Ltd");
+        replace("Address", "Leeds");
+        assertThat(checked())
+                .isEqualTo("Buyer: [-Ada Name][+Ada Acme], [-Ada Form][+Ada Ltd]¶[-Ada Address][+Ada Leeds]¶Day¶");
+        byte[] answer = TrackedFiles.decided(redline(), true, author -> true);
+        assertThat(TestFiles.parts(answer).get("text/main.xml")).containsOnlyOnce("showingPlcHdr")
+                .containsOnlyOnce("Platzhalter").doesNotContain("w:color")
+                .containsPattern("(.*(Acme|Ltd|Leeds)</w:t></w:r>(</w:p>)?</w:sdtContent>){3}.*showingPlcHdr");
+        assertThat(ORIGINALS.receive(client, id, answer, SENDER).join().review().suggestions()).isZero();
+    }
+
+    @Test
+    void deletingTheirStruckWordsAcceptsTheDeletion() {
+        open(file(THEIR_REPLACEMENT));
+        change(find("thirty "), new TextEdit.Delete("thirty ".length()));
+        assertThat(shown("main")).isEqualTo("Pay in [-Bo days][+Bo forty days] at most.¶");
+    }
+
+    @Test
+    void anEmptyParagraphStaysAfterTheLastTable() {
+        open(file(table(cell("", "Tent")) + line("End")));
+        change(find("End") - 1, new TextEdit.Delete(5));
+        assertThat(html()).endsWith("</table>\n");
+        assertThat(shown("main")).isEqualTo("Tent¶[-Ada End]¶");
     }
 }

@@ -6,6 +6,8 @@ import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Matches two short stretches of units so that their differences are few, and replace whole words. */
 final class CheapestEdits {
@@ -47,10 +49,16 @@ final class CheapestEdits {
             boolean bound = outer ? after.state() != 0 : before.state() != after.state()
                     || (after.state() != 0 && !before.traits.changes().equals(after.traits.changes()));
             edges[at - from] = !outer && Character.isLowSurrogate(after.character) ? NEVER / 100
-                    : bound ? 0 : outer || before.endsLine() ? EDGE_OF_PARAGRAPH
+                    : bound || !Objects.equals(control(before), control(after)) ? 0
+                    : outer || before.endsLine() ? EDGE_OF_PARAGRAPH
                             : isInWord(before) && isInWord(after) ? EDGE_IN_WORD : EDGE;
         }
         return edges;
+    }
+
+    /* An edge is free at the bounds of a content control, so that each control keeps its own new words. */
+    private static @Nullable Node control(Unit unit) {
+        return unit.node == null ? null : unit.node.closest("sdt");
     }
 
     private static boolean isInWord(Unit unit) {
