@@ -22,13 +22,15 @@ final class ChannelIds {
     /** Returns an id that a data store does not have. */
     String next(DataStore store) {
         String id = last == null ? null : successor(last);
+        // Drawn in any case, so that the other ids of a seeded source do not depend on the series.
+        String fresh = random.uuid();
         // Other clients can predict the successor, so one of them may have taken it.
-        last = id != null && store.channel(id) == null ? id : random.uuid();
+        last = id != null && store.channel(id) == null ? id : fresh;
         return last;
     }
 
-    /** Ends the series, because this client no longer learns which ids others take. */
-    void disconnected() {
+    /** Makes the next id the next one of the source. */
+    void endSeries() {
         last = null;
     }
 

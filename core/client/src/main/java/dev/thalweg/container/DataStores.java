@@ -331,7 +331,8 @@ final class DataStores implements PendingOp.Owner {
     void connectionChanged(boolean connected, @Nullable String clientId) {
         connectedAs = connected ? clientId : null;
         if (!connected) {
-            channelIds.disconnected();
+            // This client no longer learns which ids others take.
+            channelIds.endSeries();
         }
         for (Channel channel : channels()) {
             channel.connectionChanged(connected, clientId);

@@ -41,6 +41,7 @@ final class SimulatedEdit implements Draft, Ids {
     @Override
     public void nextId(String id) {
         nextId = id;
+        container.stores.channelIds.endSeries();
     }
 
     @Override
