@@ -237,8 +237,10 @@ final class BodyReader {
                         && !Headlines.isHeadline(paragraph, style, labels.isNumbered(properties, style),
                                 content.styles)));
         // Only paragraphs and headings can have numbers.
-        clause |= (style.role() == Role.CODE || style.role() == Role.RULE)
-                && labels.clause(new Format(properties, style)) instanceof Clause own && LiveContent.hasLabel(own);
+        if (style.role() == Role.CODE || style.role() == Role.RULE) {
+            Clause own = labels.clause(new Format(properties, style));
+            clause = own != null && LiveContent.hasLabel(own);
+        }
         return new Format(properties, clause ? style.asBodyText() : style);
     }
 
