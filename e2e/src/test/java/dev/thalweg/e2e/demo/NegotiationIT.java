@@ -91,8 +91,10 @@ class NegotiationIT {
                 + clause(1, run("The tenant pays the rent within thirty days of each invoice."))
                 + clause(1, "<w:bookmarkStart w:id='1' w:name='_Ref1'/>"
                         + run("The market gives water and power to every stall.") + "<w:bookmarkEnd w:id='1'/>")
-                + clause(0, run("The term")) + clause(1, run("Either side can end this lease in winter, despite clause ")
-                        + "<w:fldSimple w:instr=' REF _Ref1 \\r \\h '>" + run("1.2") + "</w:fldSimple>" + run(" above."));
+                + clause(0, run("The term"))
+                + clause(1, run("Either side can end this lease in winter, despite clause ")
+                        + "<w:fldSimple w:instr=' REF _Ref1 \\r \\h '>" + run("1.2") + "</w:fldSimple>"
+                        + run(" above."));
         String level = "<w:lvl w:ilvl='%d'><w:start w:val='1'/><w:numFmt w:val='decimal'/><w:lvlText w:val='%s'/></w:lvl>";
         String type = "<Override PartName='/word/%s.xml'"
                 + " ContentType='application/vnd.openxmlformats-officedocument.wordprocessingml.%s+xml'/>";
@@ -104,7 +106,8 @@ class NegotiationIT {
                 "_rels/.rels", relationship("officeDocument", "word/document.xml"),
                 "word/_rels/document.xml.rels", relationship("numbering", "numbering.xml"),
                 "word/document.xml", part("document", "<w:body>" + body + "</w:body>"),
-                "word/numbering.xml", part("numbering", "<w:abstractNum w:abstractNumId='4'>" + level.formatted(0, "%1.")
+                "word/numbering.xml",
+                part("numbering", "<w:abstractNum w:abstractNumId='4'>" + level.formatted(0, "%1.")
                         + level.formatted(1, "%1.%2")
                         + "</w:abstractNum><w:num w:numId='9'><w:abstractNumId w:val='4'/></w:num>"));
         var file = new ByteArrayOutputStream();

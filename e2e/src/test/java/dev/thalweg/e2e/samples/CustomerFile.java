@@ -42,7 +42,8 @@ final class CustomerFile {
                         <w:numbering %s><w:abstractNum w:abstractNumId="0"><w:lvl w:ilvl="0"><w:start w:val="1"/>\
                         <w:numFmt w:val="decimal"/><w:lvlText w:val="§ %%1"/></w:lvl></w:abstractNum>\
                         <w:num w:numId="1"><w:abstractNumId w:val="0"/></w:num></w:numbering>""".formatted(NAMESPACES),
-                "word/footer.xml", "<w:ftr %s><w:p><w:r><w:t>%s</w:t></w:r></w:p></w:ftr>".formatted(NAMESPACES, footer));
+                "word/footer.xml",
+                "<w:ftr %s><w:p><w:r><w:t>%s</w:t></w:r></w:p></w:ftr>".formatted(NAMESPACES, footer));
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             for (Map.Entry<String, String> part : parts.entrySet()) {
                 zip.putNextEntry(new ZipEntry(part.getKey()));

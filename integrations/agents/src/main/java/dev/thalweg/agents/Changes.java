@@ -199,7 +199,8 @@ final class Changes {
             requireInLatest(number, handle, latest -> RichTextFormat.MARKDOWN.export(latest.collaborative())
                     .contains(find) && Texts.suggest(latest, call.agent(), find, with).made().equals(result.made()));
             report(number, "suggested" + (result.replaced().isEmpty() ? "" : " in place of your earlier suggestion")
-                    + (result.omitted().isEmpty() ? "" : ", without " + Errors.quote(String.join(" ", result.omitted()))));
+                    + (result.omitted().isEmpty() ? ""
+                            : ", without " + Errors.quote(String.join(" ", result.omitted()))));
         };
     }
 

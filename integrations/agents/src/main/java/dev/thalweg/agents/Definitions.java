@@ -48,7 +48,8 @@ final class Definitions {
 
     Definition change() {
         List<String> ops = new ArrayList<>();
-        ops.add("replace(path, find, with): replaces words that occur once in a text. Copy them exactly from read_" + name
+        ops.add("replace(path, find, with): replaces words that occur once in a text. Copy them exactly from read_"
+                + name
                 + ". In a rich text both are Markdown, and people see a suggestion. To insert, repeat the words."
                 + " Numbers of clauses and the <span> of a reference or note are computed: keep them as they are.");
         ops.add("set(path, value, body?), clear(path, body?): change a field or an entry."

@@ -63,7 +63,8 @@ final class Fields {
             TreeContent unused = value == null ? null : content(place, type, value);
         }
         require(!Objects.equals(from, to), "This changes nothing.");
-        require(from == null || EncodedHandles.in(from).isEmpty(), "A value for %s cannot be proposed. Comment instead.",
+        require(from == null || EncodedHandles.in(from).isEmpty(),
+                "A value for %s cannot be proposed. Comment instead.",
                 place.path());
         return new Comments.Proposal(Objects.requireNonNullElse(from, JsonNull.NULL),
                 Objects.requireNonNullElse(to, JsonNull.NULL));

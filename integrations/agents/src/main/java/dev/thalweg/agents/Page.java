@@ -79,7 +79,8 @@ final class Page {
         int end = lines.lastIndexOf("\n", start + SIZE - 1) + 1;
         boolean inLine = end < start + SIZE / 2;
         end = inLine ? Errors.boundary(lines, start + SIZE) : end;
-        return lines.substring(start, end) + (inLine ? "\n(the line goes on" : "(there is more") + "; continue with from="
+        return lines.substring(start, end) + (inLine ? "\n(the line goes on" : "(there is more")
+                + "; continue with from="
                 + end + ")";
     }
 }

@@ -112,7 +112,8 @@ record Place(Container document, Part part, @Nullable Place parent, String key, 
     /** Returns the rows, entries or declared fields that have a value, except for the identifier. */
     List<Place> children() {
         if (isList()) {
-            return IntStream.range(0, json instanceof JsonArray array ? array.size() : Objects.requireNonNull(node).size())
+            return IntStream
+                    .range(0, json instanceof JsonArray array ? array.size() : Objects.requireNonNull(node).size())
                     .mapToObj(this::row).toList();
         }
         List<String> keys = List.of();

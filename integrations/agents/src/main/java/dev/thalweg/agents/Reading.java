@@ -119,7 +119,8 @@ final class Reading {
     }
 
     private static JsonValue simple(Place place) {
-        return Handle.read(place.json()) != null ? JsonValue.of("(not readable)") : Objects.requireNonNull(place.json());
+        return Handle.read(place.json()) != null ? JsonValue.of("(not readable)")
+                : Objects.requireNonNull(place.json());
     }
 
     private void write(Place place, SharedString text) {
@@ -129,7 +130,8 @@ final class Reading {
         for (Suggestion each : rich ? Suggestions.list(text) : List.<Suggestion>of()) {
             page.add("pending, by " + name(each.author()) + ": " + json(each.deleted()) + " -> " + json(each.inserted())
                     + (each.deleted().isEmpty() && each.from() > 0 ? ", after " + json(before(text, each)) : "")
-                    + (each.formats().isEmpty() ? "" : ", formatting " + Errors.quote(each.formats().getFirst().text())));
+                    + (each.formats().isEmpty() ? ""
+                            : ", formatting " + Errors.quote(each.formats().getFirst().text())));
         }
         writeThreads(place.document().handle(text), place);
         page.endSection();
@@ -151,7 +153,8 @@ final class Reading {
                     .map(each -> ", proposing " + each.from().toJson() + " -> " + each.to().toJson()).orElse("");
             page.add("thread " + Place.escape(thread.id()) + " on " + subject + (thread.orphaned() ? " (gone)" : "")
                     + proposal + ": " + thread.comments().stream()
-                            .map(comment -> name(comment.author()) + ": " + json(comment.body())).collect(joining(", ")));
+                            .map(comment -> name(comment.author()) + ": " + json(comment.body()))
+                            .collect(joining(", ")));
         }
     }
 

@@ -147,7 +147,8 @@ final class Undo {
         for (Suggestion made : then.stream().filter(each -> !old.contains(each.id())).toList()) {
             Suggestion present = now.stream().filter(each -> each.id().equals(made.id())).findFirst().orElse(null);
             if (present != null && Texts.effect(present).equals(Texts.effect(made)) && now.stream().noneMatch(
-                    other -> !known.contains(other.id()) && other.from() < present.to() && present.from() < other.to())) {
+                    other -> !known.contains(other.id()) && other.from() < present.to()
+                            && present.from() < other.to())) {
                 withdrawn.add(made.id());
             } else {
                 kept.add("The suggestion " + Errors.quote(made.deleted()) + " -> " + Errors.quote(made.inserted())
@@ -165,14 +166,16 @@ final class Undo {
         for (Change change : changes) {
             String inserted = characters(change.after());
             String removed = characters(change.before());
-            steps.add(document -> new Texts.TextChange(change.position(), change.position() + inserted.length(), removed)
-                    .apply(text(document, handle), 0));
+            steps.add(
+                    document -> new Texts.TextChange(change.position(), change.position() + inserted.length(), removed)
+                            .apply(text(document, handle), 0));
         }
         String old = before.read(document -> Texts.plain(text(document, handle)));
         if (later.edited(handle)) {
             // The range of all its replacements must still be there, with a character on each side.
             Texts.TextChange range = Texts.difference(0, then, old);
-            require(now.contains(then.substring(Math.max(0, range.from() - 1), Math.min(then.length(), range.to() + 1))),
+            require(now
+                    .contains(then.substring(Math.max(0, range.from() - 1), Math.min(then.length(), range.to() + 1))),
                     "The words of this edit have been changed since. Read them, and use replace instead.");
         }
     }

@@ -112,7 +112,8 @@ class ChangesTest {
 
     @Test
     void undoOfAMoveKeepsLaterWork() {
-        String stored = shop.change(move("/order/items/1", "/order/spare"), FRIDAY, replace("/script", "north", "west"));
+        String stored = shop.change(move("/order/items/1", "/order/spare"), FRIDAY,
+                replace("/script", "north", "west"));
         insertRowAndType();
         shop.bob(parts -> {
             parts.order().root().array("spare", Item.class).get(0).set("amount", 9);
@@ -190,7 +191,8 @@ class ChangesTest {
     void retriesDoubleNothingEvenIfTheyOverlap() {
         int version = shop.version();
         List<CompletableFuture<String>> calls = Stream.generate(() -> CompletableFuture.supplyAsync(
-                () -> shop.change(version, add("/order/tags", "'again'")), Thread::startVirtualThread)).limit(4).toList();
+                () -> shop.change(version, add("/order/tags", "'again'")), Thread::startVirtualThread)).limit(4)
+                .toList();
 
         assertThat(calls.stream().map(CompletableFuture::join).filter(result -> !result.contains("already changed")))
                 .singleElement().asString().startsWith("stored");
@@ -220,18 +222,21 @@ class ChangesTest {
                 set("/order/due", "'2030-05-01'"), set("/window/opens", "9"), set("/limits/rope/most", "60"),
                 op("clear", "/title"))).startsWith("stored");
 
-        assertThat(shop.content()).contains("on /order/items/1/amount, proposing 1 -> 3: Assistant for Ada: 'One breaks.'",
+        assertThat(shop.content()).contains(
+                "on /order/items/1/amount, proposing 1 -> 3: Assistant for Ada: 'One breaks.'",
                 "proposing {'most':50,'unit':'m'} -> {'most':60,'unit':'m'}", "on /title, proposing 'Spring' -> null");
         assertThat(shop.content().replaceAll("thread .*\n", "")).isEqualTo(before);
         shop.bob(parts -> {
             assertThat(parts.comments().threads()).extracting(CommentThread::target).containsExactlyInAnyOrder(
                     Target.of("order", items(parts).get(1).value().id(), "amount"), Target.of("order", "", "due"),
                     Target.of("window", "", "opens"), Target.of("limits", "", "rope"), Target.of("title", "", ""));
-            assertThat(parts.comments().proposal(parts.comments().threads(Target.of("order", "", "due")).getFirst().id()))
+            assertThat(
+                    parts.comments().proposal(parts.comments().threads(Target.of("order", "", "due")).getFirst().id()))
                     .contains(new Comments.Proposal(JsonNull.NULL, JsonValue.of("2030-05-01")));
         });
         for (String change : List.of(set("/order/status", "'SENT'"), set("/order/tags/0", "'x'"),
-                set("/order/payments/0/amount", "1"), op("remove", "/order/items/0"), replace("/script", "north", "x"))) {
+                set("/order/payments/0/amount", "1"), op("remove", "/order/items/0"),
+                replace("/script", "north", "x"))) {
             assertThat(shop.change(change)).as(change).startsWith("ERROR changes[0]: ");
         }
     }
@@ -239,7 +244,8 @@ class ChangesTest {
     @Test
     void errorsNameTheChangeAndWhatIsPossibleAndStoreNothing() {
         String before = shop.content();
-        String[][] errors = {{set("/order/status", "'SENT'"), "APPROVED"}, {set("/order/due", "'1.5.2030'"), "1.5.2030"},
+        String[][] errors = {{set("/order/status", "'SENT'"), "APPROVED"},
+            {set("/order/due", "'1.5.2030'"), "1.5.2030"},
             {set("/order/items/0/amount", "1.5"), "1.5"}, {set("/order/items/0/price", "4.2"), "/order/items/0/price"},
             {set("/order/items/9/amount", "1"), "the list has 3 rows"}, {set("/order/colour", "1"), "status"},
             {set("/order/items/0/id", "'x'"), "never changes"}, {op("clear", "/order/status"), "must have a value"},
@@ -250,7 +256,8 @@ class ChangesTest {
             {add("/order/items", "{'article':'Net'}"), "amount"}, {add("/order/payments", "{'amount':1}"), "Voucher"},
             {add("/order/items", "{'id':'x'}"), "Leave out"}, {add("/order/status", "1"), "neither a list"},
             {move("/order/items/0", "/order/tags"), "Item"}, {op("remove", "/order/due"), "use clear"},
-            {replace("/terms", "is", "was"), "several times"}, {replace("/terms", "x".repeat(50_000), ""), "does not have"},
+            {replace("/terms", "is", "was"), "several times"},
+            {replace("/terms", "x".repeat(50_000), ""), "does not have"},
             {replace("/terms", "", "x"), "is empty"}, {replace("/terms", "gate", "gate"), "changes nothing"},
             {replace("/terms", "on Monday", "on Sunday"), "Join both"}, {replace("/title", "S", "x"), "Use set"},
             {"{'op':'reply','thread':'none','body':'x'}", "no thread"}, {op("burn", "/order"), "The ops are"},

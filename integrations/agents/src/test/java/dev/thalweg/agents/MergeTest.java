@@ -44,7 +44,8 @@ class MergeTest {
         List<Boolean> concurrent = new CopyOnWriteArrayList<>();
         try (var draft = checkedDraft()) {
             shop.bob(parts -> parts.script().insertText(0, "wait\n"));
-            var unused = shop.service.rule(EditRule.of(Shop.TYPE, id -> true, edit -> concurrent.add(edit.concurrent())));
+            var unused = shop.service
+                    .rule(EditRule.of(Shop.TYPE, id -> true, edit -> concurrent.add(edit.concurrent())));
 
             assertThat(Call.merge(draft, true, () -> {})).isPositive();
         }

@@ -32,7 +32,8 @@ class ReadingTest {
         assertThat(tools).extracting(AgentTool::name).containsExactly("read_order", "change_order", "undo_order");
         assertThat(tools.getFirst().description()).startsWith("A purchase order.").contains("/order: Order",
                 "/terms: rich text", "/script: text", "/limits: map of JSON", "status: \"DRAFT\"|\"APPROVED\"",
-                "due?: LocalDate as a string", "note?: rich text", "payments: list of (Cash|Voucher, named by \"$type\")")
+                "due?: LocalDate as a string", "note?: rich text",
+                "payments: list of (Cash|Voucher, named by \"$type\")")
                 .doesNotContain("/comments");
         assertThat(tools.get(1).description()).doesNotContain("move(");
         for (AgentTool tool : tools) {
@@ -42,7 +43,8 @@ class ReadingTest {
 
     @Test
     void mistakesInTheSettingsAreFoundAtOnce() {
-        assertThatIllegalArgumentException().isThrownBy(() -> Shop.PROPOSING.mayEdit("ordre")).withMessageContaining("order");
+        assertThatIllegalArgumentException().isThrownBy(() -> Shop.PROPOSING.mayEdit("ordre"))
+                .withMessageContaining("order");
         assertThatIllegalArgumentException().isThrownBy(() -> Shop.PROPOSING.mayEdit("comments"));
         assertThatIllegalArgumentException().isThrownBy(() -> Shop.PROPOSING.comments("terms"));
         assertThatIllegalArgumentException().isThrownBy(() -> Shop.PROPOSING.richText("order.items.article"));
@@ -83,7 +85,8 @@ class ReadingTest {
 
     @Test
     void pathsAndWordsSelectLines() {
-        assertThat(shop.read(",'find':'blue'").lines().skip(1)).containsExactly("/order/items/0/note:", "Blue if possible.");
+        assertThat(shop.read(",'find':'blue'").lines().skip(1)).containsExactly("/order/items/0/note:",
+                "Blue if possible.");
         assertThat(shop.read(",'path':'/order/stock/a%2Fb'")).endsWith("/order/stock/a%2Fb 1\n");
         assertThat(shop.read(",'path':'order/due'")).endsWith("/order/due has no value\n");
         assertThat(shop.read(",'find':'.*'")).endsWith("(nothing found)");

@@ -46,7 +46,8 @@ class RightsTest {
                 "history:since:77", "authority:ROLE_A")).containsExactlyInAnyOrder("doc:read", "part:write:comments",
                         "part:suggest:order", "part:suggest:terms", "history:since:77", "authority:ROLE_A",
                         "authority:AGENT");
-        assertThat(scopesOfAgent(Shop.EDITING, "doc:read", "part:write:title", "part:suggest:order", "part:write:other"))
+        assertThat(
+                scopesOfAgent(Shop.EDITING, "doc:read", "part:write:title", "part:suggest:order", "part:write:other"))
                 .containsExactlyInAnyOrder("doc:read", "part:write:title", "part:suggest:order", "authority:AGENT");
         assertThat(scopesOfAgent(Shop.EDITING, "doc:read")).containsExactly("doc:read", "authority:AGENT");
         assertThatExceptionOfType(ServiceException.class).isThrownBy(() -> scopesOfAgent(Shop.EDITING, "doc:write"));
@@ -114,7 +115,8 @@ class RightsTest {
         assertThat(shop.call(1, "{'id':'order-2','version':0,'changes':[" + op("comment", "/title") + "]}"))
                 .startsWith("ERROR");
         assertThat(shop.call(0, "{'id':'order-2'}")).startsWith("ERROR");
-        shop.tools = AgentTools.of("terms", DocumentType.of(parts -> parts.object("terms", SharedString.TYPE)), id -> true)
+        shop.tools = AgentTools
+                .of("terms", DocumentType.of(parts -> parts.object("terms", SharedString.TYPE)), id -> true)
                 .richText("terms");
         assertThat(shop.content()).startsWith("/terms:").doesNotContain("Rope");
         assertThat(shop.read(",'path':'/order'")).contains("There is no part");

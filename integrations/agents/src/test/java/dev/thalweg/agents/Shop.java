@@ -77,7 +77,8 @@ final class Shop implements AutoCloseable {
         RichTexts.setMarkdown(note.collaborative(), "Blue if possible.");
         parts.order().initialize(new Order(Status.DRAFT, null,
                 List.of(new Item(null, "Rope", 2, new BigDecimal("12.50"), parts.objects().handle(note)),
-                        new Item(null, "Lamp", 1, BigDecimal.TEN, null), new Item(null, "Oar", 4, BigDecimal.ONE, null)),
+                        new Item(null, "Lamp", 1, BigDecimal.TEN, null),
+                        new Item(null, "Oar", 4, BigDecimal.ONE, null)),
                 List.of(), List.of("boat", "urgent"), List.of(new Voucher(5)), Map.of("a/b", 1)));
         parts.limits().set("rope", new Limit(50, "m"));
         parts.title().set("Spring");

@@ -27,7 +27,8 @@ class SpellingTest {
 
     @Test
     void aSearchIgnoresFormattingEscapesAndTypography() {
-        assertThat(shop.read(",'find':'seller packs ropes & oars'")).contains("**Seller** packs").doesNotContain("crew");
+        assertThat(shop.read(",'find':'seller packs ropes & oars'")).contains("**Seller** packs")
+                .doesNotContain("crew");
         assertThat(shop.read(",'find':'**Seller**'")).contains("packs");
         assertThat(shop.read(",'find':'buyer\\u0027s crew'")).contains("loads");
         assertThat(new Words("a & b").in("<td><em>A</em> &amp; b</td>")).containsExactly(new Words.Range(8, 22));

@@ -35,7 +35,7 @@ class StoredWordFilesTest {
     private static final Author ADA = new Author("ada", "Ada");
     private static final DocumentKey FILES = new DocumentKey("acme", "thalweg#files:lease");
     private static final String TEXT = "The tenant pays the rent within thirty days of each invoice.";
-    
+
     private final byte[] paper = paper();
 
     private static byte[] paper() {

@@ -206,7 +206,8 @@ final class BodyWriter {
         Clause clause = Clause.of(block.marker);
         properties.append(clause != null ? lists.item(clause)
                 : item ? lists.item(path.get(path.size() - 2), path.getLast(), levels - 1)
-                : typedNumbers && template.numbers(style) ? Xml.element("w:numPr", Xml.property("w:numId", 0)) : "");
+                        : typedNumbers && template.numbers(style) ? Xml.element("w:numPr", Xml.property("w:numId", 0))
+                                : "");
         boolean rightToLeft = "rtl".equals(Attributes.string(values, "dir"));
         properties.append(rightToLeft ? "<w:bidi/>" : "");
         int indent = Math.min(Numbering.LEVELS, levels + quotes + Attributes.integer(values, "indent", 0));

@@ -85,7 +85,8 @@ final class Decisions {
             add(at, Tags.insertion(stored),
                     missing ? ofMissing : Tags.insertion(returned) == null ? Fate.ACCEPTED : Fate.OPEN, "", words);
         } else if (Tags.first(sent, SuggestionKeys.FORMAT) != null) {
-            add(at, Tags.first(stored, SuggestionKeys.FORMAT), missing ? Fate.REPLACED : ofFormat(sent, returned), words,
+            add(at, Tags.first(stored, SuggestionKeys.FORMAT), missing ? Fate.REPLACED : ofFormat(sent, returned),
+                    words,
                     words);
         } else {
             direct = null;

@@ -84,7 +84,8 @@ final class FileSearch {
             }
         }
         byte[] stored = entry.hash().equals(Origin.checksum(bytes)) ? bytes : files.bytes(entry);
-        return stored.length == 0 ? null : exports.settings().read(new PackageReader(stored), styles -> returned.purpose);
+        return stored.length == 0 ? null
+                : exports.settings().read(new PackageReader(stored), styles -> returned.purpose);
     }
 
     /* The file that explains most of the upload. Of several, it is the one that has least besides, and then the latest. */

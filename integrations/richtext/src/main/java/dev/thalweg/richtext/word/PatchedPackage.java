@@ -51,7 +51,8 @@ final class PatchedPackage {
                 .anyMatch(each -> each.kind().equals("officeDocument") && !each.type().startsWith(Xml.FORMATS));
         collectIds(main);
         file.relationships(main).values().stream()
-                .filter(each -> !each.external() && each.kind().matches("header|footer|(foot|end)notes|comments|styles"))
+                .filter(each -> !each.external()
+                        && each.kind().matches("header|footer|(foot|end)notes|comments|styles"))
                 .map(PackageReader.Relationship::target).distinct().forEach(this::collectIds);
     }
 

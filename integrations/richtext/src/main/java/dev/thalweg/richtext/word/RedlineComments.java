@@ -101,7 +101,8 @@ final class RedlineComments {
             }
             String paragraph = paragraphId(element.all("p").getLast());
             Node extension = extensions.computeIfAbsent(paragraph, this::extension).unset("paraIdParent");
-            (parent.isEmpty() ? extension : extension.set("w15:paraIdParent", parent)).set("w15:done", done ? "1" : "0");
+            (parent.isEmpty() ? extension : extension.set("w15:paraIdParent", parent)).set("w15:done",
+                    done ? "1" : "0");
             declare(extension.parent(), "w15", WORD_2012);
             parent = parent.isEmpty() ? paragraph : parent;
         }

@@ -170,8 +170,9 @@ final class RedlineContent implements Content {
         }
         String name = becomes(target, target) ? read.live.bookmark(target) : null;
         if (name == null || !name.matches("\\w+")) {
-            name = bookmarks.computeIfAbsent(target, key -> IntStream.iterate(FIRST_BOOKMARK + bookmarks.size(), i -> i + 1)
-                    .mapToObj(i -> "_Ref" + i).filter(usedNames::add).findFirst().orElseThrow());
+            name = bookmarks.computeIfAbsent(target,
+                    key -> IntStream.iterate(FIRST_BOOKMARK + bookmarks.size(), i -> i + 1)
+                            .mapToObj(i -> "_Ref" + i).filter(usedNames::add).findFirst().orElseThrow());
         }
         List<Node> field = new ArrayList<>(Fields.start(ReferenceField.instruction(value(unit, "form"),
                 Attributes.TRUE.equals(unit.traits.values().get("numeric")), name)));
@@ -249,7 +250,8 @@ final class RedlineContent implements Content {
 
     @Override
     public @Nullable Node note(Unit unit) {
-        return unit.node == null || !is(unit, RedlineText.NOTE) ? null : notes.get(unit.node.name + unit.node.get("id"));
+        return unit.node == null || !is(unit, RedlineText.NOTE) ? null
+                : notes.get(unit.node.name + unit.node.get("id"));
     }
 
     @Override

@@ -242,7 +242,8 @@ final class RedlineParagraphs {
             int id = freeId();
             Clause first = lists.computeIfAbsent(clause.list(), list -> clause);
             String sibling = numIds.get(first.at(0, false));
-            int definition = file.ensure("numbering").all("num").stream().filter(num -> num.get("numId").equals(sibling))
+            int definition = file.ensure("numbering").all("num").stream()
+                    .filter(num -> num.get("numId").equals(sibling))
                     .map(num -> number(num.child("abstractNumId").get("val"))).findFirst().orElse(id);
             known = define((definition == id ? ClauseLists.definition(clause, id) : "")
                     + ClauseLists.instance(clause, id, first, definition), id);

@@ -68,7 +68,8 @@ final class RedlineStyles {
     }
 
     private static Element element(Node node) {
-        return new Element(node.name, node.attributes().stream().flatMap(name -> Stream.of(name, node.get(name))).toList(),
+        return new Element(node.name,
+                node.attributes().stream().flatMap(name -> Stream.of(name, node.get(name))).toList(),
                 node.children().stream().map(RedlineStyles::element).toList(), "");
     }
 

@@ -140,9 +140,11 @@ final class ReferenceWriter {
         StringBuilder xml = new StringBuilder();
         for (String kind : List.of("footnote", "endnote")) {
             ofKind(kind).stream().min((one, other) -> Boolean.compare(one.embed.has("$.custom"),
-                    other.embed.has("$.custom"))).ifPresent(first -> xml.append(Xml.element("w:" + kind + "Pr",
-                            format(first) + (!separators ? ""
-                                    : Xml.empty("w:" + kind, "w:id", -1) + Xml.empty("w:" + kind, "w:id", 0)))));
+                    other.embed.has("$.custom"))).ifPresent(first -> xml.append(
+                            Xml.element("w:" + kind + "Pr",
+                                    format(first) + (!separators ? ""
+                                            : Xml.empty("w:" + kind, "w:id", -1)
+                                                    + Xml.empty("w:" + kind, "w:id", 0)))));
         }
         return xml.toString();
     }

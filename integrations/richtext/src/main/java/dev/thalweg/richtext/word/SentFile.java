@@ -49,12 +49,14 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         Map<String, List<CommentThread>> byWords = new HashMap<>();
         Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream())
                 .forEach(thread -> thread.comments().forEach(comment -> byWords
-                        .computeIfAbsent(ReturnedComments.words(comment.body()), key -> new ArrayList<>()).add(thread)));
+                        .computeIfAbsent(ReturnedComments.words(comment.body()), key -> new ArrayList<>())
+                        .add(thread)));
         return new SentFile(snapshot, content, new BitSet(), findDirect(content.text, snapshot.shown),
                 comment -> byWords.getOrDefault(ReturnedComments.words(comment.body()), List.of()).stream()
                         .min(Comparator.comparingInt(
                                 thread -> Math.abs(thread.to() - content.text.source(comment.to() - 1))))
-                        .orElse(null), true);
+                        .orElse(null),
+                true);
     }
 
     private static void shareIds(Snapshot snapshot, FileContent sent, FileContent returned) {

@@ -327,7 +327,8 @@ public final class WordFiles<T> {
             @Nullable Integer point) {
         Settings.requireId(sender);
         return inTurn(client, id, () -> settings.originals() ? negotiation(client, id).review(file, sender, point)
-                : new FileReview(settings, client, id, ReturnedFile.read(new Exports(settings, client, id), file, point),
+                : new FileReview(settings, client, id,
+                        ReturnedFile.read(new Exports(settings, client, id), file, point),
                         sender).merge());
     }
 

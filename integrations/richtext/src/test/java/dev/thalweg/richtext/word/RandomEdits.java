@@ -55,7 +55,8 @@ final class RandomEdits {
     }
 
     private boolean isFree(int from, int to) {
-        return to <= text.length() && IntStream.range(from, to).noneMatch(at -> SuggestionKeys.hasReserved(text.attributes(at)));
+        return to <= text.length()
+                && IntStream.range(from, to).noneMatch(at -> SuggestionKeys.hasReserved(text.attributes(at)));
     }
 
     private boolean edit(int start, int end, int kind) {
@@ -71,7 +72,8 @@ final class RandomEdits {
         JsonObject marks = Attributes.filter(text.attributes(from), key -> !key.startsWith("$"));
         TextEdit.Insert words = new TextEdit.Insert(WORDS.get(random.nextInt(WORDS.size())) + " ", marks);
         // A paragraph that is alone in its cell or note stays.
-        boolean hasNext = text.startsBlock(end + 1) && isFree(end + 1, end + 2) && isBeside(marker, text.attributes(end + 1));
+        boolean hasNext = text.startsBlock(end + 1) && isFree(end + 1, end + 2)
+                && isBeside(marker, text.attributes(end + 1));
         Clause clause = Clause.of(marker);
         boolean heading = "heading".equals(Attributes.string(marker, Schema.BLOCK));
         switch (kind) {
@@ -107,7 +109,8 @@ final class RandomEdits {
                 return !marker.has(ComputedLabels.NOTE_ID) && note(to);
             }
             case 11 -> {
-                int other = pick(at -> Clause.of(text.attributes(at)) instanceof Clause each && LiveContent.hasLabel(each));
+                int other = pick(
+                        at -> Clause.of(text.attributes(at)) instanceof Clause each && LiveContent.hasLabel(each));
                 if (other >= 0) {
                     replace(from, from, embed(ComputedLabels.REFERENCE, "target",
                             Attributes.string(text.attributes(other), Clause.ID, "")));
@@ -141,7 +144,8 @@ final class RandomEdits {
     }
 
     private boolean note(int at) {
-        int old = pick(each -> LiveContent.isEmbed(text.attributes(each), ComputedLabels.NOTE) && isFree(each, each + 1));
+        int old = pick(
+                each -> LiveContent.isEmbed(text.attributes(each), ComputedLabels.NOTE) && isFree(each, each + 1));
         if (old >= 0 && random.nextBoolean()) {
             replace(old, old + 1);
             return true;
@@ -160,7 +164,8 @@ final class RandomEdits {
         List<Integer> table = text.markers().stream().filter(at -> any >= 0 && text.startsBlock(at)
                 && Entries.of(text.attributes(at)).contains(path.getFirst())).toList();
         List<Integer> own = table.stream().filter(at -> Entries.of(text.attributes(at)).contains(path.get(1))).toList();
-        if (own.size() == table.size() || table.stream().anyMatch(at -> text.attributes(at).toJson().contains("rowspan"))
+        if (own.size() == table.size()
+                || table.stream().anyMatch(at -> text.attributes(at).toJson().contains("rowspan"))
                 || !isFree(own.getFirst(), text.lineEnd(own.getLast()) + 1)) {
             return false;
         }
@@ -170,12 +175,14 @@ final class RandomEdits {
         own.stream().map(at -> Entries.of(text.attributes(at)).get(2)).distinct().forEach(cell -> cells.addAll(List.of(
                 new TextEdit.Insert(Schema.MARKER, Entries.with(Block.PARAGRAPH, List.of(path.getFirst(), row, cell))),
                 new TextEdit.Insert("Item " + newId() + "\n", JsonObject.EMPTY))));
-        replace(inserts ? end : own.getFirst(), end, (inserts ? cells : List.<TextEdit.Insert>of()).toArray(TextEdit.Insert[]::new));
+        replace(inserts ? end : own.getFirst(), end,
+                (inserts ? cells : List.<TextEdit.Insert>of()).toArray(TextEdit.Insert[]::new));
         return true;
     }
 
     private List<TextEdit.Insert> slice(int from, int to) {
-        return IntStream.range(from, to).mapToObj(at -> new TextEdit.Insert(text.substring(at, at + 1), text.attributes(at))).toList();
+        return IntStream.range(from, to)
+                .mapToObj(at -> new TextEdit.Insert(text.substring(at, at + 1), text.attributes(at))).toList();
     }
 
     private static TextEdit.Insert newline() {
@@ -192,13 +199,15 @@ final class RandomEdits {
         List<JsonObject> path = new ArrayList<>(Entries.of(marker));
         path.replaceAll(entry -> Entries.is(entry, Container.Kind.LIST) ? Entries.first(entry, false) : entry);
         JsonObject copy = Entries.with(marker, path);
-        return new TextEdit.Insert(Schema.MARKER, marker.has(Clause.ID) ? copy.with(Clause.ID, JsonValue.of(newId())) : copy);
+        return new TextEdit.Insert(Schema.MARKER,
+                marker.has(Clause.ID) ? copy.with(Clause.ID, JsonValue.of(newId())) : copy);
     }
 
     private void format(int at, String key, JsonValue value) {
         JsonObject change = JsonObject.of(key, value);
         if (!Attributes.changed(text.attributes(at), change).equals(text.attributes(at))) {
-            apply(at, List.of(new TextEdit.Retain(1, tag == null ? change : Tags.formats(text.attributes(at), change, tag))));
+            apply(at, List
+                    .of(new TextEdit.Retain(1, tag == null ? change : Tags.formats(text.attributes(at), change, tag))));
         }
     }
 

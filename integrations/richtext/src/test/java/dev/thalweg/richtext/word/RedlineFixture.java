@@ -102,7 +102,8 @@ abstract class RedlineFixture extends WordFixture {
     }
 
     static TextEdit embed(String type, String name, JsonValue value) {
-        return new TextEdit.Insert(Schema.MARKER, Schema.STANDARD.marker(Schema.EMBED, type, JsonObject.of(name, value)));
+        return new TextEdit.Insert(Schema.MARKER,
+                Schema.STANDARD.marker(Schema.EMBED, type, JsonObject.of(name, value)));
     }
 
     void replace(String words, String others) {
@@ -168,7 +169,8 @@ abstract class RedlineFixture extends WordFixture {
         Map<String, String> notes = new HashMap<>();
         List<String> lines = new ArrayList<>();
         blocks.stream().filter(Block::isInNote).forEach(block -> notes.merge(ComputedLabels.noteOf(block.marker),
-                words(block, labels, Map.of()).replaceAll("^(\\{[^}]*})? +", "$1").replaceAll("^\\{[^}]*}(?=\\{|$)|^\\{}", "") + "¶",
+                words(block, labels, Map.of()).replaceAll("^(\\{[^}]*})? +", "$1")
+                        .replaceAll("^\\{[^}]*}(?=\\{|$)|^\\{}", "") + "¶",
                 String::concat));
         for (Block block : blocks.stream().filter(each -> !each.isInNote()).toList()) {
             String path = block.path.stream().filter(each -> each.kind != Container.Kind.ITEM)

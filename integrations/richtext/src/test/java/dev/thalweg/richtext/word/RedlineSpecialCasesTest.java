@@ -31,8 +31,9 @@ class RedlineSpecialCasesTest extends RedlineFixture {
     @Test
     void aStrictFileStaysStrict() {
         Map<String, String> parts = TestFiles.parts(file(line("Pay in thirty days.") + line("End")));
-        parts.replaceAll((name, xml) -> xml.replaceAll(Xml.FORMATS + "(wordprocessingml|drawingml|officeDocument)/2006/",
-                "http://purl.oclc.org/ooxml/$1/"));
+        parts.replaceAll(
+                (name, xml) -> xml.replaceAll(Xml.FORMATS + "(wordprocessingml|drawingml|officeDocument)/2006/",
+                        "http://purl.oclc.org/ooxml/$1/"));
         open(TestFiles.zip(parts));
         edit(page -> {
             RichTexts.setHtml(page.text().collaborative(), "<p style='text-align:right'>Pay in ten days.</p>"
@@ -122,8 +123,10 @@ class RedlineSpecialCasesTest extends RedlineFixture {
 
     @Test
     void aDeletedMarkBeforeATableLeavesNoUntrackedParagraph() {
-        open(file(paragraph(mark("del", "Bo"), tracked("del", "Bo", "<w:r><w:delText>Our prices are </w:delText></w:r>"))
-                + table("<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Tent")) + line("fixed.")));
+        open(file(
+                paragraph(mark("del", "Bo"), tracked("del", "Bo", "<w:r><w:delText>Our prices are </w:delText></w:r>"))
+                        + table("<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Tent"))
+                        + line("fixed.")));
         decline("Bo");
         change(find("\n"), new TextEdit.Delete(find("fixed") - find("\n")));
         checkAccepted(redline());

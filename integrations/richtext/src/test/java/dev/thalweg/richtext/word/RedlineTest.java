@@ -41,7 +41,8 @@ class RedlineTest extends RedlineFixture {
         open(withNote(contract(paragraph(numbered(0), run("Payment")) + clause("", bookmarked("Fees"))
                 + clause("", "<w:fldSimple w:instr=' REF _Ref1 \\r '>" + run("stale") + "</w:fldSimple>" + NOTE)
                 + THEIR_REPLACEMENT + "<!-- a comment -->" + SECTION), "Net."));
-        assertThat(changedParts(redline())).containsOnlyKeys("[Content_Types].xml", "_rels/.rels", "docProps/custom.xml",
+        assertThat(changedParts(redline())).containsOnlyKeys("[Content_Types].xml", "_rels/.rels",
+                "docProps/custom.xml",
                 "text/_rels/main.xml.rels", "text/settings.xml");
         assertThat(xml("text/settings.xml")).contains("<w:trackRevisions/>");
         assertThat(omissions).isEmpty();
@@ -93,7 +94,8 @@ class RedlineTest extends RedlineFixture {
         edit(page -> Suggestions.by(SENDER, page.text())
                 .apply(List.of(new TextEdit.Retain(11, JsonObject.EMPTY), new TextEdit.Delete(2), plain("or"))));
         replace("thirty", "ten");
-        assertThat(shown("main")).isEqualTo("The Licens[-Sam ee][+Sam or] pays within [-Ada thirty][+Ada ten] days.¶End¶");
+        assertThat(shown("main"))
+                .isEqualTo("The Licens[-Sam ee][+Sam or] pays within [-Ada thirty][+Ada ten] days.¶End¶");
     }
 
     @Test
@@ -124,15 +126,17 @@ class RedlineTest extends RedlineFixture {
         byte[] file = file(paragraph(mark("ins", "Bo"), tracked("ins", "Bo", run("New")))
                 + line(formatted("<w:b/>" + tracked("rPrChange", "Bo", "<w:rPr/>"), "Bold"))
                 + paragraph(mark("del", "Bo"), tracked("del", "Bo", "<w:r><w:delText>Old</w:delText></w:r>"))
-                + line("Rows") + table(cell("", "Stays"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Goes"))
+                + line("Rows")
+                + table(cell("", "Stays"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Goes"))
                 + line("End"));
         open(file);
         accept("Bo");
         assertThat(shown("main")).isEqualTo("New¶Bold¶Rows¶Stays¶End¶");
         open(file);
         decline("Bo");
-        assertThat(shown("main")).isEqualTo("[+Bo [-Ada New]][+Bo][-Ada]¶[~Ada]Bold¶[-Bo Old][-Bo]¶[+Ada Old][+Ada]¶Rows¶"
-                + "Stays¶[-Bo]Goes¶[+Ada][+Ada Goes][+Ada]¶End¶");
+        assertThat(shown("main"))
+                .isEqualTo("[+Bo [-Ada New]][+Bo][-Ada]¶[~Ada]Bold¶[-Bo Old][-Bo]¶[+Ada Old][+Ada]¶Rows¶"
+                        + "Stays¶[-Bo]Goes¶[+Ada][+Ada Goes][+Ada]¶End¶");
         checkAccepted(redline());
     }
 
@@ -248,7 +252,8 @@ class RedlineTest extends RedlineFixture {
         assertThat(checked()).isEqualTo("Fees*¶");
         assertThat(shown("footnotes")).isEqualTo("* [-Ada Net][+Ada Gross] of tax.¶");
         open(file(line("Fees")));
-        change(find("\n"), embed(ComputedLabels.NOTE, "id", JsonValue.of("n")), new TextEdit.Retain(1, JsonObject.EMPTY),
+        change(find("\n"), embed(ComputedLabels.NOTE, "id", JsonValue.of("n")),
+                new TextEdit.Retain(1, JsonObject.EMPTY),
                 new TextEdit.Insert(Schema.MARKER, Block.PARAGRAPH.with(ComputedLabels.NOTE_ID, JsonValue.of("n"))),
                 plain("Net.\n"));
         checkAccepted(redline());
@@ -339,7 +344,8 @@ class RedlineTest extends RedlineFixture {
 
     @Test
     void otherPrefixesAndEncodingsWork() {
-        Map<String, String> parts = TestFiles.parts(file(line("<w:r><w:t>A &#x26;<![CDATA[ <b>]]> and the old end</w:t></w:r>")));
+        Map<String, String> parts = TestFiles
+                .parts(file(line("<w:r><w:t>A &#x26;<![CDATA[ <b>]]> and the old end</w:t></w:r>")));
         parts.computeIfPresent("text/main.xml", (name, xml) -> new String(xml.replace("w:", "x:")
                 .replace("xmlns:w=", "xmlns:x=").replace("UTF-8", "UTF-16").getBytes(StandardCharsets.UTF_16),
                 StandardCharsets.ISO_8859_1));
@@ -358,7 +364,8 @@ class RedlineTest extends RedlineFixture {
 
     @Test
     void aChangeInEachOfManyParagraphsStaysSmall() {
-        String words = IntStream.range(0, 300).mapToObj(i -> "In case " + i + ", the Seller pays for the storage of all goods.")
+        String words = IntStream.range(0, 300)
+                .mapToObj(i -> "In case " + i + ", the Seller pays for the storage of all goods.")
                 .collect(Collectors.joining("\n\n"));
         open(sent(words));
         write(words.replace("Seller", "Buyer"));

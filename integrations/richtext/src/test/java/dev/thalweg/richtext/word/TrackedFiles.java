@@ -85,7 +85,8 @@ final class TrackedFiles {
             if (!accept) {
                 children(properties, "(?!rPr|sectPr|[pt]c?PrChange|ins$|del$).*").forEach(TrackedFiles::remove);
                 Node first = properties.getFirstChild();
-                children(change, ".*").forEach(old -> children(old, ".*").forEach(each -> properties.insertBefore(each, first)));
+                children(change, ".*")
+                        .forEach(old -> children(old, ".*").forEach(each -> properties.insertBefore(each, first)));
             }
             remove(change);
         }
@@ -117,7 +118,8 @@ final class TrackedFiles {
                 .flatMap(root -> children(root, ".*").stream())
                 .filter(story -> get(story, "type").isEmpty() && !all(story, "r", "body", "p").isEmpty())
                 .forEach(story -> describe(story, text, new String[] {""}));
-        return text.toString().replaceAll("<bookmarkStart \\[name=_Ref9000\\d+]>|<bookmarkEnd \\[]>", "").lines().toList();
+        return text.toString().replaceAll("<bookmarkStart \\[name=_Ref9000\\d+]>|<bookmarkEnd \\[]>", "").lines()
+                .toList();
     }
 
     private static void describe(Element element, StringBuilder text, String[] format) {
@@ -195,7 +197,8 @@ final class TrackedFiles {
                 return;
             }
             all(root, "ins", "del", "rPrChange", "pPrChange", "bookmarkStart", "commentRangeStart").stream()
-                    .filter(change -> get(change, "id").isEmpty() || !ids.add(change.getLocalName() + get(change, "id")))
+                    .filter(change -> get(change, "id").isEmpty()
+                            || !ids.add(change.getLocalName() + get(change, "id")))
                     .forEach(change -> faults.add("the id of " + change.getLocalName()));
             all(root, "del").stream().flatMap(deletion -> children(deletion, "r").stream())
                     .filter(run -> !children(run, "t|instrText").isEmpty())

@@ -179,7 +179,8 @@ class WordNegotiationTest extends WordFixture {
 
     @Test
     void numbersAreRightIfOnlySomeImportedClausesAreAccepted() {
-        begin(contract(BODY.replaceFirst("</w:p>", "$0" + newClause("Bo", "It is paved.") + newClause("Di", "It is lit."))));
+        begin(contract(
+                BODY.replaceFirst("</w:p>", "$0" + newClause("Bo", "It is paved.") + newClause("Di", "It is lit."))));
         accept("Bo");
         decline("Di");
         assertThat(declined()).contains("1.1 It is paved", "1.2 The tenant", "1.3 The market");

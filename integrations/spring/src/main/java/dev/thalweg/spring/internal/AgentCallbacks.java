@@ -69,7 +69,8 @@ final class AgentCallbacks implements AgentToolProvider {
         try {
             Grant grant = tokens.get().grant(user, tenantId, documentId);
             return new AgentTool.Access(grant.user(), grant.scopes(),
-                    (agent, scopes) -> service.get().client(new Grant(grant.tenantId(), agent, scopes, grant.signer())));
+                    (agent, scopes) -> service.get()
+                            .client(new Grant(grant.tenantId(), agent, scopes, grant.signer())));
         } catch (DocumentTokens.Refusal refusal) {
             throw new ServiceException(refusal.failure());
         } finally {

@@ -35,7 +35,8 @@ class AgentBeansTest {
 
     @Test
     void thereAreNoToolsWithoutABeanOrWithoutSpringAi() {
-        for (var runner : List.of(plain, withTools.withClassLoader(new FilteredClassLoader("org.springframework.ai")))) {
+        for (var runner : List.of(plain,
+                withTools.withClassLoader(new FilteredClassLoader("org.springframework.ai")))) {
             runner.run(context -> assertThat(context).hasNotFailed().doesNotHaveBean("thalwegAgentTools"));
         }
     }
@@ -51,7 +52,8 @@ class AgentBeansTest {
         try (var service = EmbeddedService.builder().inMemory().port(0).tenant("a", KEY).start()) {
             service.client("bob").open("note", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), "Sail north"))
                     .join().close();
-            DocumentAuthorizer access = (user, id) -> Optional.of(DocumentRole.EDITOR).filter(role -> id.equals("note"));
+            DocumentAuthorizer access = (user, id) -> Optional.of(DocumentRole.EDITOR)
+                    .filter(role -> id.equals("note"));
             withTools.withPropertyValues("thalweg.url=" + service.address(), "thalweg.embedded.in-memory=false")
                     .withBean(DocumentAuthorizer.class, () -> access).run(context -> {
                         var tools = context.getBean(AgentToolProvider.class)
@@ -60,8 +62,10 @@ class AgentBeansTest {
 
                         assertThat(tools[1].call("""
                                 {"id":"note","version":0,"changes":[
-                                {"op":"replace","path":"/text","find":"north","with":"south"}]}""")).startsWith("stored");
-                        assertThat(tools[0].call("{\"id\":\"note\"}")).contains("Assistant for ada: \"north\" -> \"south\"");
+                                {"op":"replace","path":"/text","find":"north","with":"south"}]}"""))
+                                .startsWith("stored");
+                        assertThat(tools[0].call("{\"id\":\"note\"}"))
+                                .contains("Assistant for ada: \"north\" -> \"south\"");
                         assertThatException().isThrownBy(() -> tools[0].call("{\"id\":\"other\"}"))
                                 .withMessageContaining("no access");
                     });

@@ -50,8 +50,8 @@ final class CheapestEdits {
                     || (after.state() != 0 && !before.traits.changes().equals(after.traits.changes()));
             edges[at - from] = !outer && Character.isLowSurrogate(after.character) ? NEVER / 100
                     : bound || !Objects.equals(control(before), control(after)) ? 0
-                    : outer || before.endsLine() ? EDGE_OF_PARAGRAPH
-                            : isInWord(before) && isInWord(after) ? EDGE_IN_WORD : EDGE;
+                            : outer || before.endsLine() ? EDGE_OF_PARAGRAPH
+                                    : isInWord(before) && isInWord(after) ? EDGE_IN_WORD : EDGE;
         }
         return edges;
     }

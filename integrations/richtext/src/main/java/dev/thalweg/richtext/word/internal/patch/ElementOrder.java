@@ -13,7 +13,8 @@ final class ElementOrder {
             "tc", names("tcPr *"),
             "trPr", names("* ins del trPrChange"),
             "numbering", names("numPicBullet abstractNum num *"),
-            "rPr", names("ins del moveFrom moveTo rStyle rFonts b bCs i iCs caps smallCaps strike dstrike outline shadow"
+            "rPr",
+            names("ins del moveFrom moveTo rStyle rFonts b bCs i iCs caps smallCaps strike dstrike outline shadow"
                     + " emboss imprint noProof snapToGrid vanish webHidden color spacing w kern position sz szCs"
                     + " highlight u effect bdr shd fitText vertAlign rtl cs em lang eastAsianLayout specVanish oMath *"
                     + " rPrChange"),

@@ -89,7 +89,8 @@ final class Formats {
             UnaryOperator<Node> wanted = run -> edits.content.run(run.child("rPr"), unit, properties, format);
             if (leaves != null) {
                 for (Leaf leaf : leaves) {
-                    Node run = copy(leaf.run == null ? model : leaf.run, unit, old -> Node.of("r").put(wanted.apply(old)));
+                    Node run = copy(leaf.run == null ? model : leaf.run, unit,
+                            old -> Node.of("r").put(wanted.apply(old)));
                     leaf.run = unit.is(Kind.OBJECT) ? run.copy() : run;
                 }
             } else if (!unit.isDeleted()) {
@@ -123,6 +124,7 @@ final class Formats {
     }
 
     private Node copy(Node run, Unit unit, UnaryOperator<Node> change) {
-        return runs.computeIfAbsent(List.of(run, unit.traits, edits.inserted.containsKey(unit)), key -> change.apply(run));
+        return runs.computeIfAbsent(List.of(run, unit.traits, edits.inserted.containsKey(unit)),
+                key -> change.apply(run));
     }
 }

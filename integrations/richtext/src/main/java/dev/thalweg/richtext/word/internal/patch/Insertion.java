@@ -36,7 +36,8 @@ final class Insertion {
         link = previous == null ? "" : previous.traits.link();
         path = previous == null ? List.of()
                 : leaf.path.stream().filter(wrapper -> replaces || leaf.next.path.contains(wrapper))
-                        .filter(wrapper -> !wrapper.is("fldSimple") && !List.of(Tracking.WRAPPERS).contains(wrapper.name))
+                        .filter(wrapper -> !wrapper.is("fldSimple")
+                                && !List.of(Tracking.WRAPPERS).contains(wrapper.name))
                         .toList();
         path.forEach(edits::editing);
     }

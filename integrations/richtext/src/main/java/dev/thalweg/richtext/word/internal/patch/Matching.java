@@ -174,7 +174,8 @@ final class Matching {
 
     private static int[] bounds(List<Unit> units, int from, int to, Pass pass) {
         return IntStream.rangeClosed(from, to)
-                .filter(at -> at == from || at == to || units.get(at - 1).endsLine() || pass.ends.test(units.get(at - 1)))
+                .filter(at -> at == from || at == to || units.get(at - 1).endsLine()
+                        || pass.ends.test(units.get(at - 1)))
                 .toArray();
     }
 

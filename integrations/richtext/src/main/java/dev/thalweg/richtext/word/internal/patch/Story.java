@@ -266,7 +266,8 @@ final class Story {
         }
         Unit next = nextMark(present, presentAt + 1);
         if (!next.traits.format().has(Clause.NUMBER) || !nextMark(base, at + 1).equals(next.partner)) {
-            content.omit("change", "the next paragraph continues the line of a run-in heading: " + beginning(paragraph));
+            content.omit("change",
+                    "the next paragraph continues the line of a run-in heading: " + beginning(paragraph));
         }
     }
 

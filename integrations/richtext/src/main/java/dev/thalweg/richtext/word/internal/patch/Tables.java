@@ -161,7 +161,8 @@ record Tables(Edits edits) {
             if (cell.children().stream().allMatch(Unit::isDeleted)) {
                 added.add(Node.of("p"));
             } else {
-                new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"), change).write();
+                new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"), change)
+                        .write();
             }
         }
         return element;
