@@ -67,7 +67,10 @@ async function join(url, id, token) {
         propose(target, proposal, quote) {
             const [id, map] = [fields.add(target, "Why not?", { quote }), container.initialObjects.comments];
             const key = `${id}/${fields.thread(id).comments[0].id}`;
-            map.set(key, { ...map.get(key), proposal });
+            // Only Java proposes values, and the rule lets no edit add a proposal to a comment.
+            const comment = map.get(key);
+            map.delete(key);
+            map.set(key, { ...comment, proposal });
         },
         suggest: (before, ...edits) => suggestions.suggest([{ retain: rangeOf(before).from }, ...edits]),
         remove: (some) => text.removeText(rangeOf(some).from, rangeOf(some).to),
