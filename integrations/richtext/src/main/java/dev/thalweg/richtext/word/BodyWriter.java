@@ -153,7 +153,8 @@ final class BodyWriter {
         block.unknown.forEach(container -> omissions.add("element", Entries.type(container.entry())));
         JsonObject start = text.attributes(block.markerAt);
         JsonObject end = block.newlineAt == Run.NOT_STORED ? start : text.attributes(block.newlineAt);
-        boolean hidden = block.runs.isEmpty() && Clause.of(block.marker) instanceof Clause clause && clause.hidden()
+        Clause clause = block.runs.isEmpty() ? Clause.of(block.marker) : null;
+        boolean hidden = clause != null && clause.hidden()
                 && !clause.format().isBullet();
         String properties = properties(block, !block.path.isEmpty() && begun.add(block.path.getLast())) + Xml
                 .optional("w:rPr", changes(Tags.insertion(end), Tags.deletion(end)) + (hidden ? "<w:vanish/>" : ""));

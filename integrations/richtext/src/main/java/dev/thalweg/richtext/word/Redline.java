@@ -136,8 +136,10 @@ final class Redline {
             Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
                     .forEach(key -> known.add(Tags.signature(Attributes.object(attributes, key))));
         }
-        FlatText text = stored.filter(at -> !(Tags.insertion(stored.attributes(at)) instanceof JsonObject tag)
-                || known.contains(Tags.signature(tag)));
+        FlatText text = stored.filter(at -> {
+            JsonObject tag = Tags.insertion(stored.attributes(at));
+            return tag == null || known.contains(Tags.signature(tag));
+        });
         for (int at = 0; at < text.length(); at++) {
             JsonObject attributes = text.attributes(at);
             if (SuggestionKeys.hasReserved(attributes)) {

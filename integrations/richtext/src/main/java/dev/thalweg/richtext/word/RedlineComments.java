@@ -31,7 +31,7 @@ final class RedlineComments {
     private final Tracking tracking;
     private final Omissions omissions;
     private final List<FileComment> old;
-    private final Map<Comment, FileComment> kept = new IdentityHashMap<>();
+    private final IdentityHashMap<Comment, FileComment> kept = new IdentityHashMap<>();
     private final Map<String, Node> elements = new HashMap<>();
     private final Map<String, Node> extensions = new HashMap<>();
     /* The ids of the new replies, by that of the comment whose range they share. */

@@ -92,7 +92,7 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         FlatText blocks = NewText.withBlockImages(file);
         FlatText own = remaining(blocks);
         FlatText other = remaining(shown);
-        int[] words = new Alignment(other, own).matching;
+        int[] words = new Alignment(/* one= */ other, /* other= */ own).matching;
         int[] matching = Diff.unmatched(shown.length());
         for (int at = 0; at < words.length; at++) {
             if (words[at] != Diff.NONE && other.charAt(at) == own.charAt(words[at])) {

@@ -5,7 +5,6 @@ import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +30,7 @@ final class CheapestEdits {
     private final Unit[] present;
     private final int[] baseEdges;
     private final int[] presentEdges;
-    private final Map<Unit, int[]> words = new IdentityHashMap<>();
+    private final IdentityHashMap<Unit, int[]> words = new IdentityHashMap<>();
 
     CheapestEdits(List<Unit> base, List<Unit> present, Gap gap) {
         this.base = base.subList(gap.from(), gap.to()).toArray(Unit[]::new);

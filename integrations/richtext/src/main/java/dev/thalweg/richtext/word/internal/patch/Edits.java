@@ -24,7 +24,7 @@ final class Edits {
     final Content content;
     final Fields fields = new Fields();
     /** The leaves for the units that only the present text has. */
-    final Map<Unit, List<Leaf>> inserted = new IdentityHashMap<>();
+    final IdentityHashMap<Unit, List<Leaf>> inserted = new IdentityHashMap<>();
     private final Map<Node, Line> lines = new LinkedHashMap<>();
 
     Edits(Tracking tracking, Content content) {

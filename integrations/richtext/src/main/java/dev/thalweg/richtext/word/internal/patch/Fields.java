@@ -40,7 +40,7 @@ public final class Fields {
 
     /** All fields of the text and its notes. */
     final List<Field> all = new ArrayList<>();
-    private final Map<Node, Field> innermost = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, Field> innermost = new IdentityHashMap<>();
     private @Nullable Field open;
 
     /** Returns the children of runs that precede the shown text of a new field. */
@@ -56,7 +56,7 @@ public final class Fields {
     /** Finds the fields of the text or of a note. */
     void read(Node story) {
         List<Node> members = new ArrayList<>();
-        Map<Field, Integer> ends = new IdentityHashMap<>();
+        IdentityHashMap<Field, Integer> ends = new IdentityHashMap<>();
         open = null;
         read(story, members, ends);
         ends.forEach((field, to) -> field.members = members.subList(field.from, to));

@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -80,7 +79,7 @@ final class Line {
     boolean decided;
     private final Set<Node> expanded = new HashSet<>();
     private final List<Leaf> waiting = new ArrayList<>();
-    private final Map<Node, List<Leaf>> leaves = new IdentityHashMap<>();
+    private final IdentityHashMap<Node, List<Leaf>> leaves = new IdentityHashMap<>();
 
     /** @param host the paragraph whose place the result takes */
     Line(Node host) {

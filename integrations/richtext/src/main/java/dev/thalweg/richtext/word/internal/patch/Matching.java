@@ -100,7 +100,8 @@ final class Matching {
     }
 
     private static String deleter(Unit unit) {
-        return unit.traits.changes().deletion() instanceof Change change ? change.author() : "";
+        Change change = unit.traits.changes().deletion();
+        return change == null ? "" : change.author();
     }
 
     /* A suggested last paragraph takes the mark before it instead of its own. */

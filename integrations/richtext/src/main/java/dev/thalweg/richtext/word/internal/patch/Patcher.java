@@ -14,7 +14,7 @@ import java.util.Objects;
 public final class Patcher {
     private final Edits edits;
     /* For the units in fields and drawings: the unit of the present text that follows their partner. */
-    private final Map<Unit, Unit> followers = new IdentityHashMap<>();
+    private final IdentityHashMap<Unit, Unit> followers = new IdentityHashMap<>();
 
     public Patcher(Tracking tracking, Content content) {
         edits = new Edits(tracking, content);
