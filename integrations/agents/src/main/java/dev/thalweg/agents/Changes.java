@@ -213,7 +213,7 @@ final class Changes {
         earlier.add(edit);
     }
 
-    /* A merge would join the new words with those that somebody has written in the same place. */
+    /* A merge would join the new words with those that another user has written in the same place. */
     private void requireInLatest(int number, Handle text, Predicate<SharedString> applies) {
         checks.add(later -> {
             if (later.edited(text)) {
