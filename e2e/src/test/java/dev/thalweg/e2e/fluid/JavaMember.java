@@ -236,7 +236,8 @@ final class JavaMember<E> implements RunMember<E> {
 
         @Override
         public void received(String text) {
-            if (held) {
+            // Without the service's pings and the answers to its own, a client gives up its connection after some seconds.
+            if (held && !text.equals("2") && !text.startsWith("43")) {
                 delayed.add(() -> listener.received(text));
                 if (text.startsWith("42[\"nack\"")) {
                     whenDeferred.run();

@@ -78,6 +78,8 @@ final class MixedRun<E> {
 
     /* The only reason for which a run may go without a summary. */
     private static final String CYCLE = "concurrent moves have put nodes into each other";
+    /* A turn can send nothing, but a client that has lost its connection would edit forever. */
+    private static final int MAX_SILENT_TURNS = 100;
 
     private final Setting setting;
     private final StockClient stock;
@@ -365,9 +367,10 @@ final class MixedRun<E> {
         if (editor.offline) {
             resume(editor);
         }
-        boolean edited = false;
-        while (!edited) {
-            edited = edit(editor);
+        for (int attempt = 1; !edit(editor); attempt++) {
+            if (attempt == MAX_SILENT_TURNS) {
+                throw new AssertionError("the editor has sent nothing in " + attempt + " turns");
+            }
         }
         report.append(head()).append(' ').append(writer).append(" writes a summary\n");
         boolean written = false;
