@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Diff.Gap;
 import dev.thalweg.richtext.internal.Run;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** Finds the blocks that correspond in two versions: equal ones, then similar ones, then splits and joins. */
@@ -68,6 +70,11 @@ final class BlockMatch {
         List<String> otherTexts = other.stream().map(block -> text(block, format)).toList();
         List<String> keys = keys(one, texts);
         List<String> otherKeys = keys(other, otherTexts);
+        // Equal rows come first. Otherwise a cell of a deleted row could take the place of an equal one in the next row.
+        List<String> rows = withRows(one, keys);
+        List<String> otherRows = withRows(other, otherKeys);
+        Diff.matchEnds(rows, otherRows, matching);
+        Diff.matchEqual(rows, otherRows, matching);
         Diff.matchEnds(keys, otherKeys, matching);
         Diff.matchEqual(keys, otherKeys, matching);
         Diff.matchEqual(texts, otherTexts, matching);
@@ -118,6 +125,20 @@ final class BlockMatch {
 
     private static List<String> keys(List<Block> blocks, List<String> texts) {
         return IntStream.range(0, blocks.size()).mapToObj(i -> shape(blocks.get(i)) + ":" + texts.get(i)).toList();
+    }
+
+    /* Adds the hash code of its row to the key of each block in a table. */
+    private static List<String> withRows(List<Block> blocks, List<String> keys) {
+        List<Optional<Container>> rows = blocks.stream().map(block -> block.path.reversed().stream()
+                .filter(container -> container.kind == Container.Kind.ROW).findFirst()).toList();
+        Map<Container, Integer> hashes = new HashMap<>();
+        for (int i = 0; i < blocks.size(); i++) {
+            int hash = keys.get(i).hashCode();
+            rows.get(i).ifPresent(row -> hashes.merge(row, hash, (earlier, next) -> 31 * earlier + next));
+        }
+        return IntStream.range(0, blocks.size())
+                .mapToObj(i -> rows.get(i).map(row -> hashes.get(row) + " " + keys.get(i)).orElse(keys.get(i)))
+                .toList();
     }
 
     /* Chooses the pairs with the largest sum of similarities. */
