@@ -243,8 +243,8 @@ final class RedlineText {
     }
 
     private List<Unit> table(List<Block> blocks, int depth) {
-        int columns = blocks.stream().map(block -> block.path.get(depth + 2))
-                .mapToInt(cell -> cell.column + cell.span("colspan")).max().orElse(1);
+        RedlineRows layout = new RedlineRows(text, blocks, depth);
+        int columns = layout.columns;
         if (columns > BodyWriter.MAX_COLUMNS) {
             omissions.add("element", "a table with " + columns + " columns; Word allows " + BodyWriter.MAX_COLUMNS);
             return units(blocks, depth + 1);
@@ -252,17 +252,23 @@ final class RedlineText {
         List<Unit> rows = new ArrayList<>();
         // The cells that reach into the next row, by their columns.
         Map<Integer, JsonObject> above = Map.of();
-        for (List<Block> row : Block.children(blocks, depth + 1)) {
+        for (Map<Integer, List<Block>> row : layout.rows) {
             Map<Integer, Unit> cells = new TreeMap<>();
             above.forEach((column, spans) -> cells.put(column,
                     new Unit(traits(Kind.CELL, "covered", spans, JsonObject.EMPTY, Changes.NONE), '\6')));
-            for (List<Block> content : Block.children(row, depth + 2)) {
+            // A cell that lies under a merged one, or only fills its row, has no changes of its own.
+            List<Unit> stored = new ArrayList<>();
+            row.forEach((column, content) -> {
                 Container cell = content.getFirst().path.get(depth + 2);
                 JsonObject values = Attributes.filter(cell.attributes(), name -> !name.endsWith("span"));
-                cells.put(cell.column, container(Kind.CELL, "", ended(units(content, depth + 3)), "tc",
+                List<Unit> words = ended(units(content, depth + 3));
+                cells.put(column, container(Kind.CELL, "", words, words, "tc",
                         Attributes.filter(cell.attributes(), name -> name.endsWith("span")),
                         cell.type().equals("tableHeader") ? values.with("header", Attributes.TRUE) : values));
-            }
+                if (RedlineRows.isStored(content)) {
+                    stored.add(cells.get(column));
+                }
+            });
             above = new HashMap<>();
             for (Map.Entry<Integer, Unit> cell : cells.entrySet()) {
                 JsonObject spans = cell.getValue().traits.format();
@@ -274,15 +280,16 @@ final class RedlineText {
             String shape = cells.values().stream()
                     .map(cell -> cell.traits.key() + Attributes.integer(cell.traits.format(), "colspan", 1))
                     .collect(Collectors.joining(" "));
-            rows.add(container(Kind.ROW, shape, List.copyOf(cells.values()), "tr", JsonObject.EMPTY, JsonObject.EMPTY));
+            rows.add(container(Kind.ROW, shape, List.copyOf(cells.values()), stored, "tr", JsonObject.EMPTY,
+                    JsonObject.EMPTY));
         }
-        return List.of(container(Kind.TABLE, columns + " columns", rows, "tbl", JsonObject.EMPTY, JsonObject.EMPTY));
+        return List
+                .of(container(Kind.TABLE, columns + " columns", rows, rows, "tbl", JsonObject.EMPTY, JsonObject.EMPTY));
     }
 
-    private static Unit container(Kind kind, String key, List<Unit> children, String element, JsonObject format,
-            JsonObject values) {
-        // A cell that lies under a merged one has no changes of its own.
-        List<Unit> own = children.stream().filter(child -> kind != Kind.ROW || !child.children().isEmpty()).toList();
+    /** @param own the children whose common changes are those of the container */
+    private static Unit container(Kind kind, String key, List<Unit> children, List<Unit> own, String element,
+            JsonObject format, JsonObject values) {
         Unit unit = new Unit.Parent(traits(kind, key, format, values,
                 new Changes(common(own, Changes::insertion), common(own, Changes::deletion), null)), children);
         unit.node = children.stream().map(child -> child.node).filter(Objects::nonNull).findFirst()

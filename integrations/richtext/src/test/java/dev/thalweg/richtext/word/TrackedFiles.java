@@ -66,10 +66,11 @@ final class TrackedFiles {
 
     private static void decide(Element root, boolean accept, Predicate<Element> chosen) {
         List<Element> joined = new ArrayList<>();
-        for (Element change : all(root, "ins", "del", "moveTo", "moveFrom").stream().filter(chosen).toList()) {
+        for (Element change : all(root, "ins", "del", "moveTo", "moveFrom", "cellDel").stream().filter(chosen)
+                .toList()) {
             boolean stays = change.getLocalName().matches("ins|moveTo") == accept;
             Node parent = change.getParentNode();
-            if (!stays && parent.getLocalName().equals("trPr")) {
+            if (!stays && parent.getLocalName().matches("trPr|tcPr")) {
                 remove(parent.getParentNode());
             } else if (!stays && parent.getParentNode() instanceof Element outer
                     && outer.getLocalName().equals("pPr") && parent.getLocalName().equals("rPr")) {

@@ -17,7 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
-import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.text.TextEdit;
 import java.util.HashSet;
 import java.util.Set;
@@ -141,18 +140,6 @@ class WordKnownFailuresTest extends RedlineFixture {
                 .isEqualTo("Rent¶big End¶");
         assertThat(omissions).containsExactly(
                 "change: a pending deletion removes the end of a paragraph only in the file: No big pets.");
-    }
-
-    @Test
-    void knownFailureASuggestionThatReplacesACellAddsAnEmptyColumn() {
-        open(file(table(cell("", "To be agreed") + cell("", "To be agreed"), cell("", "Tent") + cell("", "90"))
-                + line("End")));
-        edit(page -> RichTexts.setHtml(Suggestions.by(SENDER, page.text()),
-                "<table><tr><td>To be paid<td>To be agreed<tr><td>Tent<td>90<tr><td>Van<td>40</table><p>End</p>"));
-        assertThat(read(page -> RichTexts.toHtml(Suggestions.accepted(page.text()))).split("<td")).hasSize(1 + 6);
-        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
-                .isEqualTo("To be paid¶To be agreed¶Tent¶90¶¶Van¶40¶¶End¶");
-        assertThat(omissions).isEmpty();
     }
 
     @Test

@@ -82,9 +82,6 @@ record Tables(Edits edits) {
         if (Story.isAccepted(cell, wanted, edits.tracking)) {
             element.child("tcPr").without("cellIns");
         }
-        if (wanted.isDeleted() && !cell.isDeleted()) {
-            element.ensure("tcPr").put(edits.tracking.element("cellDel", wanted.traits.changes().deletion()));
-        }
         if (span(wanted, "rowspan") > 1 && !element.child("tcPr").has("vMerge")) {
             edits.tracking.change(element, element.child("tcPr").copy().put(Node.of("vMerge", "val", "restart")), null);
         }
@@ -99,18 +96,14 @@ record Tables(Edits edits) {
         return Attributes.integer(cell.traits.format(), name, 1);
     }
 
-    /* Like struck words, struck cells are left out of a new row, unless other rows continue them. */
-    private static boolean isWritten(Unit cell) {
-        return !cell.isDeleted() || span(cell, "rowspan") > 1;
-    }
-
     private static int columns(Unit row) {
-        return row.children().stream().filter(Tables::isWritten).mapToInt(cell -> span(cell, "colspan")).sum();
+        return row.children().stream().mapToInt(cell -> span(cell, "colspan")).sum();
     }
 
     /** Adds the grid and the rows to a new table. */
     void fill(Node element, Unit table, @Nullable Unit replaced, @Nullable Change inherited) {
-        int columns = table.children().stream().mapToInt(Tables::columns).max().orElse(0);
+        int columns = table.children().stream().filter(row -> !row.isDeleted()).mapToInt(Tables::columns).max()
+                .orElse(0);
         Node grid = Node.of("tblGrid");
         for (int i = 0; i < columns; i++) {
             grid.add(Node.of("gridCol", "w", WIDTH / columns));
@@ -140,9 +133,6 @@ record Tables(Edits edits) {
         int columns = columns(row);
         for (int i = 0; i < row.children().size(); i++) {
             Unit cell = row.children().get(i);
-            if (!isWritten(cell)) {
-                continue;
-            }
             Node like = model == null ? null : model.children().get(Math.min(i, model.children().size() - 1)).node;
             Node own = like == null ? Node.of("tcPr") : like.child("tcPr").copy()
                     .without("gridSpan", "hMerge", "vMerge", "cellIns", "cellDel", "cellMerge", "tcPrChange");

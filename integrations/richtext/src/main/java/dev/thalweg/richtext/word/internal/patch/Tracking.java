@@ -16,7 +16,7 @@ public final class Tracking {
     static final String[] DELETIONS = {"del", "moveFrom"};
     static final String[] WRAPPERS = {"ins", "moveTo", "del", "moveFrom"};
     private static final Set<String> CHANGES = Set.of("ins", "moveTo", "del", "moveFrom", "rPrChange", "pPrChange",
-            "tcPrChange", "cellDel", "numberingChange");
+            "tcPrChange", "numberingChange");
     private static final long YEAR_10000 = 253_402_300_800_000L;
 
     /** The names in which changes were written. */
