@@ -102,7 +102,7 @@ class WordRandomTest extends WordFixture {
     @Test
     void aDamagedFileIsReadOrRefusedWithItsCause() {
         int refused = 0;
-        for (int seed = 0; seed < CASES / 4; seed++) {
+        for (int seed = 0; seed < CASES / 2; seed++) {
             Random random = begin(seed);
             write("Title\n\n" + block(random) + "\n\n" + block(random) + "\n\n" + block(random));
             suggest(declined().replace("w1", "x"));
@@ -122,8 +122,8 @@ class WordRandomTest extends WordFixture {
                 }
             }
         }
-        // About a third of the files are refused. Each outcome must keep three quarters of its count.
-        assertThat(refused / (5.0 * CASES)).as("the share of refused files").isBetween(0.24, 0.49);
+        // More than a quarter of the files are refused. Both outcomes must stay frequent.
+        assertThat(refused / (10.0 * CASES)).as("the share of refused files").isBetween(0.24, 0.49);
     }
 
     private static byte[] damaged(byte[] export, Random random) {
