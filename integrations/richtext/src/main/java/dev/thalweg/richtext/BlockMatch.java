@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the blocks that correspond in two versions: equal ones, then similar ones, then splits and joins. */
 final class BlockMatch {
@@ -29,8 +30,11 @@ final class BlockMatch {
     private final Format format;
     private final Map<Block, int[]> hashes = new HashMap<>();
     private final int[] matching;
+    /* Null until a first attempt has linked the cells of one row with those of several. */
+    private final @Nullable RowMatch rows;
 
-    private BlockMatch(List<Block> one, List<Block> other, Format format) {
+    private BlockMatch(List<Block> one, List<Block> other, Format format, @Nullable RowMatch rows) {
+        this.rows = rows;
         this.one = one;
         this.other = other;
         this.format = format;
@@ -38,7 +42,9 @@ final class BlockMatch {
     }
 
     static List<Link> links(List<Block> one, List<Block> other, Format format) {
-        return new BlockMatch(one, other, format).links();
+        List<Link> links = new BlockMatch(one, other, format, null).links();
+        RowMatch rows = RowMatch.of(links, one, other, block -> 1 + text(block, format).length());
+        return rows == null ? links : new BlockMatch(one, other, format, rows).links();
     }
 
     /** Returns the content without formatting and white space. */
@@ -66,15 +72,15 @@ final class BlockMatch {
     }
 
     private List<Link> links() {
-        List<String> texts = one.stream().map(block -> text(block, format)).toList();
-        List<String> otherTexts = other.stream().map(block -> text(block, format)).toList();
+        List<String> texts = one.stream().map(this::textInRow).toList();
+        List<String> otherTexts = other.stream().map(this::textInRow).toList();
         List<String> keys = keys(one, texts);
         List<String> otherKeys = keys(other, otherTexts);
-        // Equal rows come first. Otherwise a cell of a deleted row could take the place of an equal one in the next row.
-        List<String> rows = withRows(one, keys);
-        List<String> otherRows = withRows(other, otherKeys);
-        Diff.matchEnds(rows, otherRows, matching);
-        Diff.matchEqual(rows, otherRows, matching);
+        // Equal rows come before equal cells.
+        List<String> wholeRows = withRows(one, keys);
+        List<String> otherWholeRows = withRows(other, otherKeys);
+        Diff.matchEnds(wholeRows, otherWholeRows, matching);
+        Diff.matchEqual(wholeRows, otherWholeRows, matching);
         Diff.matchEnds(keys, otherKeys, matching);
         Diff.matchEqual(keys, otherKeys, matching);
         Diff.matchEqual(texts, otherTexts, matching);
@@ -95,6 +101,10 @@ final class BlockMatch {
         gaps.forEach(gap -> addLinks(gap, inverse, links));
         links.sort(Comparator.comparingInt(Link::from));
         return links;
+    }
+
+    private String textInRow(Block block) {
+        return (rows == null ? "" : rows.name(block)) + text(block, format);
     }
 
     private void addLinks(Gap gap, int[] inverse, List<Link> links) {
@@ -129,8 +139,7 @@ final class BlockMatch {
 
     /* Adds the hash code of its row to the key of each block in a table. */
     private static List<String> withRows(List<Block> blocks, List<String> keys) {
-        List<Optional<Container>> rows = blocks.stream().map(block -> block.path.reversed().stream()
-                .filter(container -> container.kind == Container.Kind.ROW).findFirst()).toList();
+        List<Optional<Container>> rows = blocks.stream().map(RowMatch::rowOf).map(Optional::ofNullable).toList();
         Map<Container, Integer> hashes = new HashMap<>();
         for (int i = 0; i < blocks.size(); i++) {
             int hash = keys.get(i).hashCode();
@@ -163,7 +172,9 @@ final class BlockMatch {
 
     /* Returns a negative number for blocks that cannot correspond, or that are less similar than the least. */
     private double similarity(Block block, Block partner, double least) {
-        if (block.isAtom() || partner.isAtom()) {
+        if (rows != null && rows.separates(block, partner)) {
+            return -1;
+        } else if (block.isAtom() || partner.isAtom()) {
             return block.type.equals(partner.type) && least == 0 ? 0.1 : -1;
         }
         int[] words = hashes(block);
@@ -178,7 +189,7 @@ final class BlockMatch {
 
     private record Range(int from, int to) {}
 
-    /* Adds to a block those of its unmatched neighbours whose words mostly come from the whole, and marks them. */
+    /* Adds to a block those unmatched neighbours in its cell whose words mostly come from the whole, and marks them. */
     private Range parts(Block whole, List<Block> blocks, int index, int[] matches) {
         int[] rest = null;
         int from = index;
@@ -188,7 +199,8 @@ final class BlockMatch {
                 rest = rest == null ? missing(hashes(whole), hashes(blocks.get(index))) : rest;
                 int[] words = hashes(blocks.get(i));
                 int[] left = missing(rest, words);
-                if (blocks.get(index).isAtom() || 2 * (rest.length - left.length) <= words.length) {
+                if (blocks.get(index).isAtom() || !cells(blocks.get(i)).equals(cells(blocks.get(index)))
+                        || 2 * (rest.length - left.length) <= words.length) {
                     break;
                 }
                 rest = left;
@@ -198,6 +210,10 @@ final class BlockMatch {
             }
         }
         return new Range(from, to);
+    }
+
+    private static List<Container> cells(Block block) {
+        return block.path.stream().filter(container -> container.kind == Container.Kind.CELL).toList();
     }
 
     private int[] hashes(Block block) {
