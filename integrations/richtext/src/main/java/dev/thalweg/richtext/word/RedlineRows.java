@@ -23,7 +23,7 @@ final class RedlineRows {
     final int columns;
     /* The index of the cells in the paths of the blocks. */
     private final int depth;
-    /* The starts of the blocks that are not entirely struck. */
+    /* The starts of the blocks that are not struck. */
     private final FlatText accepted;
     /* The cells with the suggestions still pending, by the positions of their blocks. */
     private final Map<Integer, List<Block>> pending = new HashMap<>();
@@ -34,8 +34,7 @@ final class RedlineRows {
     RedlineRows(FlatText text, List<Block> blocks, int outer) {
         depth = outer + 2;
         int[] starts = blocks.stream().mapToInt(Block::start).filter(text::startsBlock).sorted().toArray();
-        accepted = text.select(IntStream.of(starts).filter(start -> IntStream.range(start, text.lineEnd(start))
-                .anyMatch(at -> Tags.deletion(text.attributes(at)) == null)));
+        accepted = text.select(IntStream.of(starts).filter(at -> Tags.deletion(text.attributes(at)) == null));
         List<Block> remaining = accepted.length() == starts.length ? List.of()
                 : BlockReader.read(Schema.STANDARD, accepted.contents(Tags::without)).stream()
                         .filter(block -> block.path.size() > depth).toList();

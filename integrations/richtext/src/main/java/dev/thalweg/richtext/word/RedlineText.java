@@ -29,6 +29,7 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a file, or the present one, as the units that a redline compares. */
@@ -249,52 +250,73 @@ final class RedlineText {
             omissions.add("element", "a table with " + columns + " columns; Word allows " + BodyWriter.MAX_COLUMNS);
             return units(blocks, depth + 1);
         }
+        Block.children(blocks, depth + 2).forEach(this::reportWordsInStruckCell);
         List<Unit> rows = new ArrayList<>();
-        // The cells that reach into the next row, by their columns.
-        Map<Integer, JsonObject> above = Map.of();
+        // The cells of the last row that is not struck, by their columns.
+        Map<Integer, Unit> above = Map.of();
         for (Map<Integer, List<Block>> row : layout.rows) {
             Map<Integer, Unit> cells = new TreeMap<>();
-            above.forEach((column, spans) -> cells.put(column,
-                    new Unit(traits(Kind.CELL, "covered", spans, JsonObject.EMPTY, Changes.NONE), '\6')));
-            // A cell that lies under a merged one, or only fills its row, has no changes of its own.
-            List<Unit> stored = new ArrayList<>();
-            row.forEach((column, content) -> {
-                Container cell = content.getFirst().path.get(depth + 2);
-                JsonObject values = Attributes.filter(cell.attributes(), name -> !name.endsWith("span"));
-                List<Unit> words = ended(units(content, depth + 3));
-                cells.put(column, container(Kind.CELL, "", words, words, "tc",
-                        Attributes.filter(cell.attributes(), name -> name.endsWith("span")),
-                        cell.type().equals("tableHeader") ? values.with("header", Attributes.TRUE) : values));
-                if (RedlineRows.isStored(content)) {
-                    stored.add(cells.get(column));
-                }
-            });
-            above = new HashMap<>();
-            for (Map.Entry<Integer, Unit> cell : cells.entrySet()) {
-                JsonObject spans = cell.getValue().traits.format();
-                if (Attributes.integer(spans, "rowspan", 1) > 1) {
-                    above.put(cell.getKey(),
-                            spans.with("rowspan", JsonValue.of(Attributes.integer(spans, "rowspan", 1) - 1)));
-                }
+            row.forEach((column, content) -> cells.put(column, cell(content, depth + 2)));
+            // A cell that only fills its row has no changes of its own.
+            Change insertion = common(row.keySet().stream().filter(column -> RedlineRows.isStored(row.get(column)))
+                    .map(cells::get).toList(), Changes::insertion);
+            Change deletion = deletion(row.values().stream().flatMap(List::stream).toList());
+            // The other places lie under merged cells.
+            for (int column = 0; column < columns; column += colspan(cells.get(column))) {
+                JsonObject span = JsonObject.of("colspan", JsonValue.of(colspan(above.get(column))));
+                cells.putIfAbsent(column,
+                        new Unit(traits(Kind.CELL, "covered", span, JsonObject.EMPTY, Changes.NONE), '\6'));
             }
-            String shape = cells.values().stream()
-                    .map(cell -> cell.traits.key() + Attributes.integer(cell.traits.format(), "colspan", 1))
+            above = deletion == null ? cells : above;
+            String shape = cells.values().stream().map(cell -> cell.traits.key() + colspan(cell))
                     .collect(Collectors.joining(" "));
-            rows.add(container(Kind.ROW, shape, List.copyOf(cells.values()), stored, "tr", JsonObject.EMPTY,
-                    JsonObject.EMPTY));
+            rows.add(container(traits(Kind.ROW, shape, JsonObject.EMPTY, JsonObject.EMPTY,
+                    new Changes(insertion, deletion, null)), List.copyOf(cells.values()), "tr"));
         }
-        return List
-                .of(container(Kind.TABLE, columns + " columns", rows, rows, "tbl", JsonObject.EMPTY, JsonObject.EMPTY));
+        Traits traits = traits(Kind.TABLE, columns + " columns", JsonObject.EMPTY, JsonObject.EMPTY, common(rows));
+        return List.of(container(traits, rows, "tbl"));
     }
 
-    /** @param own the children whose common changes are those of the container */
-    private static Unit container(Kind kind, String key, List<Unit> children, List<Unit> own, String element,
-            JsonObject format, JsonObject values) {
-        Unit unit = new Unit.Parent(traits(kind, key, format, values,
-                new Changes(common(own, Changes::insertion), common(own, Changes::deletion), null)), children);
+    private Unit cell(List<Block> content, int depth) {
+        Container cell = content.getFirst().path.get(depth);
+        JsonObject values = Attributes.filter(cell.attributes(), name -> !name.endsWith("span"));
+        List<Unit> units = ended(units(content, depth + 1));
+        return container(traits(Kind.CELL, "", Attributes.filter(cell.attributes(), name -> name.endsWith("span")),
+                cell.type().equals("tableHeader") ? values.with("header", Attributes.TRUE) : values, common(units)),
+                units, "tc");
+    }
+
+    private static int colspan(@Nullable Unit cell) {
+        return cell == null ? 1 : Attributes.integer(cell.traits.format(), "colspan", 1);
+    }
+
+    /* Returns a deletion if the starts of all stored blocks are struck, whatever has been typed into them since. */
+    private @Nullable Change deletion(List<Block> blocks) {
+        int[] starts = blocks.stream().mapToInt(Block::start).filter(text::startsBlock).toArray();
+        return starts.length > 0 && IntStream.of(starts).allMatch(at -> changes(at).deletion() != null)
+                ? changes(starts[0]).deletion() : null;
+    }
+
+    private void reportWordsInStruckCell(List<Block> content) {
+        String words = deletion(content) == null ? "" : content.stream().flatMap(block -> block.runs.stream())
+                .flatMapToInt(run -> IntStream.range(run.at(), run.at() + run.text().length()))
+                .filter(at -> changes(at).deletion() == null).mapToObj(at -> text.words(at, at + 1))
+                .collect(Collectors.joining());
+        if (!words.isBlank()) {
+            omissions.add("change",
+                    "new words in a struck cell are deleted with it: " + Xml.cut(words, 60).strip());
+        }
+    }
+
+    private static Unit container(Traits traits, List<Unit> children, String element) {
+        Unit unit = new Unit.Parent(traits, children);
         unit.node = children.stream().map(child -> child.node).filter(Objects::nonNull).findFirst()
                 .map(node -> node.parent().closest(element)).orElse(null);
         return unit;
+    }
+
+    private static Changes common(List<Unit> units) {
+        return new Changes(common(units, Changes::insertion), common(units, Changes::deletion), null);
     }
 
     private static @Nullable Change common(List<Unit> units, Function<Changes, @Nullable Change> kind) {

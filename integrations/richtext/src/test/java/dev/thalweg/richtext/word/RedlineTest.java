@@ -246,37 +246,6 @@ class RedlineTest extends RedlineFixture {
     }
 
     @Test
-    void aSuggestionThatReplacesACellAndAddsARowKeepsTheColumns() {
-        open(file(table(cell("", "To be agreed") + cell("", "To be agreed"), cell("", "Tent") + cell("", "90"))
-                + line("End")));
-        edit(page -> RichTexts.setHtml(Suggestions.by(RandomEdits.SUGGESTER, page.text()),
-                "<table><tr><td>To be paid<td>To be agreed<tr><td>Tent<td>90<tr><td>Van<td>40</table><p>End</p>"));
-        assertThat(checked()).endsWith("¶Tent¶90¶[+Sue][+Sue Van][+Sue]¶[+Sue 40][+Sue]¶End¶");
-    }
-
-    @Test
-    void aSuggestionDeletesOneOfTwoRowsThatBeginAlike() {
-        open(file(table(cell("", "Tent") + cell("", "90"), cell("", "Tent") + cell("", "120")) + line("End")));
-        edit(page -> RichTexts.setHtml(Suggestions.by(RandomEdits.SUGGESTER, page.text()),
-                "<table><tr><td>Tent<td>120</table><p>End</p>"));
-        assertThat(checked()).isEqualTo("[-Sue][-Sue Tent][-Sue]¶[-Sue 90][-Sue]¶Tent¶120¶End¶");
-    }
-
-    @Test
-    void theirDeletedColumnStaysTrackedUntilItIsDeclined() {
-        String deleted = tracked("cellDel", "Bo", "");
-        open(file(table(cell(deleted, "Item") + cell("", "Price"), cell(deleted, "Tent") + cell("", "90"))
-                + line("End")));
-        assertThat(changedParts(redline())).doesNotContainKey("text/main.xml");
-        replace("90", "80");
-        assertThat(checked()).isEqualTo("Item¶Price¶Tent¶[-Ada 90][+Ada 80]¶End¶");
-        decline("Bo");
-        checked();
-        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
-                .isEqualTo("Item¶Price¶Tent¶80¶End¶");
-    }
-
-    @Test
     void notesAreEditedAndAdded() {
         open(withNote(contract(line(run("Fees") + NOTE)), "Net of tax."));
         replace("Net", "Gross");

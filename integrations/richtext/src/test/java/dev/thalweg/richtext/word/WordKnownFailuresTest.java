@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.text.TextEdit;
 import java.util.HashSet;
 import java.util.Set;
@@ -140,6 +141,41 @@ class WordKnownFailuresTest extends RedlineFixture {
                 .isEqualTo("Rent¶big End¶");
         assertThat(omissions).containsExactly(
                 "change: a pending deletion removes the end of a paragraph only in the file: No big pets.");
+    }
+
+    private WordFiles.Response answer(String suggestedRows, boolean accepts) {
+        edit(page -> RichTexts.setHtml(Suggestions.by(RandomEdits.SUGGESTER, page.text()),
+                "<table>" + suggestedRows + "</table><p>End</p>"));
+        return ORIGINALS.receive(client, id, TrackedFiles.decided(redline(), accepts, author -> true), SENDER).join();
+    }
+
+    @Test
+    void knownFailureTheAcceptedDeletionOfAColumnIsNoDecision() {
+        open(file(table(cell("", "Item") + cell("", "Size") + cell("", "Price"),
+                cell("", "Tent") + cell("", "large") + cell("", "90")) + line("End")));
+        assertThat(answer("<tr><td>Item<td>Price<tr><td>Tent<td>90", true).accepted()).isEmpty();
+        assertThat(suggestions()).containsExactly("sue -Size\nlarge\n +");
+    }
+
+    @Test
+    void knownFailureADeclinedDeletionInAMergedCellMixesTwoRows() {
+        open(file(table(cell("<w:vMerge w:val='restart'/>", "Tent") + cell("", "large") + cell("", "900"),
+                cell("<w:vMerge/>", "") + cell("", "medium") + cell("", "500"),
+                cell("<w:vMerge/>", "") + cell("", "small") + cell("", "200")) + line("End")));
+        var response = answer("<tr><td rowspan=2>Tent<td>medium<td>450<tr><td>small<td>200", false);
+        edit(page -> Suggestions.decline(page.text(), response.declined()));
+        assertThat(declined()).contains("<p>900</p>");
+        assertThat(accepted()).contains("<p>9500</p>");
+    }
+
+    @Test
+    void knownFailureANewColumnKeepsARowWhoseDeletionIsPending() {
+        open(file(table(cell("", "Tent"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Van"))
+                + line("End")));
+        edit(page -> RichTexts.setHtml(page.text().collaborative(),
+                "<table><tr><td>Tent<td>90<tr><td>Van<td>40</table><p>End</p>"));
+        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
+                .isEqualTo("Tent¶90¶¶40¶End¶");
     }
 
     @Test

@@ -5,6 +5,7 @@ import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +26,8 @@ final class Edits {
     final Fields fields = new Fields();
     /** The leaves for the units that only the present text has. */
     final IdentityHashMap<Unit, List<Leaf>> inserted = new IdentityHashMap<>();
+    /** The deletions in the rows that only the present text has. A replaced row of the file has not been decided. */
+    final Set<@Nullable Change> pendingInRows = new HashSet<>();
     private final Map<Node, Line> lines = new LinkedHashMap<>();
 
     Edits(Tracking tracking, Content content) {

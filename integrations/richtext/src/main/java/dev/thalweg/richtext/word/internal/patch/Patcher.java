@@ -34,6 +34,11 @@ public final class Patcher {
         findFollowers(present);
         separateChanged(base);
         edits.fields.all.stream().filter(Field::isIndivisible).forEach(field -> keepWhole(field.units));
+        Unit.visit(present, row -> {
+            if (row.is(Kind.ROW) && row.partner == null) {
+                Unit.visit(row.children(), unit -> edits.pendingInRows.add(unit.traits.changes().deletion()));
+            }
+        });
         new Story(edits, base, present, body, body, null).write();
     }
 

@@ -5,8 +5,11 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes new tables, and the differences of others. Rows whose cells have other widths are replaced. */
@@ -44,7 +47,8 @@ record Tables(Edits edits) {
     }
 
     private void delete(Unit row, List<Node> removed) {
-        if (row.partner == null && edits.tracking.isTheirs(row.traits.changes().deletion())) {
+        Change deletion = row.traits.changes().deletion();
+        if (row.partner == null && edits.tracking.isTheirs(deletion) && !edits.pendingInRows.contains(deletion)) {
             removed.add(Edits.node(row));
             Unit.visit(row.children(), edits::removeNote);
         } else if (!row.isDeleted()) {
@@ -104,10 +108,10 @@ record Tables(Edits edits) {
     void fill(Node element, Unit table, @Nullable Unit replaced, @Nullable Change inherited) {
         int columns = table.children().stream().filter(row -> !row.isDeleted()).mapToInt(Tables::columns).max()
                 .orElse(0);
+        int[] widths = widths(columns, table, replaced);
+        long sum = IntStream.of(widths).asLongStream().sum();
         Node grid = Node.of("tblGrid");
-        for (int i = 0; i < columns; i++) {
-            grid.add(Node.of("gridCol", "w", WIDTH / columns));
-        }
+        IntStream.of(widths).forEach(width -> grid.add(Node.of("gridCol", "w", (long) WIDTH * width / sum)));
         element.add(grid);
         for (int i = 0; i < table.children().size(); i++) {
             Unit model = replaced == null ? null : replaced.children().get(Math.min(i, replaced.children().size() - 1));
@@ -115,6 +119,32 @@ record Tables(Edits edits) {
                 element.add(row(table.children().get(i), model, element, inherited));
             }
         }
+    }
+
+    /* A column keeps the width of the replaced one with the same first cell. Others get the average. */
+    private static int[] widths(int columns, Unit table, @Nullable Unit replaced) {
+        int[] old = replaced == null ? new int[0] : grid(Edits.node(replaced));
+        List<String> known = replaced == null ? List.of() : firstCells(replaced);
+        List<String> wanted = firstCells(table);
+        int average = (int) IntStream.of(old).average().orElse(1);
+        return IntStream.range(0, columns).map(column -> {
+            String words = column < wanted.size() ? wanted.get(column) : "";
+            int index = words.isEmpty() ? -1 : known.indexOf(words);
+            return index >= 0 && index < old.length ? old[index] : average;
+        }).toArray();
+    }
+
+    /* Returns the words of the first row for each column. Those of merged cells are left out. */
+    private static List<String> firstCells(Unit table) {
+        return table.children().getFirst().children().stream().flatMap(cell -> Collections.nCopies(
+                span(cell, "colspan"), span(cell, "colspan") == 1 ? Unit.words(cell.children()) : "").stream())
+                .toList();
+    }
+
+    private static int[] grid(Node table) {
+        return table.child("tblGrid").children().stream().filter(child -> child.is("gridCol"))
+                .mapToInt(column -> column.get("w").matches("[1-9]\\d{0,5}") ? Integer.parseInt(column.get("w")) : 1)
+                .toArray();
     }
 
     private Node row(Unit row, @Nullable Unit model, Node table, @Nullable Change inherited) {
@@ -130,14 +160,17 @@ record Tables(Edits edits) {
             element.put(given.child("tblPrEx").copy().without("tblPrExChange"));
         }
         element.put(properties.put(edits.tracking.element("ins", change)));
-        int columns = columns(row);
-        for (int i = 0; i < row.children().size(); i++) {
+        int[] widths = grid(table).length == columns(row) ? grid(table)
+                : IntStream.range(0, columns(row)).map(column -> 1).toArray();
+        for (int i = 0, column = 0; i < row.children().size(); i++) {
             Unit cell = row.children().get(i);
+            int width = Arrays.stream(widths, column, column + span(cell, "colspan")).sum();
+            column += span(cell, "colspan");
             Node like = model == null ? null : model.children().get(Math.min(i, model.children().size() - 1)).node;
             Node own = like == null ? Node.of("tcPr") : like.child("tcPr").copy()
                     .without("gridSpan", "hMerge", "vMerge", "cellIns", "cellDel", "cellMerge", "tcPrChange");
             if (like == null || model == null || !model.traits.key().equals(row.traits.key())) {
-                own.put(Node.of("tcW", "w", 5_000 * span(cell, "colspan") / columns, "type", "pct"));
+                own.put(Node.of("tcW", "w", 5_000L * width / IntStream.of(widths).sum(), "type", "pct"));
             }
             if (span(cell, "colspan") > 1) {
                 own.put(Node.of("gridSpan", "val", span(cell, "colspan")));
