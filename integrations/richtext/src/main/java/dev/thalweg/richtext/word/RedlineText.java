@@ -258,8 +258,8 @@ final class RedlineText {
             Map<Integer, Unit> cells = new TreeMap<>();
             row.forEach((column, content) -> cells.put(column, cell(content, depth + 2)));
             // A cell that only fills its row has no changes of its own.
-            Change insertion = common(row.keySet().stream().filter(column -> RedlineRows.isStored(row.get(column)))
-                    .map(cells::get).toList(), Changes::insertion);
+            Change insertion = common(row.entrySet().stream().filter(cell -> RedlineRows.isStored(cell.getValue()))
+                    .map(cell -> Objects.requireNonNull(cells.get(cell.getKey()))).toList(), Changes::insertion);
             Change deletion = deletion(row.values().stream().flatMap(List::stream).toList());
             // The other places lie under merged cells.
             for (int column = 0; column < columns; column += colspan(cells.get(column))) {
