@@ -9,11 +9,19 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
+import dev.thalweg.richtext.word.internal.read.FileComment;
+import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.store.NewText;
+import dev.thalweg.richtext.word.internal.store.NewThreads;
+import dev.thalweg.richtext.word.internal.store.Settings;
+import dev.thalweg.richtext.word.internal.store.Uploads;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -57,7 +65,7 @@ final class FileImport {
                     settings.edit(draft,
                             NewText.edits(text, authors, uploads, settings.originals() ? Negotiation.IMPORTED : ""),
                             threads);
-                    mergeIfUnchanged(draft);
+                    Settings.mergeIfUnchanged(draft);
                 }
             };
             if (settings.originals()) {
@@ -71,18 +79,6 @@ final class FileImport {
 
     private static boolean hasCharacters(FlatText text, FlatText other) {
         return text.length() > 0 && text.substring(0, text.length()).equals(other.substring(0, other.length()));
-    }
-
-    /** Merges without the condition if the service cannot check it. */
-    static void mergeIfUnchanged(Draft<?> draft) {
-        try {
-            draft.mergeIfUnchanged().join();
-        } catch (CompletionException e) {
-            if (Settings.code(e) != 501) {
-                throw e;
-            }
-            draft.merge().join();
-        }
     }
 
     private static void requireEmpty(Settings settings, SharedDocument<Container> document) {

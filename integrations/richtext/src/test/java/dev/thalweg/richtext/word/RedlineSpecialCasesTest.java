@@ -20,6 +20,7 @@ import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import dev.thalweg.text.TextEdit;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;

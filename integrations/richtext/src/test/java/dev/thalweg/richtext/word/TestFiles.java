@@ -1,5 +1,8 @@
 package dev.thalweg.richtext.word;
 
+import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
+import dev.thalweg.richtext.word.internal.ooxml.PackageWriter;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -2,6 +2,8 @@ package dev.thalweg.richtext.word;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.richtext.word.internal.ooxml.Dom;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

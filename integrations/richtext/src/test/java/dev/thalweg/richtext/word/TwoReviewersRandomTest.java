@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.word.internal.read.FlatText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;

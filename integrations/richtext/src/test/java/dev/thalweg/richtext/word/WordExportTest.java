@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.word.internal.ooxml.PackageWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

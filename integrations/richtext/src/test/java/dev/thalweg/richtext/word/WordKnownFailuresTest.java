@@ -18,6 +18,7 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.text.TextEdit;
 import java.util.HashSet;
 import java.util.Set;

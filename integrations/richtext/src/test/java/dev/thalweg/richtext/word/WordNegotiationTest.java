@@ -24,6 +24,8 @@ import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.word.WordFiles.Response;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.CollaborativeText;

@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.fakes.InstalledProgram;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.word.internal.ooxml.Archive;
+import dev.thalweg.richtext.word.internal.ooxml.PackageWriter;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.word.WordFiles.Conflict;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,0 +1,190 @@
+package dev.thalweg.richtext.word.internal.redline;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
+import dev.thalweg.richtext.word.internal.ooxml.Picture;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
+import dev.thalweg.richtext.word.internal.patch.Node;
+import dev.thalweg.richtext.word.internal.patch.NodeParser;
+import dev.thalweg.richtext.word.internal.patch.Patcher;
+import dev.thalweg.richtext.word.internal.patch.Tracking;
+import dev.thalweg.richtext.word.internal.patch.Unit;
+import dev.thalweg.richtext.word.internal.read.BodyReader;
+import dev.thalweg.richtext.word.internal.read.Entries;
+import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.SharedIds;
+import dev.thalweg.richtext.word.internal.write.PictureWriter;
+import dev.thalweg.richtext.word.internal.write.Snapshot;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.io.OutputStream;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Writes a received file, the base, with its differences from a text as tracked changes. */
+public final class Redline {
+    /** @param authors the names in which it has tracked changes */
+    public record Result(List<Omission> omissions, Set<String> authors) {}
+
+    private Redline() {}
+
+    /**
+     * @param author      the one of the differences that are no pending suggestions
+     * @param ours        the {@link Result#authors} of earlier redlines, whose changes stay tracked in a returned file
+     * @param time        that of the author's changes, in milliseconds since 1970
+     * @param attachments returns the bytes for a path; none if they are missing
+     * @throws IllegalArgumentException if the base is damaged or exceeds a limit
+     */
+    public static Result write(byte[] bytes, Snapshot snapshot, Author author, Set<String> ours, long time,
+            Function<String, byte[]> attachments, OutputStream out) {
+        FileContent read = BodyReader
+                .read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true));
+        FlatText text = snapshot.origin.suggestions() ? snapshot.shown : withSuggestionsOf(read.text, snapshot.stored);
+        SharedIds.adopt(read, text);
+        PatchedPackage file = new PatchedPackage(bytes, out);
+        Omissions omissions = new Omissions();
+        RedlineText base = new RedlineText(read.text, at -> node(read, file, at),
+                source -> checksum(read.pictures.get(source)), new Omissions());
+        Map<String, String> checksums = new HashMap<>();
+        RedlineText present = new RedlineText(text, at -> null, source -> !PictureWriter.isIncluded(source) ? ""
+                : checksums.computeIfAbsent(source,
+                        key -> checksum(Picture.Fingerprint.of(PictureWriter.bytes(source, attachments)))),
+                omissions);
+        if (!base.body.isEmpty() && base.body.getLast().is(Unit.Kind.MARK)) {
+            RedlineText.ended(present.body);
+        }
+        Tracking tracking = new Tracking(new Unit.Change(Tags.shownName(author.name()), time), ours, file.usedIds);
+        RedlineContent content = new RedlineContent(read, base, present, file, tracking, attachments, omissions);
+        Patcher patcher = new Patcher(tracking, content);
+        patcher.write(file.root(file.main).child("body"), base.body, present.body);
+        content.addBookmarks(patcher);
+        reportJoins(text, omissions);
+        List<CommentThread> threads = Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream()).toList();
+        RedlineComments comments = new RedlineComments(read, file, tracking, omissions, threads);
+        IntUnaryOperator positions = positions(snapshot, text);
+        for (CommentThread thread : threads) {
+            comments.add(thread, IntStream.range(thread.from(), thread.to()).map(positions).mapToObj(present::at)
+                    .filter(Objects::nonNull).filter(patcher::has).toList(), patcher);
+        }
+        patcher.finish(file.stories());
+        content.renumberNotes();
+        comments.finish(!snapshot.origin.comments());
+        if (!tracking.authors.isEmpty()
+                && read.omissions.list().stream().anyMatch(each -> each.kind().equals("field")
+                        && each.content().matches("(?is)TOC\\b.*"))) {
+            omissions.add("field", "the table of contents is not updated");
+        }
+        Node settings = file.ensure("settings");
+        if (!settings.has("trackRevisions") || !settings.child("trackRevisions").get("val").isEmpty()) {
+            settings.put(Node.of("trackRevisions"));
+        }
+        writeProperties(snapshot.origin, file);
+        file.finish();
+        return new Result(omissions.list(), tracking.authors);
+    }
+
+    /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */
+    private static void reportJoins(FlatText text, Omissions omissions) {
+        IntPredicate struck = at -> Tags.deletion(text.attributes(at)) != null;
+        for (int start = 0; start < text.length(); start = text.lineEnd(start) + 1) {
+            int end = text.lineEnd(start);
+            int next = end;
+            while (struck.test(next)) {
+                next++;
+            }
+            if (next > end && text.startsBlock(next) && !IntStream.range(start, end).allMatch(struck)
+                    && story(text.attributes(start)).equals(story(text.attributes(next)))) {
+                omissions.add("change", "a pending deletion removes the end of a paragraph only in the file: "
+                        + Xml.cut(text.words(start, end), 60).strip());
+            }
+        }
+    }
+
+    /* Returns the cell and the note of a block. */
+    private static List<?> story(JsonObject marker) {
+        List<JsonObject> path = Entries.of(marker);
+        return List.of(path.subList(0, Entries.cellDepth(path)), Attributes.string(marker, ComputedLabels.NOTE_ID, ""));
+    }
+
+    private static String checksum(Picture.@Nullable Fingerprint picture) {
+        return picture == null ? "" : Long.toString(picture.checksum());
+    }
+
+    /* Returns the paragraph for the start or the end of a block, and otherwise the child of a run. */
+    private static @Nullable Node node(FileContent read, PatchedPackage file, int at) {
+        if (read.places.element(at) < 0) {
+            return null;
+        }
+        Node found = file.elements(read.places.part(at, file.main)).get(read.places.element(at));
+        for (Node node = found; !node.is("p") && node.index > 0; node = node.parent()) {
+            found = node.parent().is("r") ? node : found;
+        }
+        return found;
+    }
+
+    /* Returns the text without pending suggestions, except those that are tracked changes of the file. */
+    private static FlatText withSuggestionsOf(FlatText file, FlatText stored) {
+        Set<String> known = new HashSet<>();
+        for (int at = 0; at < file.length(); at = file.runEnd(at)) {
+            JsonObject attributes = file.attributes(at);
+            Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
+                    .forEach(key -> known.add(Tags.signature(Attributes.object(attributes, key))));
+        }
+        FlatText text = stored.filter(at -> {
+            JsonObject tag = Tags.insertion(stored.attributes(at));
+            return tag == null || known.contains(Tags.signature(tag));
+        });
+        for (int at = 0; at < text.length(); at++) {
+            JsonObject attributes = text.attributes(at);
+            if (SuggestionKeys.hasReserved(attributes)) {
+                JsonObject theirs = Attributes.filter(attributes, key -> SuggestionKeys.isReserved(key)
+                        && known.contains(Tags.signature(Attributes.object(attributes, key))));
+                text.setAttributes(at, Attributes.changed(
+                        SuggestionKeys.baseAttributes(Attributes.filter(attributes, key -> !theirs.has(key))), theirs));
+            }
+        }
+        return text;
+    }
+
+    /* Returns where each exported character is in a text that has at least these. */
+    private static IntUnaryOperator positions(Snapshot snapshot, FlatText text) {
+        int[] byStored = Diff.invert(IntStream.range(0, text.length()).map(text::source).toArray(),
+                snapshot.stored.length());
+        return at -> byStored[snapshot.shown.source(at)];
+    }
+
+    private static void writeProperties(Origin origin, PatchedPackage file) {
+        Node ours = NodeParser.fragment(file.adapted(origin.toXml())).getFirst();
+        Node all = file.ensure("", Xml.RELATIONSHIPS + "/custom-properties", "docProps/custom", Origin.TYPE,
+                ours.toString());
+        all.children().stream().filter(property -> property.get("name").startsWith("Thalweg"))
+                .forEach(property -> property.replaceWith(List.of()));
+        int id = all.children().stream().map(property -> property.get("pid")).filter(pid -> pid.matches("\\d{1,9}"))
+                .mapToInt(Integer::parseInt).max().orElse(1);
+        for (Node property : ours.children()) {
+            Node added = all.sibling("property").set("fmtid", property.get("fmtid"))
+                    .set("pid", Integer.toString(++id)).set("name", property.get("name"));
+            property.children().forEach(added::add);
+            all.add(all.get("vt").isEmpty() ? added.set("xmlns:vt", ours.get("vt")) : added);
+        }
+    }
+}

@@ -1,0 +1,289 @@
+package dev.thalweg.richtext.word.internal.review;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Parts;
+import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.ooxml.Links;
+import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.read.Entries;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Notes;
+import dev.thalweg.richtext.word.internal.read.ObjectReader;
+import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.review.Proposal.Step;
+import dev.thalweg.richtext.word.internal.store.NewText;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Turns the differences between an export and a returned file into proposals. Adjacent ones of an author are one. */
+final class Differences {
+    private final Comparison comparison;
+    private final FlatText sent;
+    private final FlatText returned;
+    private final FlatText stored;
+    private final StoredPaths paths;
+    private final Notes notes;
+    private final List<Proposal> proposals = new ArrayList<>();
+    /* By author: those that the next character can continue, and those of moves, notes and columns. */
+    private final Map<String, Proposal> open = new HashMap<>();
+    private final Map<List<String>, Proposal> connected = new HashMap<>();
+    /* The stored attributes of the exported pictures, by their names. */
+    private final Map<String, JsonObject> pictures = new HashMap<>();
+    private final BitSet accepted = new BitSet();
+    private final BitSet declined = new BitSet();
+    private final BitSet reformatted = new BitSet();
+    private int nextSent;
+    private int place;
+    /* The inserted or deleted column that the paragraph is in, or the empty string. */
+    private String column = "";
+    /* The author of the words in a paragraph that is new but not tracked itself. */
+    private @Nullable JsonObject paragraphTag;
+
+    private Differences(Comparison comparison, Notes notes) {
+        this.comparison = comparison;
+        this.notes = notes;
+        sent = comparison.sent;
+        returned = comparison.returned;
+        stored = comparison.snapshot.stored;
+        paths = new StoredPaths(comparison);
+        for (int at = 0; at < sent.length(); at++) {
+            if (sent.attributes(at).get(ObjectReader.NAME) instanceof JsonString name) {
+                pictures.put(name.value(), stored.attributes(comparison.sentToStored(at)));
+            }
+        }
+    }
+
+    /** Also reports what the reviewer has decided about exported suggestions. */
+    static List<Proposal> find(Comparison comparison, Notes notes, Omissions omissions) {
+        Differences differences = new Differences(comparison, notes);
+        differences.walk();
+        differences.report("accepted: ", differences.accepted, omissions);
+        differences.report("declined: ", differences.declined, omissions);
+        differences.report("formatted again: ", differences.reformatted, omissions);
+        return differences.proposals;
+    }
+
+    private void report(String decision, BitSet positions, Omissions omissions) {
+        for (int from = positions.nextSetBit(0); from >= 0; from = positions.nextSetBit(positions.nextClearBit(from))) {
+            int to = positions.nextClearBit(from);
+            omissions.add("decision", decision + describe(from, to));
+        }
+    }
+
+    /* The old and the new words of a replacement would read as one. Those that a counter-offer replaces are neither. */
+    private String describe(int from, int to) {
+        FlatText shown = comparison.snapshot.shown;
+        StringBuilder original = new StringBuilder();
+        StringBuilder countered = new StringBuilder();
+        StringBuilder remaining = new StringBuilder();
+        for (int at = from; at < to; at++) {
+            JsonObject attributes = shown.attributes(at);
+            StringBuilder side = Tags.deletion(attributes) == null ? remaining
+                    : Tags.insertion(attributes) == null ? original : countered;
+            side.append(shown.words(at, at + 1));
+        }
+        String before = (original.isEmpty() ? countered : original).toString().strip();
+        String after = remaining.toString().strip();
+        return before.isEmpty() || after.isEmpty() ? before + after : before + " → " + after;
+    }
+
+    private void note(BitSet decisions, int sentAt) {
+        if (sent.source(sentAt) != FlatText.NONE) {
+            decisions.set(sent.source(sentAt));
+        }
+    }
+
+    private void walk() {
+        int at = 0;
+        while (at < returned.length() || nextSent < sent.length()) {
+            if (nextSent < sent.length() && comparison.sentToReturned[nextSent] == Diff.NONE) {
+                missing(nextSent++, at);
+            } else if (comparison.returnedToSent[at] == Diff.NONE) {
+                at += inserted(at);
+            } else {
+                kept(nextSent++, at++);
+            }
+        }
+    }
+
+    private void add(@Nullable JsonObject tag, Step step) {
+        boolean inColumn = !column.isEmpty();
+        String author = inColumn ? ""
+                : (step instanceof Proposal.Format ? "~" : "+") + (tag == null ? "" : Tags.name(tag));
+        String link = inColumn ? column : tag != null ? SuggestionKeys.id(tag)
+                : step instanceof Proposal.Insert insert ? notes.idAt(insert.returnedFrom()) : "";
+        Proposal proposal = connected.getOrDefault(List.of(author, link), inColumn ? null : open.get(author));
+        if (proposal == null) {
+            proposal = new Proposal(tag);
+            proposals.add(proposal);
+        }
+        if (!link.isEmpty()) {
+            connected.put(List.of(author, link), proposal);
+        }
+        open.put(author, proposal);
+        proposal.add(step);
+    }
+
+    private void enterColumn(FlatText text, int at) {
+        if (text.startsBlock(at)) {
+            column = Entries.of(text.attributes(at)).stream().map(Entries::id)
+                    .filter(comparison.unmatchedColumns::contains).findFirst().orElse("");
+        }
+    }
+
+    /* Moves the place of insertions behind a sent character, and returns its stored position. */
+    private int pass(int sentAt) {
+        int source = comparison.sentToStored(sentAt);
+        place = source == FlatText.NONE ? place : source + 1;
+        return source;
+    }
+
+    private void missing(int sentAt, int at) {
+        int source = pass(sentAt);
+        enterColumn(sent, sentAt);
+        if (Tags.deletion(sent.attributes(sentAt)) != null) {
+            note(accepted, sentAt);
+        } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null
+                && comparison.isNewWord(at)) {
+            // The reviewer has put other words in the place of a suggested insertion.
+            JsonObject tag = Tags.insertion(returned.attributes(at));
+            add(comparison.isNew(tag) ? tag : null, new Proposal.Delete(source, source + 1));
+        } else if (comparison.decided.get(sentAt) && !comparison.direct.get(sentAt)) {
+            note(declined, sentAt);
+        } else if (source != FlatText.NONE) {
+            add(null, new Proposal.Delete(source, source + 1));
+        }
+    }
+
+    /** A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
+    static boolean isOwn(JsonObject deletion, @Nullable JsonObject sentDeletion) {
+        return sentDeletion == null
+                || (Tags.time(deletion) != 0 && !Tags.name(deletion).equals(Tags.name(sentDeletion)));
+    }
+
+    /* Returns the number of returned characters that it has used. */
+    private int inserted(int at) {
+        JsonObject attributes = returned.attributes(at);
+        JsonObject tag = Tags.insertion(attributes);
+        JsonObject deletion = Tags.deletion(attributes);
+        boolean tracked = comparison.isNew(tag);
+        if (deletion != null && !tracked) {
+            return 1;
+        }
+        if (!tracked && isEmptyBeforeTable(at)) {
+            return 2;
+        }
+        enterColumn(returned, at);
+        boolean image = false;
+        if (returned.startsBlock(at)) {
+            paragraphTag = comparison.added.get(at + 1) ? Tags.insertion(returned.attributes(at + 1)) : null;
+            image = NewText.isBlockImage(returned, at) && comparison.returnedToSent[at + 1] == Diff.NONE;
+            attributes = Entries.with(image ? NewText.blockImage(attributes, returned.attributes(at + 1)) : attributes,
+                    paths.translate(Entries.of(attributes)));
+        }
+        // A picture that was moved or copied keeps its attachment.
+        JsonValue source = pictures.getOrDefault(Attributes.string(attributes, ObjectReader.NAME, ""), JsonObject.EMPTY)
+                .get(ObjectReader.SOURCE);
+        if (source != null) {
+            attributes = Attributes.without(attributes, ObjectReader.NAME).with(ObjectReader.SOURCE, source);
+        }
+        attributes = Tags.without(attributes);
+        add(tracked ? tag : returned.isBoundary(at) ? paragraphTag : null,
+                new Proposal.Insert(place, at, at + 1,
+                        deletion == null ? attributes : Tags.withDeletion(attributes, deletion)));
+        return image ? 2 : 1;
+    }
+
+    /* LibreOffice can add such a paragraph by itself. */
+    private boolean isEmptyBeforeTable(int at) {
+        return returned.startsBlock(at) && returned.charAt(at + 1) == '\n' && !returned.attributes(at).has(Schema.IN)
+                && comparison.returnedToSent[at + 1] == Diff.NONE
+                && (at == 0 || comparison.returnedToSent[at - 1] != Diff.NONE)
+                && Entries.cellDepth(Entries.of(returned.attributes(at + 2))) > 0;
+    }
+
+    private void kept(int sentAt, int at) {
+        int source = pass(sentAt);
+        JsonObject before = sent.attributes(sentAt);
+        JsonObject after = returned.attributes(at);
+        JsonObject deletion = Tags.deletion(after);
+        boolean boundary = sent.isBoundary(sentAt);
+        column = "";
+        paragraphTag = null;
+        if (!boundary && Tags.insertion(before) != null && !Tags.insertsOrDeletes(after)) {
+            note(accepted, sentAt);
+        } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
+            note(declined, sentAt);
+        }
+        if (comparison.direct.get(sentAt) && Tags.deletion(before) != null && deletion == null) {
+            // The reviewer has declined a direct deletion, so the text needs the words again.
+            var unused = inserted(at);
+            return;
+        } else if (source == FlatText.NONE) {
+            return;
+        }
+        Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
+                : before.equals(after) || boundary || stored.startsBlock(source) ? null
+                        : markFormat(source, before, after);
+        if (deletion != null && isOwn(deletion, Tags.deletion(before)) && (!boundary || comparison.isNew(deletion))) {
+            add(deletion, new Proposal.Delete(source, source + 1));
+        } else if (format instanceof Proposal.Format change && deletion == null) {
+            format(change, sentAt, Tags.first(after, SuggestionKeys.FORMAT));
+        } else {
+            open.clear();
+        }
+    }
+
+    private void format(Proposal.Format change, int sentAt, @Nullable JsonObject tag) {
+        open.keySet().removeIf(author -> author.startsWith("+"));
+        JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
+        Predicate<String> free = key -> SuggestionKeys.pendingTag(shown, SuggestionKeys.FORMAT + key) == null;
+        JsonObject before = Attributes.filter(change.before(), free);
+        JsonObject after = Attributes.filter(change.after(), free);
+        if (!Attributes.difference(before, after).equals(Attributes.difference(change.before(), change.after()))) {
+            note(reformatted, sentAt);
+        }
+        if (!before.equals(after)) {
+            add(comparison.isNew(tag) ? tag : null, new Proposal.Format(change.from(), change.to(), before, after));
+        }
+    }
+
+    private static @Nullable Step markFormat(int source, JsonObject sentValues, JsonObject returnedValues) {
+        boolean sameLink = Links.same(Attributes.string(Attributes.object(sentValues, "link"), "href", ""),
+                Attributes.string(Attributes.object(returnedValues, "link"), "href", ""));
+        Predicate<String> compared = key -> !key.startsWith("$") && !(sameLink && key.equals("link"));
+        JsonObject before = Attributes.filter(sentValues, compared);
+        JsonObject after = Attributes.filter(returnedValues, compared);
+        return before.equals(after) ? null : new Proposal.Format(source, source + 1, before, after);
+    }
+
+    private @Nullable Step blockFormat(int source, JsonObject sentValues, JsonObject returnedValues) {
+        JsonObject marker = Parts.combine(Tags.without(stored.attributes(source)));
+        // An image stays an image, whatever the style of its paragraph is.
+        boolean typed = Objects.equals(marker.get(Schema.BLOCK), sentValues.get(Schema.BLOCK));
+        Predicate<String> compared = key -> key.equals(Schema.BLOCK) || key.equals("$.level") ? typed
+                : key.startsWith("$.") && !(key.equals(Clause.ID) && sentValues.has(key));
+        JsonObject before = Attributes.filter(sentValues, compared);
+        JsonObject after = Attributes.filter(returnedValues, compared);
+        List<JsonObject> path = Entries.of(returnedValues);
+        if (StoredPaths.shape(path).equals(StoredPaths.shape(Entries.of(sentValues)))) {
+            paths.keep(path, Entries.of(marker));
+        } else {
+            before = Entries.with(before, Entries.of(marker));
+            after = Entries.with(after, paths.translate(path));
+        }
+        return before.equals(after) ? null : new Proposal.Format(source, source + 1, before, after);
+    }
+}

@@ -1,0 +1,123 @@
+package dev.thalweg.richtext.word.internal.review;
+
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
+import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.FileContent.Purpose;
+import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.store.StoredFiles;
+import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
+import dev.thalweg.richtext.word.internal.write.Snapshot;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/** Finds the stored file from which an uploaded one was made: by its properties, or else by its words. */
+public final class FileSearch {
+    /* The share of their phrases that each of two files must have of the other. */
+    private static final double MIN_SHARE = 0.5;
+
+    private final Exports exports;
+    private final StoredFiles files;
+    private final byte[] bytes;
+    private final PackageReader file;
+    private String compared = "";
+
+    public FileSearch(Exports exports, StoredFiles files, byte[] bytes) {
+        this.exports = exports;
+        this.files = files;
+        this.bytes = bytes;
+        file = new PackageReader(bytes);
+    }
+
+    /** Returns the hash of the entry that {@link #compare} has chosen, or the empty string. */
+    public String compared() {
+        return compared;
+    }
+
+    public ReturnedFile compare() {
+        Origin origin = Origin.read(file);
+        if (origin == null || files.members(StoredFiles.IMPORTED_HASHES).contains(Origin.hashOf(origin.hash()))) {
+            FileContent returned = readUpload();
+            Entry same = files.find(Origin.checksum(bytes));
+            // A repeated upload has the same result as the first.
+            return compare(same == null ? mostSimilar(returned)
+                    : Objects.requireNonNullElse(files.find(same.string("compared")), same), returned, false);
+        } else if (!origin.hash().startsWith(StoredFiles.REDLINE)) {
+            return ReturnedFile.read(exports, bytes, null);
+        }
+        exports.requireDocument(origin);
+        Entry named = files.find(origin.hash());
+        if (named == null) {
+            throw new IllegalArgumentException("the file was made from a redline that is no longer stored: the last "
+                    + StoredFiles.MAX_SENT + " are kept, and an erasure deletes them");
+        }
+        return compare(named, readUpload(), true);
+    }
+
+    private FileContent readUpload() {
+        return exports.settings().read(file, styles -> styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT);
+    }
+
+    private ReturnedFile compare(Entry entry, FileContent returned, boolean verified) {
+        compared = entry.hash();
+        if (entry.is(StoredFiles.EXPORT)) {
+            return ReturnedFile.of(SentFile.ofExport(exports, snapshot(entry), returned), returned, verified);
+        }
+        FileContent sent = read(entry, returned);
+        if (sent == null) {
+            throw new ServiceException(
+                    Failure.permanent(422, "the stored file from which this one was made is damaged or missing"));
+        }
+        return ReturnedFile.of(SentFile.ofStored(snapshot(entry), sent, returned), returned, verified);
+    }
+
+    private Snapshot snapshot(Entry entry) {
+        boolean received = entry.is(StoredFiles.RECEIVED);
+        return exports.at(entry.point(), received || Attributes.TRUE.equals(entry.values().get("suggestions")),
+                received || Attributes.TRUE.equals(entry.values().get("comments")));
+    }
+
+    /* Returns null if the file is damaged, or the history no longer has the text of an export. */
+    private @Nullable FileContent read(Entry entry, FileContent returned) {
+        if (entry.is(StoredFiles.EXPORT)) {
+            try {
+                return exports.readBack(snapshot(entry), returned);
+            } catch (ServiceException e) {
+                return null;
+            }
+        }
+        byte[] stored = entry.hash().equals(Origin.checksum(bytes)) ? bytes : files.bytes(entry);
+        return stored.length == 0 ? null
+                : exports.settings().read(new PackageReader(stored), styles -> returned.purpose);
+    }
+
+    /* The file that explains most of the upload. Of several, it is the one that has least besides, and then the latest. */
+    private Entry mostSimilar(FileContent returned) {
+        Phrases own = new Phrases(returned);
+        Entry best = null;
+        long least = Long.MAX_VALUE;
+        double highest = 0;
+        for (Entry entry : files.entries()) {
+            FileContent content = read(entry, returned);
+            if (content != null) {
+                Phrases other = new Phrases(content);
+                double share = Math.min(own.shareIn(other), other.shareIn(own));
+                long distance = (own.missingIn(other) << Integer.SIZE) + other.missingIn(own);
+                highest = Math.max(highest, share);
+                if (share >= MIN_SHARE && distance < least) {
+                    best = entry;
+                    least = distance;
+                }
+            }
+        }
+        if (best == null) {
+            throw new IllegalArgumentException("the file matches no file that was sent or received for this document:"
+                    + " it shares at most " + (int) (100 * highest) + "% of its phrases with one, and needs "
+                    + (int) (100 * MIN_SHARE) + "%");
+        }
+        return best;
+    }
+}

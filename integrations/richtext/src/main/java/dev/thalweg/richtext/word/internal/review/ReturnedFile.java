@@ -1,0 +1,71 @@
+package dev.thalweg.richtext.word.internal.review;
+
+import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.word.internal.ooxml.Archive;
+import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
+import dev.thalweg.richtext.word.internal.read.FileComment;
+import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.FileContent.Purpose;
+import dev.thalweg.richtext.word.internal.read.Notes;
+import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.write.Snapshot;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a reviewer has changed in an export. It does not depend on the present text.
+ *
+ * @param proposals by their ids
+ * @param wording   see {@link Repetitions#wording}
+ * @param notes     those that the reviewer has added to an export
+ * @param archive   has the new pictures
+ */
+public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List<ReturnedComments.Added> comments,
+        String wording, Notes notes, List<Omission> omissions, Archive archive) {
+    /** @param point replaces the one that the file names */
+    public static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
+        PackageReader file = new PackageReader(bytes);
+        Origin origin = Origin.read(file);
+        FileContent returned = exports.settings().read(file,
+                styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT);
+        Snapshot snapshot = exports.find(origin, point);
+        return of(SentFile.ofExport(exports, snapshot, returned), returned, snapshot.origin.equals(origin));
+    }
+
+    /** @param verified whether the properties of the returned file prove that it was made from the other */
+    static ReturnedFile of(SentFile file, FileContent returned, boolean verified) {
+        FileContent sent = file.content();
+        Comparison first = new Comparison(file, returned.text);
+        Comparison comparison = file.isStored() && first.markRepeatedSignatures() ? new Comparison(file, returned.text)
+                : first;
+        Set<Omission> expected = Set.copyOf(sent.omissions.list());
+        Omissions omissions = new Omissions(returned.omissions.list().stream()
+                .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
+                .filter(each -> !file.isStored() || !Rewriting.isNoise(each)).toList());
+        if (file.isStored()) {
+            Rewriting.reportRemoved(sent, returned, omissions);
+        }
+        ChangedPictures.find(comparison, sent, returned, omissions);
+        ChangedNumbers.report(comparison, sent, returned, omissions);
+        Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
+        Map<String, Proposal> proposals = new LinkedHashMap<>();
+        for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
+            if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
+                continue;
+            }
+            String key = proposal.id(file.snapshot().origin, notes.withFirstLabels(returned.text));
+            while (proposals.putIfAbsent(key, proposal) != null) {
+                key += "-" + proposals.size();
+            }
+        }
+        List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, file, FileComment.read(returned),
+                verified, omissions);
+        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
+                omissions.list(), returned.file.archive);
+    }
+}

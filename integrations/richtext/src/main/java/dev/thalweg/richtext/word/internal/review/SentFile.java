@@ -1,0 +1,180 @@
+package dev.thalweg.richtext.word.internal.review;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.ComputedLabels;
+import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.read.FileComment;
+import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.FileContent.Purpose;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.store.NewText;
+import dev.thalweg.richtext.word.internal.store.SharedIds;
+import dev.thalweg.richtext.word.internal.write.Snapshot;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The file with which a returned one is compared.
+ *
+ * @param content its sources are positions of {@link Snapshot#shown}
+ * @param ignored the returned characters that match nothing
+ * @param direct  the characters with a tracked insertion or deletion that is no suggestion in the text
+ * @param threads finds the thread of one of its comments
+ * @param isStored false for an export
+ */
+record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet direct,
+        Function<FileComment, @Nullable CommentThread> threads, boolean isStored) {
+    /** Returns an export, which is written again. */
+    static SentFile ofExport(Exports exports, Snapshot snapshot, FileContent returned) {
+        FileContent content = exports.readBack(snapshot, returned);
+        shareIds(snapshot, content, returned);
+        List<CommentThread> numbered = snapshot.threads.stream()
+                .flatMap(thread -> thread.comments().stream().map(comment -> thread)).toList();
+        return new SentFile(snapshot, content,
+                returned.purpose == Purpose.IMPORT ? KnownChanges.adopt(content, returned) : new BitSet(), new BitSet(),
+                comment -> numbered.get(Integer.parseInt(comment.id())), false);
+    }
+
+    /** @param snapshot the text when the file was sent, or after it was received */
+    static SentFile ofStored(Snapshot snapshot, FileContent content, FileContent returned) {
+        findSources(content.text, withNotesInOrder(snapshot.shown));
+        shareIds(snapshot, content, returned);
+        ChangedPictures.shareNames(content, returned);
+        Map<String, List<CommentThread>> byWords = new HashMap<>();
+        Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream())
+                .forEach(thread -> thread.comments().forEach(comment -> byWords
+                        .computeIfAbsent(ReturnedComments.words(comment.body()), key -> new ArrayList<>())
+                        .add(thread)));
+        return new SentFile(snapshot, content, new BitSet(), findDirect(content.text, snapshot.shown),
+                comment -> byWords.getOrDefault(ReturnedComments.words(comment.body()), List.of()).stream()
+                        .min(Comparator.comparingInt(
+                                thread -> Math.abs(thread.to() - content.text.source(comment.to() - 1))))
+                        .orElse(null),
+                true);
+    }
+
+    private static void shareIds(Snapshot snapshot, FileContent sent, FileContent returned) {
+        SharedIds.adopt(sent, snapshot.shown);
+        SharedIds.adopt(returned, sent.text);
+    }
+
+    /* A file has the bodies of notes in the order of their marks. In a text, a body stays when its clause is moved. */
+    private static FlatText withNotesInOrder(FlatText text) {
+        Map<String, Integer> ranks = new HashMap<>();
+        for (int at : text.markers()) {
+            JsonObject embed = text.attributes(at);
+            if (Attributes.string(embed, Schema.EMBED, "").equals(ComputedLabels.NOTE)) {
+                ranks.merge(Attributes.string(embed, ComputedLabels.ID, ""),
+                        ComputedLabels.isEndnote(embed) ? text.length() + at : at,
+                        (earlier, own) -> Tags.deletion(embed) == null ? own : earlier);
+            }
+        }
+        Comparator<Integer> byRank = Comparator.comparingInt(start -> {
+            String note = ComputedLabels.noteOf(text.attributes(start));
+            return note == null ? -1 : ranks.getOrDefault(note, Integer.MAX_VALUE);
+        });
+        return text.select(Stream.iterate(0, start -> start < text.length(), start -> text.lineEnd(start) + 1)
+                .sorted(byRank)
+                .flatMapToInt(start -> IntStream.range(start, Math.min(text.length(), text.lineEnd(start) + 1))));
+    }
+
+    /*
+     * With all changes accepted, the file has the words of the text. What the text suggests to delete is then searched
+     * between them, among the words that the file also strikes for direct edits.
+     */
+    private static void findSources(FlatText file, FlatText shown) {
+        FlatText blocks = NewText.withBlockImages(file);
+        FlatText own = remaining(blocks);
+        FlatText other = remaining(shown);
+        int[] words = new Alignment(/* one= */ other, /* other= */ own).matching;
+        int[] matching = Diff.unmatched(shown.length());
+        for (int at = 0; at < words.length; at++) {
+            if (words[at] != Diff.NONE && other.charAt(at) == own.charAt(words[at])) {
+                matching[other.source(at)] = own.source(words[at]);
+            }
+        }
+        for (Diff.Gap gap : Diff.gaps(matching, blocks.length())) {
+            int[] struck = IntStream.range(gap.from(), gap.to())
+                    .filter(at -> Tags.deletion(shown.attributes(at)) != null).toArray();
+            int[] pairs = Alignment.equal(characters(shown, IntStream.of(struck)),
+                    characters(blocks, IntStream.range(gap.otherFrom(), gap.otherTo())));
+            IntStream.range(0, pairs.length).filter(i -> pairs[i] != Diff.NONE)
+                    .forEach(i -> matching[struck[i]] = gap.otherFrom() + pairs[i]);
+        }
+        matchAcrossMarks(shown, blocks, matching);
+        for (int at = 0; at < matching.length; at++) {
+            if (matching[at] != Diff.NONE) {
+                int start = blocks.source(matching[at]);
+                file.setSource(start, shown.source(at));
+                if (file.startsBlock(start) && NewText.isBlockImage(file, start)) {
+                    file.setSource(start + 1, shown.source(at));
+                }
+            }
+        }
+    }
+
+    /* A file and a text can strike the marks at different ends of a paragraph, so the one that stays can be first. */
+    private static void matchAcrossMarks(FlatText shown, FlatText file, int[] matching) {
+        IntPredicate movable = at -> shown.isBoundary(at) || Tags.deletion(shown.attributes(at)) != null;
+        int[] words = IntStream.range(0, matching.length).map(at -> movable.test(at) ? Diff.NONE : matching[at])
+                .toArray();
+        for (Diff.Gap gap : Diff.gaps(words, file.length())) {
+            int[] own = IntStream.range(gap.from(), gap.to()).filter(movable).toArray();
+            if (IntStream.of(own).anyMatch(at -> !shown.isBoundary(at) && matching[at] == Diff.NONE)) {
+                int[] pairs = Alignment.equal(characters(shown, IntStream.of(own)),
+                        characters(file, IntStream.range(gap.otherFrom(), gap.otherTo())));
+                if (IntStream.range(0, own.length).allMatch(i -> shown.isBoundary(own[i]) || pairs[i] != Diff.NONE)) {
+                    IntStream.range(0, own.length).forEach(
+                            i -> matching[own[i]] = pairs[i] == Diff.NONE ? Diff.NONE : gap.otherFrom() + pairs[i]);
+                }
+            }
+        }
+    }
+
+    /* Without containers, which differ between a file and a text. */
+    private static FlatText remaining(FlatText text) {
+        FlatText remaining = text.filter(at -> Tags.deletion(text.attributes(at)) == null);
+        for (int at = 0; at < remaining.length(); at++) {
+            remaining.setAttributes(at, JsonObject.EMPTY);
+        }
+        return remaining;
+    }
+
+    /* Quoted, because a comparison skips blank elements. */
+    private static List<String> characters(FlatText text, IntStream positions) {
+        return positions.mapToObj(at -> "'" + text.charAt(at)).toList();
+    }
+
+    /* A file and a text can have the tag of a paragraph on different ends, so these count only with their whole change. */
+    private static BitSet findDirect(FlatText file, FlatText shown) {
+        BitSet direct = new BitSet();
+        for (int from = 0; from < file.length();) {
+            int to = DecidedText.stretchEnd(file, from, file.length());
+            if (Tags.insertsOrDeletes(file.attributes(from))) {
+                boolean struck = Tags.deletion(file.attributes(from)) != null;
+                IntStream.range(from, to).filter(at -> struck ? file.source(at) == FlatText.NONE
+                        : Tags.insertion(shown.attributes(file.source(at))) == null).forEach(direct::set);
+                if (IntStream.range(from, to).allMatch(at -> file.isBoundary(at) || !direct.get(at))
+                        && direct.nextClearBit(from) < to) {
+                    direct.clear(from, to);
+                }
+            }
+            from = to;
+        }
+        return direct;
+    }
+}
