@@ -17,12 +17,16 @@ const contentsOf = (text) => text.split("|").map((piece) => {
     return { insert: piece.slice(start), ...(start > 0 && { attributes: Object.fromEntries(tags) }) };
 });
 
-for (const { name, text, accept, decline, result } of FIXTURES) {
+for (const { name, text, accept, decline, alone, result } of FIXTURES) {
     test(name, async (t) => {
         const { editors: [writer], settle } = await openSuggested(t, ["writer", "other"], doc("Start"));
         writer.text.apply([{ delete: writer.text.length }, ...contentsOf(text)]);
         await settle();
-        assert.equal(writer.suggestions[accept ? "accept" : "decline"](accept ?? decline), (accept ?? decline).length);
+        const pending = () => writer.suggestions.list().map(({ id }) => id);
+        const announced = (accept ?? []).flatMap((id) => [id, ...alone ? [] : writer.suggestions.acceptedWith(id)]);
+        const remaining = pending().filter((id) => !(decline ?? announced).includes(id));
+        assert.equal(writer.suggestions[accept ? "accept" : "decline"](accept ?? decline, { alone }), (accept ?? decline).length);
+        assert.deepEqual(pending(), remaining);
         await settle();
         assert.deepEqual(writer.text.contents(), contentsOf(result));
         writer.run(undo);

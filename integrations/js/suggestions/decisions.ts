@@ -50,12 +50,12 @@ const removing = (marks: readonly Mark[]): Attributes => Object.fromEntries(mark
  * It first names each suggestion on its characters. The service rejects that if the suggestion has changed meanwhile; otherwise
  * opposite decisions on a replacement would delete both the old and the new words.
  *
- * @param canEdit whether the service accepts the tags of others from this client
+ * @param alone whether all other suggestions stay as they are, also offers and counter-offers
  */
-export function decide(contents: readonly Edit[], given: ReadonlySet<string>, accept: boolean, canEdit: boolean): Decision {
+export function decide(contents: readonly Edit[], given: ReadonlySet<string>, accept: boolean, alone: boolean): Decision {
     const counterOffers = new CounterOffers(contents as Span[]);
-    const ids = accept ? counterOffers.withOffers(given) : given;
-    const successors = !accept && canEdit ? counterOffers.successors(ids) : new Map<string, Tag[]>();
+    const ids = accept && !alone ? counterOffers.withOffers(given) : given;
+    const successors = !accept && !alone ? counterOffers.successors(ids) : new Map<string, Tag[]>();
     const factor = randomFactor();
     const tagged = new Map([...ids].map((id) => [id, [] as Span[]]));
     const spans = (contents as Span[]).map((span) => {

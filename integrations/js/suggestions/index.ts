@@ -8,6 +8,7 @@ import { suggesters, type Adopted, type Suggester } from "../internal/suggested.
 import { all } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
+import { CounterOffers } from "./counter-offers.js";
 import { decide } from "./decisions.js";
 import { direct } from "./direct.js";
 import { History } from "./history.js";
@@ -41,6 +42,14 @@ export interface SuggestionsOptions {
     readonly user?: Author | undefined;
     /** For a string behind a handle, the initial object that leads to it. The rights to that part apply. */
     readonly part?: string | undefined;
+}
+
+export interface DecisionOptions {
+    /**
+     * Whether to decide only on the given suggestions. By default, accepting a counter-offer also accepts what it builds on, and a
+     * declined replacement passes to its counter-offers.
+     */
+    readonly alone?: boolean | undefined;
 }
 
 const invalid = (message: string) => Object.assign(new TypeError(message), { code: "argument" });
@@ -219,13 +228,23 @@ export class Suggestions {
      *
      * @returns how many of them were still pending
      */
-    accept(ids: string | readonly string[]): number {
-        return this.#decide(ids, true);
+    accept(ids: string | readonly string[], options?: DecisionOptions): number {
+        return this.#decide(ids, true, options?.alone);
+    }
+
+    /** Returns the ids of the other suggestions that {@link accept} accepts with this one, because it changes what they insert. */
+    acceptedWith(id: string): string[] {
+        const found = new Set([id]);
+        // The loop also visits what it adds.
+        for (const each of found) {
+            new CounterOffers(this.#runs.around(each)).withOffers(new Set([each])).forEach((offer) => found.add(offer));
+        }
+        return [...found].slice(1);
     }
 
     /** Declines suggestions, like {@link accept}. Users who may only suggest can decline their own. */
-    decline(ids: string | readonly string[]): number {
-        return this.#decide(ids, false);
+    decline(ids: string | readonly string[], options?: DecisionOptions): number {
+        return this.#decide(ids, false, options?.alone);
     }
 
     acceptAll(): number {
@@ -236,15 +255,19 @@ export class Suggestions {
         return this.decline(this.list().map(({ id }) => id));
     }
 
-    #decide(given: string | readonly string[], accept: boolean): number {
+    #decide(given: string | readonly string[], accept: boolean, alone = false): number {
         const ids = typeof given === "string" ? [given] : given;
         if (!Array.isArray(ids) || ids.some((id) => typeof id !== "string")) {
             throw invalid(`ids must be a string or an array of strings, was ${JSON.stringify(given)}`);
         }
+        if (typeof alone !== "boolean") {
+            throw invalid(`alone must be a boolean, was ${JSON.stringify(alone)}`);
+        }
         if (!this.canEdit && (accept || !this.canSuggest)) {
             throw refused(`this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`);
         }
-        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept, this.canEdit);
+        // A user who may only suggest cannot write the tags of others.
+        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept, alone || !this.canEdit);
         const foreign = this.canEdit ? undefined : marks.find(({ tag }) => tag.author !== this.#user!.id);
         if (foreign) {
             throw refused(`this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`);

@@ -12,7 +12,7 @@ import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { decorationsOf, type AuthorColors, type Spec } from "./decorations.js";
-import type { Author, Suggestions } from "./index.js";
+import type { Author, DecisionOptions, Suggestions } from "./index.js";
 import { runsOf, type Runs } from "./runs.js";
 
 /* Editors read the composed text from the page shortly after the event. */
@@ -187,23 +187,23 @@ export function suggestionsAt(state: EditorState, range: TextRange = state.selec
     return [...new Set(found.toSorted((one, other) => one.from - other.from).map((each) => specOf(each).suggestion))];
 }
 
-function decision(accept: boolean, id: string | undefined): Command {
+function decision(accept: boolean, id: string | undefined, options: DecisionOptions | undefined): Command {
     return (state, dispatch) => {
         const suggestions = key.getState(state)?.suggestions;
         const ids = (id === undefined ? suggestionsAt(state) : [id])
             .filter((each) => suggestions?.range(each) && (accept ? suggestions.canEdit : suggestions.canDecline(each)));
         if (dispatch && ids.length > 0) {
-            suggestions![accept ? "accept" : "decline"](ids);
+            suggestions![accept ? "accept" : "decline"](ids, options);
         }
         return ids.length > 0;
     };
 }
 
 /** Returns a command that accepts a suggestion, by default all at the selection. It applies if there is one, and the user may. */
-export const acceptSuggestion = (id?: string): Command => decision(true, id);
+export const acceptSuggestion = (id?: string, options?: DecisionOptions): Command => decision(true, id, options);
 
 /** Returns a command that declines a suggestion, by default all at the selection that the user may decline. */
-export const declineSuggestion = (id?: string): Command => decision(false, id);
+export const declineSuggestion = (id?: string, options?: DecisionOptions): Command => decision(false, id, options);
 
 /** Returns a command that selects a suggestion and scrolls to it. It applies if the suggestion is pending. */
 export function selectSuggestion(id: string): Command {

@@ -15,6 +15,7 @@ import { marksOf } from "./tags.js";
 const MAX_SEPARATE_CHANGES = 20;
 /* Engines limit the arguments of a call. */
 const MAX_ARGUMENTS = 1000;
+const GAP: Span = { insert: BLOCK_END };
 
 /** Characters with the same attributes, among them those of a suggestion. */
 export interface Run extends Listed {
@@ -90,6 +91,28 @@ export class Runs {
     sizeOf(id: string): number {
         this.#refresh();
         return [...this.#entries.get(id)?.runs ?? []].reduce((sum, { from, to }) => sum + to - from, 0);
+    }
+
+    /** Returns the spans of a suggestion, and the suggested ones that adjoin them in their blocks. An end of a block stands for each gap. */
+    around(id: string): Span[] {
+        this.#refresh();
+        const runs = this.#runs;
+        const joinsNext = (i: number) => runs[i]?.span?.insert.endsWith(BLOCK_END) === false && runs[i]!.to === runs[i + 1]?.from;
+        const spans: Span[] = [];
+        let end = 0;
+        for (const { from } of [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from)) {
+            let first = this.#search((run) => run.to > from);
+            if (first >= end) {
+                while (joinsNext(first - 1)) {
+                    first--;
+                }
+                for (end = first; end === first || joinsNext(end - 1); end++) {
+                    spans.push(runs[end]!.span ?? GAP);
+                }
+                spans.push(GAP);
+            }
+        }
+        return spans;
     }
 
     authorOf(id: string): string | undefined {

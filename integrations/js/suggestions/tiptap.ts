@@ -1,7 +1,7 @@
 // Shows the suggestions of a text in Tiptap, and decides on those at the selection.
 
 import { Extension, type CommandProps } from "@tiptap/core";
-import type { Command } from "prosemirror-state";
+import type { DecisionOptions } from "./index.js";
 import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionHighlights, type HighlightOptions } from "./prosemirror.js";
 
 export { suggestionsAt, type HighlightOptions } from "./prosemirror.js";
@@ -10,17 +10,17 @@ declare module "@tiptap/core" {
     interface Commands<ReturnType> {
         thalwegSuggestions: {
             /** Accepts a suggestion, by default all at the selection. It applies if there is one, and the user may. */
-            acceptSuggestion: (id?: string) => ReturnType;
+            acceptSuggestion: (id?: string, options?: DecisionOptions) => ReturnType;
             /** Declines a suggestion, by default all at the selection that the user may decline. */
-            declineSuggestion: (id?: string) => ReturnType;
+            declineSuggestion: (id?: string, options?: DecisionOptions) => ReturnType;
             /** Selects a suggestion and scrolls to it. It applies if the suggestion is pending. */
             selectSuggestion: (id: string) => ReturnType;
         };
     }
 }
 
-const decision = (command: (id?: string) => Command) => (id?: string) => ({ state, tr, dispatch }: CommandProps) => {
-    const applies = command(id)(state, dispatch);
+const decision = (command: typeof acceptSuggestion) => (id?: string, options?: DecisionOptions) => ({ state, tr, dispatch }: CommandProps) => {
+    const applies = command(id, options)(state, dispatch);
     if (applies && dispatch) {
         // The binding has dispatched its own transaction, after which Tiptap's would no longer apply.
         tr.setMeta("preventDispatch", true);

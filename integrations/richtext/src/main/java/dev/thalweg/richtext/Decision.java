@@ -39,9 +39,9 @@ enum Decision {
         return (int) given.stream().filter(pending::contains).count();
     }
 
-    /** Declines suggestions that their author replaces by new ones, without regard to counter-offers. */
-    static void withdraw(SharedString text, Set<String> ids) {
-        Set<String> unused = DECLINE.apply(text, text.collaborative().contents(), ids, Map.of());
+    /** Like {@link #apply(SharedString, Set)}, but without regard to offers and counter-offers. */
+    int applyAlone(SharedString text, Set<String> ids) {
+        return apply(text, text.collaborative().contents(), ids, Map.of()).size();
     }
 
     private Set<String> apply(SharedString text, List<TextEdit> contents, Set<String> ids,

@@ -80,7 +80,7 @@ final class SuggestingText extends TextView {
         replaced.removeAll(own);
         if (!replaced.isEmpty()) {
             // Otherwise the new words of an earlier replacement would remain as an insertion.
-            Decision.withdraw(string, replaced);
+            int unused = Decision.DECLINE.applyAlone(string, replaced);
         }
     }
 

@@ -55,7 +55,8 @@ public final class Suggestions {
      * Makes suggestions part of the base, as one edit. If another user has decided on one of them concurrently, the
      * service rejects that edit where it could otherwise lose text.
      *
-     * <p>A counter-offer changes what another suggestion inserts. Accepting it also accepts that suggestion.
+     * <p>A counter-offer changes what another suggestion inserts. Accepting it also accepts that suggestion,
+     * unlike {@link #acceptAlone}.
      *
      * @param ids those that are not pending are skipped
      * @return how many of them were pending
@@ -81,6 +82,22 @@ public final class Suggestions {
     /** The same as {@link #decline(SharedString, Collection)}. */
     public static int decline(SharedString text, String... ids) {
         return decline(text, List.of(ids));
+    }
+
+    /**
+     * Accepts suggestions, and leaves those pending whose insertions they change. The accepted words stay in the base
+     * if these are declined later. Otherwise like {@link #accept(SharedString, Collection)}.
+     */
+    public static int acceptAlone(SharedString text, Collection<String> ids) {
+        return Decision.ACCEPT.applyAlone(text, Set.copyOf(ids));
+    }
+
+    /**
+     * Declines suggestions without passing their changes to counter-offers. Otherwise like
+     * {@link #decline(SharedString, Collection)}.
+     */
+    public static int declineAlone(SharedString text, Collection<String> ids) {
+        return Decision.DECLINE.applyAlone(text, Set.copyOf(ids));
     }
 
     /**

@@ -15,6 +15,7 @@ import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.ToIntBiFunction;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,7 +78,10 @@ class CounterOffersTest {
         boolean accepts = fixture.has("accept");
         List<String> ids = fixture.array(accepts ? "accept" : "decline").values().stream()
                 .map(id -> ((JsonString) id).value()).toList();
-        writer.edit(each -> assertThat(accepts ? Suggestions.accept(each, ids) : Suggestions.decline(each, ids))
+        ToIntBiFunction<SharedString, List<String>> decision = accepts ? Suggestions::accept : Suggestions::decline;
+        ToIntBiFunction<SharedString, List<String>> alone = accepts ? Suggestions::acceptAlone
+                : Suggestions::declineAlone;
+        writer.edit(each -> assertThat((fixture.has("alone") ? alone : decision).applyAsInt(each, ids))
                 .isEqualTo(ids.size()));
         assertStored(fixture.string("result"));
         assertThat(writer.undo()).isTrue();
