@@ -32,7 +32,8 @@ class DeclarationsTest {
     private static final String PROJECT = "integrations/js";
     private static final Pattern ENTRY_POINT = Pattern
             .compile("[^/]+/(thalweg(-local|-full|-app)?|schema|fluid-tokens|[^/]+/index"
-                    + "|angular/forms|(comments|suggestions|images)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
+                    + "|angular/forms|comments/internal|word/tiptap"
+                    + "|(comments|suggestions|images)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
     private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
     private static final String SCHEMA = "schema.d.ts";
     /** The declarations that are not those of the ES modules, by the names of their copies. */
