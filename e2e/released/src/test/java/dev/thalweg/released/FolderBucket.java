@@ -8,11 +8,21 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The objects below the prefix of a bucket, as files. */
-record FolderBucket(Path folder) implements AttachmentStore {
+/**
+ * The objects below the prefix of a bucket, as files.
+ *
+ * @param erased collects the keys whose earlier versions were deleted, too
+ */
+record FolderBucket(Path folder, Set<String> erased) implements AttachmentStore {
+    FolderBucket(Path folder) {
+        this(folder, new ConcurrentSkipListSet<>());
+    }
+
     @Override
     public synchronized void put(String key, byte[] bytes) throws IOException {
         Files.write(folder.resolve(key), bytes);
@@ -39,6 +49,13 @@ record FolderBucket(Path folder) implements AttachmentStore {
     @Override
     public synchronized void delete(String key) throws IOException {
         Files.deleteIfExists(folder.resolve(key));
+    }
+
+    @Override
+    public boolean erase(String key) throws IOException {
+        delete(key);
+        erased.add(key);
+        return true;
     }
 
     @Override

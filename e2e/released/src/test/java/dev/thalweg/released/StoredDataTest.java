@@ -90,6 +90,9 @@ class StoredDataTest {
             case "tenants" -> StoredTenants.read(release, entry, directory, server);
             case "tenant export" -> StoredTenants.imported(file);
             case "Word file" -> StoredWordFile.review(file, entry);
+            case "answer" -> StoredNegotiation.receive(file, entry);
+            case "bucket" -> StoredBucket.read(release, entry, directory, server);
+            case "threads" -> StoredThreads.read(Release.copy(file, directory), entry);
             default -> {
                 try (StoredJournal journal = StoredJournal.open(file, directory, server)) {
                     yield journal.read(entry);

@@ -103,7 +103,7 @@ final class StoredTenants {
         return tenant.client();
     }
 
-    private static EmbeddedService.Builder restored(Path release, JsonObject entry, Path directory,
+    static EmbeddedService.Builder restored(Path release, JsonObject entry, Path directory,
             EmbeddedPostgres server) throws Exception {
         Path data = release.resolve(entry.string("file"));
         long ageMillis = System.currentTimeMillis() - Long.parseLong(entry.string("written"));
@@ -139,7 +139,7 @@ final class StoredTenants {
         return JsonArray.ofStrings(received.stream().sorted().toList());
     }
 
-    private static JsonObject contents(ThalwegClient client) throws Exception {
+    static JsonObject contents(ThalwegClient client) throws Exception {
         JsonObject.Builder contents = JsonObject.builder();
         for (var listed : client.documents().get(LIMIT_SECONDS, SECONDS).documents()) {
             contents.put(listed.id(), listed.id().startsWith("notes") ? text(client, listed.id())
@@ -161,7 +161,7 @@ final class StoredTenants {
         }
     }
 
-    private static String photo(SharedDocument<SharedMap> document) throws Exception {
+    static String photo(SharedDocument<SharedMap> document) throws Exception {
         Handle handle = document.read(map -> Handle.read(map.get("photo")));
         try {
             return new String(document.readBlob(handle).get(LIMIT_SECONDS, SECONDS), StandardCharsets.UTF_8);

@@ -37,22 +37,26 @@ final class StoredWordFile {
             ThalwegClient client = StoredTenants.importInto(service, file.resolveSibling("documents.zip"));
             WordFiles.Review review = WORD.review(client, id, Files.readAllBytes(file), SENDER).get(LIMIT_SECONDS,
                     SECONDS);
-            return client.read(id, TYPE, contract -> JsonObject.builder()
-                    .put("added", review.suggestions() + " suggestions, " + review.comments() + " comments")
-                    .put("conflicts",
-                            each(review.conflicts(), conflict -> conflict.before() + " > " + conflict.after()))
-                    .put("omissions", each(review.omissions(), omission -> omission.kind() + ": " + omission.content()))
-                    .put("suggestions", each(Suggestions.list(contract.text()), suggestion -> suggestion.author().id()
-                            + ": -" + suggestion.deleted() + " +" + suggestion.inserted() + " "
-                            + suggestion.formatted()))
-                    .put("threads", each(contract.comments().threads(), thread -> thread.quote() + " " + thread
-                            .comments().stream().map(comment -> comment.author().id() + ": " + comment.body())
-                            .toList()))
-                    .build()).get(LIMIT_SECONDS, SECONDS);
+            return describe(client, id, review);
         }
     }
 
-    private static <T> JsonArray each(List<T> values, Function<T, String> description) {
+    static JsonObject describe(ThalwegClient client, String id, WordFiles.Review review) throws Exception {
+        return client.read(id, TYPE, contract -> JsonObject.builder()
+                .put("added", review.suggestions() + " suggestions, " + review.comments() + " comments")
+                .put("conflicts",
+                        each(review.conflicts(), conflict -> conflict.before() + " > " + conflict.after()))
+                .put("omissions", each(review.omissions(), omission -> omission.kind() + ": " + omission.content()))
+                .put("suggestions", each(Suggestions.list(contract.text()), suggestion -> suggestion.author().id()
+                        + ": -" + suggestion.deleted() + " +" + suggestion.inserted() + " "
+                        + suggestion.formatted()))
+                .put("threads", each(contract.comments().threads(), thread -> thread.quote() + " " + thread
+                        .comments().stream().map(comment -> comment.author().id() + ": " + comment.body())
+                        .toList()))
+                .build()).get(LIMIT_SECONDS, SECONDS);
+    }
+
+    static <T> JsonArray each(List<T> values, Function<T, String> description) {
         return JsonArray.ofStrings(values.stream().map(description).sorted().toList());
     }
 }
