@@ -27,7 +27,8 @@ public final class StyleSheet {
         }
     }
 
-    public static final Set<String> RUN_PROPERTIES = Set.of("b", "i", "u", "strike", "dstrike", "vertAlign", "color", "sz",
+    public static final Set<String> RUN_PROPERTIES = Set.of("b", "i", "u", "strike", "dstrike", "vertAlign", "color",
+            "sz",
             "rFonts", "shd", "highlight", "vanish", "caps");
 
     private static final Set<String> PARAGRAPH_PROPERTIES = Set.of("jc", "ind", "bidi", "shd");

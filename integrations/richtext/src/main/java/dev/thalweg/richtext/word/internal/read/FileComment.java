@@ -15,7 +15,8 @@ import java.util.Map;
  * @param parent the id of the comment that it answers, or the empty string
  * @param from   the start of its range in the text of the file
  */
-public record FileComment(String id, String parent, String name, long time, String body, boolean done, int from, int to) {
+public record FileComment(String id, String parent, String name, long time, String body, boolean done, int from,
+        int to) {
     /** Returns the comments in their order, but replies after all others. */
     public static List<FileComment> read(FileContent content) {
         List<Element> elements = content.file.related("comments").all("comment");

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param notes     those that the reviewer has added to an export
  * @param archive   has the new pictures
  */
-public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, List<ReturnedComments.Added> comments,
+public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals,
+        List<ReturnedComments.Added> comments,
         String wording, Notes notes, List<Omission> omissions, Archive archive) {
     /** @param point replaces the one that the file names */
     public static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {

@@ -55,7 +55,8 @@ public final class NewText {
      *
      * @param suffix ends the id of each suggestion
      */
-    public static List<TextEdit> edits(FlatText text, Function<String, Author> authors, Uploads uploads, String suffix) {
+    public static List<TextEdit> edits(FlatText text, Function<String, Author> authors, Uploads uploads,
+            String suffix) {
         Map<String, JsonObject> open = new HashMap<>();
         Map<List<String>, JsonObject> connected = new HashMap<>();
         return text.contents(attributes -> {

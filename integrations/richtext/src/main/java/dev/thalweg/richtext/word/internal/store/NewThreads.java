@@ -30,7 +30,8 @@ public final class NewThreads {
     private final Map<String, ImportedThread> threads = new LinkedHashMap<>();
 
     /** @param positions returns where a character of the file is in the text, or {@link Diff#NONE} */
-    public NewThreads(FlatText text, IntUnaryOperator positions, Function<String, Author> authors, Omissions omissions) {
+    public NewThreads(FlatText text, IntUnaryOperator positions, Function<String, Author> authors,
+            Omissions omissions) {
         this.text = text;
         this.positions = positions;
         this.authors = authors;
