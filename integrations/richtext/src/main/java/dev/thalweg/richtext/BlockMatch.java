@@ -5,6 +5,7 @@ import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Diff.Gap;
 import dev.thalweg.richtext.internal.Run;
+import dev.thalweg.richtext.internal.Similarity;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -182,8 +183,7 @@ final class BlockMatch {
         boolean samePlace = block.path.size() == partner.path.size()
                 && (block.path.isEmpty() || block.path.getLast().column == partner.path.getLast().column);
         double similarity = 0.01 + (samePlace ? 0.04 : 0) + (block.type.equals(partner.type) ? 0.02 : 0)
-                + 2.0 * (words.length - missing(words, otherWords).length)
-                        / Math.max(1, words.length + otherWords.length);
+                + Similarity.dice(words, otherWords);
         return similarity < least ? -1 : similarity;
     }
 

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.richtext.internal.Diff.Gap;
+import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
@@ -50,7 +51,7 @@ final class CheapestEdits {
             edges[at - from] = !outer && Character.isLowSurrogate(after.character) ? NEVER / 100
                     : bound || !Objects.equals(control(before), control(after)) ? 0
                             : outer || before.endsLine() ? EDGE_OF_PARAGRAPH
-                                    : isInWord(before) && isInWord(after) ? EDGE_IN_WORD : EDGE;
+                                    : Similarity.isOneWord(before.character, after.character) ? EDGE_IN_WORD : EDGE;
         }
         return edges;
     }
@@ -58,11 +59,6 @@ final class CheapestEdits {
     /* An edge is free at the bounds of a content control, so that each control keeps its own new words. */
     private static @Nullable Node control(Unit unit) {
         return unit.node == null ? null : unit.node.closest("sdt");
-    }
-
-    private static boolean isInWord(Unit unit) {
-        return (Character.isLetterOrDigit(unit.character) && !Character.isIdeographic(unit.character))
-                || Character.getType(unit.character) == Character.NON_SPACING_MARK;
     }
 
     private int edge(int i, int j) {
@@ -92,24 +88,12 @@ final class CheapestEdits {
         }
         // Two rows without common words cost about as much as a replacement. A suggested one needs nearly the same words.
         int unrelated = (cost > 0 ? 10 : one.is(Kind.ROW) ? 2 : 1) * CONTAINER;
-        return cost + (int) (unrelated * (1 - similarity(words(one), words(other))));
+        boolean empty = words(one).length + words(other).length == 0;
+        return empty ? cost : cost + (int) (unrelated * (1 - Similarity.dice(words(one), words(other))));
     }
 
     private int[] words(Unit unit) {
-        return words.computeIfAbsent(unit, key -> Arrays.stream(Unit.words(unit.children()).split(" +", -1))
-                .mapToInt(String::hashCode).sorted().toArray());
-    }
-
-    /* The Dice coefficient of two sorted lists. */
-    private static double similarity(int[] one, int[] other) {
-        int common = 0;
-        for (int i = 0, j = 0; i < one.length && j < other.length;) {
-            int order = Integer.compare(one[i], other[j]);
-            common += order == 0 ? 1 : 0;
-            i += order <= 0 ? 1 : 0;
-            j += order >= 0 ? 1 : 0;
-        }
-        return 2.0 * common / (one.length + other.length);
+        return words.computeIfAbsent(unit, key -> Similarity.words(Unit.words(unit.children())));
     }
 
     void pair() {

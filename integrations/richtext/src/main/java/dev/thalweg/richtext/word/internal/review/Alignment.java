@@ -2,6 +2,7 @@ package dev.thalweg.richtext.word.internal.review;
 
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.ObjectReader;
@@ -27,9 +28,7 @@ final class Alignment {
     /* More than either half of a split paragraph has in common with the whole. */
     private static final double SIMILAR_PARAGRAPH = 0.75;
     private static final double SIMILAR_CONTAINER = 0.3;
-    private static final Pattern WORD = Pattern
-            .compile("[\\p{L}\\p{N}\\p{M}&&[^\\p{IsIdeographic}]]++|\\p{IsIdeographic}");
-    private static final Pattern TOKEN = Pattern.compile(WORD + "|\\n\\uFFFC|\\uFFFC|\\X");
+    private static final Pattern TOKEN = Pattern.compile(Similarity.WORD + "|\\n\\uFFFC|\\uFFFC|\\X");
 
     /** A table, row or cell with its id, or else a paragraph. */
     private record Node(FlatText text, int from, int to, String id, List<Node> children) {
@@ -41,9 +40,8 @@ final class Alignment {
             return isParagraph() ? Alignment.key(text, from + 1, to) : Alignment.key(text, from, to) + "\n";
         }
 
-        int[] words() {
-            return WORD.matcher(text.substring(from, to)).results().mapToInt(word -> word.group().hashCode()).sorted()
-                    .toArray();
+        String characters() {
+            return text.substring(from, to);
         }
     }
 
@@ -116,39 +114,9 @@ final class Alignment {
     }
 
     private static void pairSimilar(List<Node> one, List<Node> other, Diff.Gap gap, int[] pairs) {
-        List<int[]> own = one.subList(gap.from(), gap.to()).stream().map(Node::words).toList();
-        List<int[]> others = other.subList(gap.otherFrom(), gap.otherTo()).stream().map(Node::words).toList();
-        for (int i = 0, next = 0; i < own.size(); i++) {
-            boolean paragraph = one.get(gap.from() + i).isParagraph();
-            double most = paragraph ? SIMILAR_PARAGRAPH : SIMILAR_CONTAINER;
-            int best = Diff.NONE;
-            for (int j = next; j < Math.min(others.size(), next + WINDOW); j++) {
-                double similarity = similarity(own.get(i), others.get(j));
-                if (similarity > most && other.get(gap.otherFrom() + j).isParagraph() == paragraph) {
-                    most = similarity;
-                    best = j;
-                }
-            }
-            for (int rival = i + 1; best != Diff.NONE && rival < Math.min(own.size(), i + WINDOW); rival++) {
-                best = similarity(own.get(rival), others.get(best)) > most ? Diff.NONE : best;
-            }
-            if (best != Diff.NONE) {
-                pairs[gap.from() + i] = gap.otherFrom() + best;
-                next = best + 1;
-            }
-        }
-    }
-
-    /* The Dice coefficient of two sorted lists. */
-    private static double similarity(int[] one, int[] other) {
-        int common = 0;
-        for (int i = 0, j = 0; i < one.length && j < other.length;) {
-            int order = Integer.compare(one[i], other[j]);
-            common += order == 0 ? 1 : 0;
-            i += order <= 0 ? 1 : 0;
-            j += order >= 0 ? 1 : 0;
-        }
-        return 2.0 * common / Math.max(1, one.length + other.length);
+        Similarity.Threshold threshold = (i, j) -> one.get(i).isParagraph() != other.get(j).isParagraph() ? 1
+                : one.get(i).isParagraph() ? SIMILAR_PARAGRAPH : SIMILAR_CONTAINER;
+        Similarity.match(gap, i -> one.get(i).characters(), j -> other.get(j).characters(), threshold, WINDOW, pairs);
     }
 
     private static void forPairs(List<Node> one, List<Node> other, int[] pairs, BiConsumer<Node, Node> action) {

@@ -7,6 +7,7 @@ import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.LiveContent;
@@ -18,8 +19,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Gives the clauses, lists and notes of a file the ids that they have in another version of the text, so that equal
@@ -80,6 +79,8 @@ public final class SharedIds {
         // The ids of an imported file are those of its text, however much that was edited.
         Diff.matchEqual(own.stream().map(Item::id).toList(), others.stream().map(Item::id).toList(), matching);
         Diff.gaps(matching, others.size()).forEach(gap -> matchSimilar(gap, words, otherWords, matching));
+        // Clauses without words, such as hidden ones, are similar to nothing.
+        Diff.matchEnds(words, otherWords, matching);
         matchMoved(words, otherWords, matching);
         Set<String> taken = new HashSet<>();
         Map<Integer, Integer> partners = new HashMap<>();
@@ -102,29 +103,11 @@ public final class SharedIds {
     }
 
     private static void matchSimilar(Diff.Gap gap, List<String> words, List<String> others, int[] matching) {
-        List<Set<String>> candidates = others.subList(gap.otherFrom(), gap.otherTo()).stream().map(SharedIds::terms)
-                .toList();
-        for (int i = gap.from(), next = 0; i < gap.to(); i++) {
-            Set<String> terms = terms(words.get(i));
-            double best = SIMILAR;
-            for (int j = next, end = Math.min(candidates.size(), next + WINDOW); j < end; j++) {
-                Set<String> other = candidates.get(j);
-                double share = 2.0 * terms.stream().filter(other::contains).count() / (terms.size() + other.size());
-                if (share > best) {
-                    best = share;
-                    matching[i] = gap.otherFrom() + j;
-                    next = j + 1;
-                }
-            }
-        }
+        Similarity.match(gap, words::get, others::get, (i, j) -> SIMILAR, WINDOW, matching);
         // A single paragraph between the same neighbours was rewritten.
-        if (gap.to() - gap.from() == 1 && candidates.size() == 1) {
+        if (gap.to() - gap.from() == 1 && gap.otherTo() - gap.otherFrom() == 1) {
             matching[gap.from()] = gap.otherFrom();
         }
-    }
-
-    private static Set<String> terms(String words) {
-        return Stream.of(words.split("[^\\p{L}\\p{N}]+", -1)).collect(Collectors.toSet());
     }
 
     private static void matchMoved(List<String> words, List<String> others, int[] matching) {
