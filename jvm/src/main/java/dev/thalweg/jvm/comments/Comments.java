@@ -267,7 +267,8 @@ public final class Comments {
                 Quotation first = earlier.getFirst().quotation();
                 quotation = first.isSurroundedIn(characters) ? first : new Quotation(first.text(), first.quote(), null);
             } else if (range != null) {
-                quotation = Quotation.of(objects.handle(text), characters, range);
+                quotation = Quotation.of(Objects.requireNonNullElseGet(thread.shared(), () -> objects.handle(text)),
+                        characters, range);
             }
             double order = earlier == null ? 0 : earlier.getLast().order() + 1;
             for (Comment comment : thread.comments()) {
@@ -275,7 +276,7 @@ public final class Comments {
                 StoredComment stored = new StoredComment(thread.id(), comment, order++, quotation, List.of());
                 map.set(stored.key(), stored.toJson());
             }
-            if (range != null) {
+            if (range != null && thread.shared() == null) {
                 anchor(text, thread.id(), range);
             }
             if (thread.resolved()) {

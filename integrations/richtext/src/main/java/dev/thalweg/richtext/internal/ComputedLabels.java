@@ -38,6 +38,7 @@ public final class ComputedLabels {
 
     private final Map<Integer, String> labels = new HashMap<>();
     private final Map<String, CountedClause> clauses = new HashMap<>();
+    private final Map<Integer, CountedClause> starts = new HashMap<>();
     private final Map<String, String> notes = new HashMap<>();
     private final Set<Integer> dangling = new HashSet<>();
 
@@ -70,6 +71,7 @@ public final class ComputedLabels {
                 merged.dangling.add(position);
             }
         });
+        earlier.starts.forEach(merged.starts::putIfAbsent);
         earlier.notes.forEach(merged.notes::putIfAbsent);
         return merged;
     }
@@ -97,6 +99,12 @@ public final class ComputedLabels {
     /** Returns the label of the start marker or the embed at a position, or the empty string. */
     public String at(int position) {
         return labels.getOrDefault(position, "");
+    }
+
+    /** Returns the label of the clause at a start marker with those above it, such as 4.1(a), or the empty string. */
+    public String fullNumber(int position) {
+        CountedClause clause = starts.get(position);
+        return clause == null || at(position).isBlank() ? "" : clause.reference("full", false, null);
     }
 
     /** Returns whether the embed at a position refers to something that the text lacks. */
@@ -165,6 +173,7 @@ public final class ComputedLabels {
             if (clause != null) {
                 CountedClause counted = counters.next(clause);
                 context = counted;
+                starts.put(position, counted);
                 labels.put(position, counted.label());
                 if (id != null) {
                     clauses.putIfAbsent(id, counted);

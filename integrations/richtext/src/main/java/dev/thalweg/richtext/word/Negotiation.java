@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
@@ -9,8 +10,15 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.word.WordFiles.Decision;
+import dev.thalweg.richtext.word.internal.check.AnswerCheck;
+import dev.thalweg.richtext.word.internal.check.ChangeList;
+import dev.thalweg.richtext.word.internal.check.PlainFile;
+import dev.thalweg.richtext.word.internal.check.RedlineCheck;
+import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.redline.CleanCopy;
 import dev.thalweg.richtext.word.internal.redline.Redline;
 import dev.thalweg.richtext.word.internal.review.Decisions;
 import dev.thalweg.richtext.word.internal.review.FileReview;
@@ -28,6 +36,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -52,7 +61,40 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         }
     }
 
+    /** The next redline. Its omissions include those of the check. */
+    private record Next(Entry entry, Snapshot snapshot, Redline.Result result, byte[] bytes, boolean isStored, PlainFile plain, Omissions omissions) {}
+
     WordFiles.Export redline(Author author) {
+        return withNext(author, (files, next) -> {
+            Entry entry = next.isStored ? next.entry : files.upload(next.entry, next.bytes);
+            files.put(sent(entry, next.snapshot), Map.of(StoredFiles.OUR_NAMES, next.result.authors()));
+            return new WordFiles.Export(next.bytes, next.snapshot.origin.point(), next.omissions.list());
+        });
+    }
+
+    WordFiles.Preview preview(Author author) {
+        return withNext(author, (files, next) -> new WordFiles.Preview(changes(files, next), next.omissions.list()));
+    }
+
+    WordFiles.Export cleanCopy(Author author, List<WordFiles.Change> confirmed) {
+        return withNext(author, (files, next) -> {
+            List<WordFiles.Change> changes = changes(files, next);
+            if (!changes.isEmpty() && !changes.equals(confirmed)) {
+                throw new OpenChangesException(changes);
+            }
+            byte[] file = CleanCopy.of(next.bytes);
+            RedlineCheck.clean(PlainFile.read(file), next.result.text(), next.omissions);
+            return new WordFiles.Export(file, next.snapshot.origin.point(),
+                    next.omissions.list().stream().filter(each -> !each.kind().equals("comment")).toList());
+        });
+    }
+
+    private static List<WordFiles.Change> changes(StoredFiles files, Next next) {
+        Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
+        return ChangeList.of(next.plain, next.result.text(), suggestion -> isTheirs(suggestion, theirs));
+    }
+
+    private <R> R withNext(Author author, BiFunction<StoredFiles, Next, R> use) {
         // First: a text that is older than the base would strike the other side's latest changes.
         try (StoredFiles files = new StoredFiles(settings, client, id);
                 Draft<Container> document = client.draft(id, settings.type()).join()) {
@@ -75,14 +117,18 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             Redline.Result result = Redline.write(original, snapshot.withHash(hash), author,
                     files.members(StoredFiles.OUR_NAMES), Tags.time(entry.values()),
                     path -> Settings.attachment(document, path), out);
+            byte[] stored = files.bytes(entry);
             // The same state gives the same file.
-            byte[] file = files.bytes(entry);
-            if (file.length == 0) {
-                file = out.toByteArray();
-                entry = files.upload(entry, file);
-            }
-            files.put(sent(entry, snapshot), Map.of(StoredFiles.OUR_NAMES, result.authors()));
-            return new WordFiles.Export(file, snapshot.origin.point(), result.omissions());
+            byte[] file = stored.length == 0 ? out.toByteArray() : stored;
+            PlainFile plain = PlainFile.read(file);
+            Omissions omissions = new Omissions(result.omissions());
+            RedlineCheck.accepted(plain, result.text(), omissions);
+            Set<String> ours = files.members(StoredFiles.OUR_NAMES);
+            FlatText before = result.base().text;
+            RedlineCheck.rejected(plain, new PlainFile(result.base()),
+                    at -> Tags.insertion(before.attributes(at)) instanceof JsonObject tag && !ours.contains(Tags.name(tag)),
+                    at -> Tags.deletion(before.attributes(at)) instanceof JsonObject tag && !ours.contains(Tags.name(tag)), omissions);
+            return use.apply(files, new Next(entry, snapshot, result, file, stored.length > 0, plain, omissions));
         }
     }
 
@@ -115,7 +161,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             Exports exports = new Exports(settings, client, id);
             return new FileReview(settings, client, id, point != null && files.base() == null
                     ? ReturnedFile.read(exports, file, point) : new FileSearch(exports, files, file).compare(), sender)
-                    .merge();
+                    .merge(settings.internalComments());
         }
     }
 
@@ -129,11 +175,23 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             // That they have accepted a change of their own must not make an application accept it.
             List<Decision> decisions = Decisions.find(returned.comparison()).stream()
                     .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
-            WordFiles.Review review = new FileReview(settings, client, id, returned, sender).merge();
+            WordFiles.Review review = mergeAndCheck(returned, sender, decisions);
             makeBase(files, entry.with("compared", JsonValue.of(search.compared())),
                     Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
             return new WordFiles.Response(review, decisions);
         }
+    }
+
+    private WordFiles.Review mergeAndCheck(ReturnedFile file, Author sender, List<Decision> decisions) {
+        PlainFile sent = new PlainFile(file.sent());
+        PlainFile returned = new PlainFile(file.returned());
+        FileReview merging = new FileReview(settings, client, id, file, sender);
+        WordFiles.Review review = merging.merge(false);
+        FlatText merged = FlatText.of(client.read(id, settings.type(), shared -> settings.text().apply(shared).collaborative().contents()).join());
+        Omissions omissions = new Omissions(review.omissions());
+        AnswerCheck.run(sent, returned, merged, new WordFiles.Response(review, decisions),
+                suggestion -> suggestion.endsWith(file.wording()), merging.uploadedEarlier(), omissions);
+        return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }
 
     private static boolean isTheirs(@Nullable String suggestion, Set<String> wordings) {

@@ -149,6 +149,34 @@ public final class WordFiles<T> {
      */
     public record Decision(@Nullable String suggestion, boolean accepted, String before, String after) {}
 
+    /**
+     * The adjacent open changes of one author in one clause.
+     *
+     * @param kind   {@code text} for a tracked insertion, deletion or replacement, {@code format} for a tracked format, or
+     *               {@code untracked} for a pending suggestion of the other side that their file has as plain text. Later
+     *               releases can add kinds
+     * @param clause its full number, such as {@code 4.1(a)}; the first words of a paragraph without one; or a place such as
+     *               {@code footnote 2} or {@code footer}
+     * @param author the name in the file
+     * @param before the words that it deletes or formats, with {@code \n} for the end of a paragraph
+     * @param after  the words that it puts in their place
+     */
+    public record Change(String kind, String clause, String author, String before, String after) {}
+
+    /**
+     * What the next redline will have.
+     *
+     * @param changes   those of both sides, in all parts of the file
+     * @param omissions as in {@link Export#omissions}
+     */
+    public record Preview(List<Change> changes, List<Omission> omissions) {
+        /** Copies the lists. */
+        public Preview {
+            changes = List.copyOf(changes);
+            omissions = List.copyOf(omissions);
+        }
+    }
+
     private final DocumentType<T> type;
     private final Settings settings;
 
@@ -166,7 +194,7 @@ public final class WordFiles<T> {
         Objects.requireNonNull(text, "text");
         return new WordFiles<>(type,
                 new Settings(DocumentType.of(type.schema()), container -> text.apply(type.in(container)),
-                        null, name -> new Author("word:" + name, name), true, Template.STANDARD, false));
+                        null, name -> new Author("word:" + name, name), true, Template.STANDARD, false, false));
     }
 
     /**
@@ -211,14 +239,28 @@ public final class WordFiles<T> {
      */
     public WordFiles<T> withOriginals() {
         return new WordFiles<>(type, new Settings(settings.type(), settings.text(), settings.comments(),
-                settings.authors(), settings.suggestions(), settings.template(), true));
+                settings.authors(), settings.suggestions(), settings.template(), true, settings.internalComments()));
+    }
+
+    /**
+     * Returns these files with reviews that keep the comments of a file from the other side. {@code review} stores them
+     * as {@linkplain dev.thalweg.jvm.comments.InternalThreads internal threads}, also the replies to shared threads. If it
+     * cannot, it fails before it changes the text. The suggestions of the file stay visible to all readers, and so do the
+     * comments of {@link #create} and {@link #receive}.
+     *
+     * <p>The client needs the scope {@code doc:internal} or {@code doc:manage}, and must be a moderator if the internal
+     * comments have their rule.
+     */
+    public WordFiles<T> withInternalReviewComments() {
+        return new WordFiles<>(type, new Settings(settings.type(), settings.text(), settings.comments(),
+                settings.authors(), settings.suggestions(), settings.template(), settings.originals(), true));
     }
 
     private WordFiles<T> with(@Nullable Function<Container, Comments> comments, Function<String, Author> authors,
             boolean suggestions, Template template) {
         return new WordFiles<>(type,
                 new Settings(settings.type(), settings.text(), comments, authors, suggestions, template,
-                        settings.originals()));
+                        settings.originals(), settings.internalComments()));
     }
 
     /**
@@ -269,7 +311,8 @@ public final class WordFiles<T> {
 
     /**
      * Returns the file that {@link #create} or {@link #receive} has stored last, with each difference from the text as a
-     * tracked change. The result is stored, too, so that a review can compare with it.
+     * tracked change. The result is stored, too, so that a review can compare with it. If accepting or rejecting its
+     * changes would give wrong words, it has omissions of the kind {@code difference}.
      *
      * @param author gets the direct edits. Pending suggestions keep their authors
      * @return also fails with the code 404 if there is no such file, and with 422 if it is damaged
@@ -282,9 +325,39 @@ public final class WordFiles<T> {
     }
 
     /**
+     * Lists the changes and omissions that {@link #redline} would have now, and stores nothing.
+     *
+     * @return fails like a redline
+     * @throws IllegalStateException without {@link #withOriginals}
+     */
+    public CompletableFuture<Preview> preview(ThalwegClient client, String id, Author author) {
+        Objects.requireNonNull(author, "author");
+        Negotiation negotiation = negotiation(client, id);
+        return CompletableFuture.supplyAsync(() -> negotiation.preview(author), THREADS);
+    }
+
+    /**
+     * Returns the file for signing: the next {@link #redline} without tracked changes, comments and Thalweg's properties.
+     * It stores nothing, and leaves the suggestions of the text pending.
+     *
+     * @param confirmed the open changes that the file is to accept: none, or the whole list of a {@link #preview} or of a
+     *                  refusal for the same author
+     * @return fails with an {@link OpenChangesException} if there are open changes and they differ from that list, and
+     *         otherwise like a redline
+     * @throws IllegalStateException without {@link #withOriginals}
+     */
+    public CompletableFuture<Export> cleanCopy(ThalwegClient client, String id, Author author, List<Change> confirmed) {
+        Objects.requireNonNull(author, "author");
+        List<Change> copy = List.copyOf(confirmed);
+        Negotiation negotiation = negotiation(client, id);
+        return CompletableFuture.supplyAsync(() -> negotiation.cleanCopy(author, copy), THREADS);
+    }
+
+    /**
      * Reviews a file of the other side, and stores it as the base of the next {@link #redline}. All that it contains can
      * thus go to them, so pass the files of your own side to {@link #review(ThalwegClient, String, byte[], Author)}
-     * instead. After a failure, the call can be repeated.
+     * instead. After a failure, the call can be repeated. Changed words that the result would not tell otherwise
+     * are omissions of the kind {@code difference}.
      *
      * @param sender becomes the author of the changes that were not tracked
      * @return fails like a review
@@ -336,7 +409,7 @@ public final class WordFiles<T> {
         return inTurn(client, id, () -> settings.originals() ? negotiation(client, id).review(file, sender, point)
                 : new FileReview(settings, client, id,
                         ReturnedFile.read(new Exports(settings, client, id), file, point),
-                        sender).merge());
+                        sender).merge(settings.internalComments()));
     }
 
     private static <R> CompletableFuture<R> inTurn(ThalwegClient client, String id, Supplier<R> review) {

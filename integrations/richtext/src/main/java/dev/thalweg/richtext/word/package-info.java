@@ -4,7 +4,8 @@
  *
  * <p>It calls {@code FileImport} for the first file, and {@code Negotiation} for later ones if originals are kept. The
  * packages below {@code internal} do the work. Each uses only those before it, and the records of the results:
- * {@code ooxml}, {@code read}, {@code write}, {@code store}, {@code review}, {@code patch} and {@code redline}.
+ * {@code ooxml}, {@code read}, {@code write}, {@code store}, {@code review}, {@code patch}, {@code redline} and
+ * {@code check}.
  */
 @NullMarked
 package dev.thalweg.richtext.word;

@@ -46,7 +46,12 @@ public final class PackageReader {
     private long nodes;
 
     public PackageReader(byte[] file) {
-        archive = new Archive(file);
+        this(new Archive(file));
+    }
+
+    /** Each reader counts what it reads against the limits, so a second pass needs one of its own. */
+    public PackageReader(Archive archive) {
+        this.archive = archive;
         factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
         factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
         // These differ between JDKs, and count each &amp;. The limits of this class apply instead.

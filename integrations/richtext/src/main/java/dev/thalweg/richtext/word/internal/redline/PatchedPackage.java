@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -43,6 +44,7 @@ final class PatchedPackage {
     private final Map<String, Part> parts = new LinkedHashMap<>();
     private final Map<String, String> added = new LinkedHashMap<>();
     private final Set<String> written = new HashSet<>();
+    private final Set<String> removed = new HashSet<>();
     private final boolean strict;
     private long nodes;
 
@@ -119,6 +121,21 @@ final class PatchedPackage {
         return added.getOrDefault(kind, file.find(part, kind));
     }
 
+    /** Returns the names of the text's original parts whose kinds match a pattern. */
+    List<String> findAll(String kinds) {
+        return file.relationships(main).values().stream().filter(each -> !each.external() && each.kind().matches(kinds))
+                .map(PackageReader.Relationship::target).distinct().toList();
+    }
+
+    /** Removes these parts, with their types and relationships. */
+    void removeAll(String kinds) {
+        findAll(kinds).stream().flatMap(part -> Stream.of(part, PackageReader.relationshipsOf(part))).map(Archive::key).forEach(removed::add);
+        Stream.of(TYPES, PackageReader.relationshipsOf(main)).filter(this::has).flatMap(name -> root(name).children().stream())
+                .filter(each -> each.get("Type").replaceAll(".*/", "").matches(kinds)
+                        || removed.contains(Archive.key(each.get("PartName").replaceFirst("^/", ""))))
+                .forEach(each -> each.replaceWith(List.of()));
+    }
+
     /** Returns the root of the text's part of a kind, or an element that belongs to nothing. */
     Node related(String kind) {
         return find(main, kind).isEmpty() ? Node.of(kind) : root(find(main, kind));
@@ -191,7 +208,7 @@ final class PatchedPackage {
     void finish() {
         try {
             for (String name : file.archive.names()) {
-                if (!parts.containsKey(Archive.key(name)) || !writeChanged(name)) {
+                if (!removed.contains(Archive.key(name)) && (!parts.containsKey(Archive.key(name)) || !writeChanged(name))) {
                     zip.putNextEntry(new ZipEntry(name));
                     try (InputStream content = file.archive.open(name)) {
                         content.transferTo(zip);

@@ -42,8 +42,11 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes a received file, the base, with its differences from a text as tracked changes. */
 public final class Redline {
-    /** @param authors the names in which it has tracked changes */
-    public record Result(List<Omission> omissions, Set<String> authors) {}
+    /**
+     * @param authors the names in which it has tracked changes
+     * @param text    what has been compared with the base
+     */
+    public record Result(List<Omission> omissions, Set<String> authors, FileContent base, FlatText text) {}
 
     private Redline() {}
 
@@ -99,7 +102,7 @@ public final class Redline {
         }
         writeProperties(snapshot.origin, file);
         file.finish();
-        return new Result(omissions.list(), tracking.authors);
+        return new Result(omissions.list(), tracking.authors, read, text);
     }
 
     /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */

@@ -17,6 +17,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.store.ConflictNotes;
+import dev.thalweg.richtext.word.internal.store.InternalComments;
 import dev.thalweg.richtext.word.internal.store.NewThreads;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.Uploads;
@@ -27,7 +28,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,6 +61,7 @@ public final class FileReview {
     /* After so many merges that another edit has preceded, the next one is unconditional: users may type all the time. */
     private static final int CONDITIONAL_MERGES = 2;
     private static final int MAX_QUOTE = 2_000;
+    private static final int MAX_WORD = 30;
 
     private final Settings settings;
     private final ThalwegClient client;
@@ -67,6 +72,7 @@ public final class FileReview {
     private final Omissions omissions;
     private final Uploads uploads;
     private final Instant now = Instant.now();
+    private List<Proposal> earlier = List.of();
 
     public FileReview(Settings settings, ThalwegClient client, String id, ReturnedFile file, Author sender) {
         this.settings = settings;
@@ -76,10 +82,37 @@ public final class FileReview {
         this.sender = sender;
         authors = settings.cachedAuthors();
         omissions = new Omissions(file.omissions());
-        uploads = new Uploads(file.archive());
+        uploads = new Uploads(file.returned().file.archive);
     }
 
-    public WordFiles.Review merge() {
+    /** @param internally whether the comments of the file become internal threads */
+    public WordFiles.Review merge(boolean internally) {
+        if (!internally || file.comments().isEmpty()) {
+            return mergeWith(null);
+        }
+        try (InternalComments internal = new InternalComments(settings, client, id)) {
+            return mergeWith(internal);
+        }
+    }
+
+    /** Returns the whole words of each change that the merge has skipped because an earlier upload had it. */
+    public List<String> uploadedEarlier() {
+        return earlier.stream().filter(proposal -> !proposal.isFormat()).map(proposal -> proposal.steps.stream()
+                .map(step -> wordsAround(file.comparison().snapshot.stored, step.from(), step.to())
+                        + (step instanceof Proposal.Insert insert ? wordsAround(file.comparison().returned, insert.returnedFrom(), insert.returnedTo()) : ""))
+                .collect(Collectors.joining())).toList();
+    }
+
+    /* A change can begin and end inside a word, which then has a form with it and one without. */
+    private static String wordsAround(FlatText text, int from, int to) {
+        UnaryOperator<IntStream> unstruck = range -> range.filter(at -> at >= 0 && at < text.length() && Tags.deletion(text.attributes(at)) == null);
+        FlatText left = text.select(unstruck.apply(IntStream.range(from - MAX_WORD, from)));
+        FlatText right = text.select(unstruck.apply(IntStream.range(to, to + MAX_WORD)));
+        return Stream.of(text.substring(from, to), "")
+                .map(own -> left.substring(0, left.length()) + own + right.substring(0, right.length()) + " ").collect(Collectors.joining());
+    }
+
+    private WordFiles.Review mergeWith(@Nullable InternalComments internal) {
         if (file.proposals().isEmpty() && file.comments().isEmpty()) {
             return new WordFiles.Review(0, 0, List.of(), omissions.list());
         }
@@ -89,8 +122,11 @@ public final class FileReview {
                 LaterEdits later = laterEdits(draft);
                 // A draft knows only the attachments that were uploaded before it was opened.
                 if (!uploadPictures(later)) {
-                    WordFiles.Review review = edit(draft, later);
+                    WordFiles.Review review = edit(draft, later, internal);
                     if (store(draft, overtaken++ < CONDITIONAL_MERGES)) {
+                        if (internal != null) {
+                            internal.merged();
+                        }
                         return review;
                     }
                 }
@@ -142,7 +178,7 @@ public final class FileReview {
         return !pictures.isEmpty();
     }
 
-    private WordFiles.Review edit(Draft<Container> draft, LaterEdits later) {
+    private WordFiles.Review edit(Draft<Container> draft, LaterEdits later, @Nullable InternalComments internal) {
         FlatText present = FlatText.of(settings.contents(draft));
         if (present.length() != later.length()
                 || IntStream.range(0, later.storedToPresent.length)
@@ -155,6 +191,7 @@ public final class FileReview {
                 ReinsertedText.find(file.comparison().snapshot.stored, present, later.storedToPresent));
         Map<String, Proposal> fresh = new LinkedHashMap<>(file.proposals());
         fresh.values().removeIf(rebase.repetitions::recognize);
+        earlier = fresh.entrySet().stream().filter(each -> wasUploaded(each, later)).map(Map.Entry::getValue).toList();
         fresh.entrySet().removeIf(each -> wasUploaded(each, later));
         fresh.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal, rebase), attributes -> {
             JsonObject deletion = Tags.deletion(attributes);
@@ -164,17 +201,23 @@ public final class FileReview {
         }));
         List<TextEdit> edits = rebase.edits(file.notes().withFreeLabels(file.comparison().returned, present));
         NewThreads threads = new NewThreads(rebase.result(), rebase::positionOf, authors, omissions);
+        NewThreads internalThreads = new NewThreads(rebase.result(), rebase::positionOf, authors, omissions);
         for (ReturnedComments.Added added : file.comments()) {
-            if (settings.comments() == null) {
+            if (internal != null) {
+                internal.collect(internalThreads, added.thread(), added.id(), added.comment());
+            } else if (settings.comments() == null) {
                 omissions.add("comment", added.comment().body());
             } else if (!later.ids.contains(added.id())) {
                 threads.add(added.thread(), added.id(), added.comment(), added.first() && added.comment().done());
             }
         }
-        int count = threads.comments();
+        int count = threads.comments() + internalThreads.comments();
         rebase.conflicts.forEach(conflict -> explain(conflict, rebase, threads));
         rebase.superseded.forEach(earlier -> omissions.add("decision", "superseded the suggestion " + earlier));
         settings.edit(draft, edits, threads);
+        if (internal != null && internalThreads.comments() > 0) {
+            internal.add(internalThreads, draft, edits);
+        }
         if (!rebase.superseded.isEmpty()) {
             draft.edit(container -> Suggestions.decline(settings.text().apply(container), rebase.superseded));
         }

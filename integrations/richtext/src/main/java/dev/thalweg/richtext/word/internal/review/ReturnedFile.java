@@ -1,7 +1,6 @@
 package dev.thalweg.richtext.word.internal.review;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
-import dev.thalweg.richtext.word.internal.ooxml.Archive;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
@@ -23,11 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param proposals by their ids
  * @param wording   see {@link Repetitions#wording}
  * @param notes     those that the reviewer has added to an export
- * @param archive   has the new pictures
  */
 public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals,
         List<ReturnedComments.Added> comments,
-        String wording, Notes notes, List<Omission> omissions, Archive archive) {
+        String wording, Notes notes, List<Omission> omissions, FileContent sent, FileContent returned) {
     /** @param point replaces the one that the file names */
     public static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
         PackageReader file = new PackageReader(bytes);
@@ -67,6 +65,6 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, file, FileComment.read(returned),
                 verified, omissions);
         return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
-                omissions.list(), returned.file.archive);
+                omissions.list(), sent, returned);
     }
 }

@@ -5,10 +5,12 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.FullQuota;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.ooxml.StyleSheet;
 import dev.thalweg.richtext.word.internal.ooxml.Template;
@@ -20,14 +22,16 @@ import dev.thalweg.text.TextEdit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** What an application has chosen in {@code WordFiles}, for documents that are opened as containers. */
 public record Settings(DocumentType<Container> type, Function<Container, SharedString> text,
         @Nullable Function<Container, Comments> comments, Function<String, Author> authors, boolean suggestions,
-        Template template, boolean originals) {
+        Template template, boolean originals, boolean internalComments) {
     /** Returns a function that asks the application once for each name. */
     public Function<String, Author> cachedAuthors() {
         Map<String, Author> known = new HashMap<>();
@@ -82,6 +86,19 @@ public record Settings(DocumentType<Container> type, Function<Container, SharedS
             }
             draft.merge().join();
         }
+    }
+
+    /** Edits a connected document, and waits until the service has stored that. A full quota fails with the code 429. */
+    static <T> void store(SharedDocument<T> document, Consumer<T> change) {
+        CompletableFuture<@Nullable Void> refused = new CompletableFuture<>();
+        // The client would otherwise send the edit again until there is space.
+        var unused = document.onDeferredEdit(edit -> {
+            if (edit != null && FullQuota.of(edit).isPresent()) {
+                refused.completeExceptionally(new ServiceException(Failure.permanent(429, edit.reason())));
+            }
+        });
+        document.edit(change);
+        CompletableFuture.anyOf(document.synced(), refused).join();
     }
 
     /** Returns no bytes if the attachment is missing. */

@@ -2,7 +2,7 @@
  * What a document stores of Word files: their text, comments and pictures, and the files themselves. It is no API.
  *
  * <p>{@code Settings} gives access to the document. A file enters it as {@code Uploads}, {@code NewText} and
- * {@code NewThreads}, and {@code ConflictNotes} are the comments that stay with the team. {@code StoredFiles} keeps the
+ * {@code NewThreads}. No sent file has {@code ConflictNotes} and {@code InternalComments}. {@code StoredFiles} keeps the
  * files of a negotiation, whereas {@code Exports} makes other files again from the history. {@code SharedIds} gives a
  * file that is read again the ids of the document.
  */

@@ -1,0 +1,45 @@
+package dev.thalweg.richtext.word.internal.check;
+
+import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+
+/** Reports where a file that is about to leave does not have the words that it should have. */
+public final class RedlineCheck {
+    private RedlineCheck() {}
+
+    /** Checks that accepting all changes of a file gives a text, with its suggestions accepted. */
+    public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
+        Difference.between(Wording.accepted(PlainText.read(text, Set.of())), Wording.accepted(file.spans))
+                .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
+        references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
+    }
+
+    /** Checks the same for a file that is to be signed, and also the references that were wrong without tracking. */
+    public static void clean(PlainFile file, FlatText text, Omissions omissions) {
+        accepted(file, text, omissions);
+        references(file, each -> true, omissions);
+    }
+
+    private static void references(PlainFile file, Predicate<PlainFile.Reference> chosen, Omissions omissions) {
+        file.references.stream().filter(each -> each.misleads() && !each.target().isEmpty()).filter(chosen)
+                .forEach(each -> omissions.add(Difference.KIND, each.describe()));
+    }
+
+    /**
+     * Checks that rejecting all changes of a redline gives the same as rejecting those of its base. Only the changes of
+     * the other side may have been accepted.
+     *
+     * @param theirInsertion tells whether the insertion at a position in the text of the base is one of these
+     * @param theirDeletion  the same for a deletion
+     */
+    public static void rejected(PlainFile redline, PlainFile base, IntPredicate theirInsertion, IntPredicate theirDeletion, Omissions omissions) {
+        // The result of a reference has no position. It follows the change that has renumbered its target.
+        Predicate<Span> open = span -> (span.isInserted() || span.isDeleted())
+                && (span.position() < 0 || (span.isInserted() ? theirInsertion : theirDeletion).test(span.position()));
+        Difference.between(Wording.rejected(base.spans, open), Wording.rejected(redline.spans, span -> false))
+                .forEach(each -> omissions.add(Difference.KIND, each.describe("without a tracked change, the file")));
+    }
+}

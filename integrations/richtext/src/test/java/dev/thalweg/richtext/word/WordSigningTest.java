@@ -1,0 +1,109 @@
+package dev.thalweg.richtext.word;
+
+import static dev.thalweg.richtext.word.TestFiles.cell;
+import static dev.thalweg.richtext.word.TestFiles.clause;
+import static dev.thalweg.richtext.word.TestFiles.contract;
+import static dev.thalweg.richtext.word.TestFiles.edited;
+import static dev.thalweg.richtext.word.TestFiles.numbered;
+import static dev.thalweg.richtext.word.TestFiles.paragraph;
+import static dev.thalweg.richtext.word.TestFiles.run;
+import static dev.thalweg.richtext.word.TestFiles.tracked;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.FileDocuments;
+import dev.thalweg.richtext.word.WordFiles.Change;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.text.TextEdit;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The list of open changes, and the clean copy. */
+class WordSigningTest extends RedlineFixture {
+    private static final byte[] LEASE = withNote(contract(clause("", run("The rent is due in winter.") + NOTE)
+            + paragraph(numbered(2), run("Pets are welcome.")) + line("Both sides sign this lease in two copies on the same day.")), "By transfer");
+
+    private List<Change> changes() {
+        return ORIGINALS.preview(client, id, ADA).join().changes();
+    }
+
+    private byte[] clean(List<Change> confirmed) {
+        WordFiles.Export copy = ORIGINALS.cleanCopy(client, id, ADA, confirmed).join();
+        assertThat(copy.omissions()).isEmpty();
+        TrackedFiles.check(copy.bytes(), original);
+        assertThat(TestFiles.parts(copy.bytes()).toString()).doesNotContain("w:author", "ThalwegHash", "comments", "commentR", "trackRevisions");
+        return copy.bytes();
+    }
+
+    private void assertRefused(List<Change> confirmed) {
+        assertThatThrownBy(() -> clean(confirmed)).cause().isInstanceOfSatisfying(OpenChangesException.class,
+                refusal -> assertThat(refusal.changes()).isEqualTo(changes()));
+    }
+
+    @Test
+    void theListNamesClauseWordsAndAuthorAndNothingIsStored() {
+        open(TestFiles.replaced(LEASE, "Bo", "winter", "summer"));
+        replace("transfer", "cheque");
+        replace("Pets", "Cats");
+        change(find("two"), new TextEdit.Retain(3, JsonObject.of("bold", JsonValue.of(true))));
+        assertThat(changes()).containsExactly(new Change("text", "1.1", "Bo", "winter", "summer"),
+                new Change("text", "footnote 1", "Ada", "transfer", "cheque"), new Change("text", "1.1(a)", "Ada", "Pets", "Cats"),
+                new Change("format", "Both sides sign this lease in two copies …", "Ada", "two", "two"));
+        checkAccepted(clean(changes()));
+        try (var files = FileDocuments.opener().open(client, id, DocumentType.of(parts -> parts.object("files", SharedMap.TYPE)), FileDocuments.Mode.READ).join()) {
+            List<String> keys = files.read(map -> List.copyOf(map.keys()));
+            assertThat(keys).singleElement().asString().contains("received");
+        }
+    }
+
+    @Test
+    void anAgreedTextNeedsNoConfirmationAndLosesItsComments() {
+        open(TestFiles.replaced(LEASE, "Bo", "winter", "summer"));
+        edit(page -> page.comments().add(page.text(), "Pets", ADA, "Also snakes?"));
+        accept("Bo");
+        assertThat(TestFiles.parts(clean(List.of())).toString()).contains("summer").doesNotContain("winter", "snakes");
+    }
+
+    @Test
+    void aConfirmationCoversOnlyWhatTheUserHasSeen() {
+        open(LEASE);
+        replace("Pets", "Cats");
+        assertRefused(List.of());
+        List<Change> seen = changes();
+        replace("winter", "spring");
+        assertRefused(seen);
+    }
+
+    @Test
+    void theirUndecidedChangeIsOpenAlsoWithoutTracking() {
+        open(LEASE);
+        ORIGINALS.receive(client, id, edited(redline(), "welcome", "banned"), SENDER).join();
+        assertThat(changes()).containsExactly(new Change("untracked", "1.1(a)", "Sam", "welcome", "banned"));
+        assertRefused(List.of());
+        accept("Sam");
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void changesThatTheTextLacksAreOpenToo() {
+        open(TestFiles.file(line(run("Lease") + "<w:r><w:pict><w:txbxContent>" + line(tracked("ins", "Bo", run("Void"))) + "</w:txbxContent></w:pict></w:r>")
+                + "<w:sectPr>" + tracked("sectPrChange", "Bo", SECTION) + "</w:sectPr>", "footer", THEIR_REPLACEMENT));
+        assertThat(changes()).containsExactly(new Change("text", "text box", "Bo", "", "Void"), new Change("format", "Lease", "Bo", "", ""),
+                new Change("text", "footer", "Bo", "thirty days", "forty days"));
+        assertRefused(List.of());
+        assertThat(TrackedFiles.shown(clean(changes()), "footer")).isEqualTo("Pay in forty days at most.¶");
+    }
+
+    @Test
+    void deletedParagraphsNotesAndRowsAreGone() {
+        open(edited(LEASE, "<w:body>", "$0" + table(cell("", "Rent"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Deposit"))));
+        change(find("The rent") - 1, new TextEdit.Delete(find("Pets") - find("The rent")));
+        change(find("Both") - 2, new TextEdit.Delete(2), plain(" "));
+        byte[] clean = clean(changes());
+        assertThat(TrackedFiles.shown(clean, "main")).isEqualTo("Rent¶Pets are welcome. Both sides sign this lease in two copies on the same day.¶");
+        assertThat(TrackedFiles.shown(clean, "footnotes")).isEmpty();
+    }
+}
