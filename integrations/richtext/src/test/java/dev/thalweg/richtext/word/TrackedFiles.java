@@ -25,7 +25,7 @@ final class TrackedFiles {
         return part.matches("(?!.*glossary).*(document|main|footnotes|endnotes)\\d?\\.xml");
     }
 
-    private static Element parse(String xml) {
+    static Element parse(String xml) {
         return Dom.parse(xml.getBytes(StandardCharsets.ISO_8859_1)).element();
     }
 
@@ -34,11 +34,11 @@ final class TrackedFiles {
                 .map(Element.class::cast).toList();
     }
 
-    private static List<Element> all(Element parent, String... names) {
+    static List<Element> all(Element parent, String... names) {
         return Stream.of(names).flatMap(name -> list(parent.getElementsByTagNameNS(Xml.MAIN, name)).stream()).toList();
     }
 
-    private static List<Element> children(Node parent, String names) {
+    static List<Element> children(Node parent, String names) {
         return list(parent.getChildNodes()).stream().filter(child -> child.getLocalName().matches(names)).toList();
     }
 
@@ -66,7 +66,7 @@ final class TrackedFiles {
         return TestFiles.zip(parts);
     }
 
-    private static void decide(Element root, boolean accept, Predicate<Element> chosen) {
+    static void decide(Element root, boolean accept, Predicate<Element> chosen) {
         List<Element> joined = new ArrayList<>();
         for (Element change : all(root, "ins", "del", "moveTo", "moveFrom", "cellDel").stream().filter(chosen)
                 .toList()) {

@@ -1,0 +1,293 @@
+package dev.thalweg.richtext.word;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.fakes.InstalledProgram;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
+import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.OtherPrograms.Readings;
+import dev.thalweg.richtext.word.internal.ooxml.PackageWriter;
+import dev.thalweg.richtext.word.internal.ooxml.Xml;
+import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.text.CollaborativeText;
+import dev.thalweg.text.TextEdit;
+import java.io.ByteArrayOutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Plays negotiations of four rounds, and lets pandoc count the words of each file. The properties
+ * {@code negotiation.first} and {@code negotiation.seeds} choose the seeds, and {@code negotiation.files} is a pattern for
+ * the names of real contracts. After a failure, the temporary folder has all files and a log of each negotiation.
+ */
+class NegotiationRandomTest extends RedlineFixture {
+    private static final int ROUNDS = 4;
+    private static final Author EDITOR = new Author("eve", "Eve");
+    /* Without the numbers of references, which follow their clauses. */
+    private static final Pattern COUNTED = Pattern.compile("\\b(?![ivxl]+\\b)[a-z]{3,}\\d*\\b");
+    private static final List<String> TERMS = List.of(("the supplier customer shall deliver goods within thirty days after"
+            + " written notice unless either party pays every invoice and keeps records of all orders").split(" ", -1));
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    Path folder;
+    private final List<String> failures = new ArrayList<>();
+
+    @Test
+    void generatedContracts() throws Exception {
+        play(seeds(4).mapToObj(seed -> new Game("generated", seed, generated(new Random(seed)))).toList());
+    }
+
+    @Test
+    @Tag("deep")
+    void realContracts() throws Exception {
+        Path contracts = Path.of(System.getenv().getOrDefault("LARGE_CORPORA", "target/corpora"), "contracts");
+        Assumptions.assumeTrue(Files.isDirectory(contracts), "there is no " + contracts);
+        List<Game> games = new ArrayList<>();
+        try (var files = Files.newDirectoryStream(contracts, System.getProperty("negotiation.files", "") + "*.docx")) {
+            for (Path file : files) {
+                byte[] bytes = Files.readAllBytes(file);
+                seeds(1).forEach(seed -> games.add(new Game(file.getFileName().toString().replace(".docx", ""), seed, bytes)));
+            }
+        }
+        play(games);
+    }
+
+    private static IntStream seeds(int usual) {
+        int first = Integer.getInteger("negotiation.first", 1);
+        return IntStream.range(first, first + Integer.getInteger("negotiation.seeds", usual));
+    }
+
+    private static byte[] generated(Random random) {
+        Supplier<String> sentence = () -> random.ints(8 + random.nextInt(20), 0, TERMS.size()).mapToObj(TERMS::get)
+                .collect(Collectors.joining(" ", "So ", "."));
+        StringBuilder body = new StringBuilder(line("Supply agreement") + table(TestFiles.cell("", "Fees") + TestFiles.cell("", sentence.get()),
+                TestFiles.cell("", "Term") + TestFiles.cell("", sentence.get())));
+        for (int i = 0; i < 20; i++) {
+            body.append(TestFiles.paragraph(TestFiles.numbered(i % 5 == 0 ? 0 : 1), (i == 7 ? bookmarked(sentence.get()) : TestFiles.run(sentence.get()))
+                    + (i % 8 == 3 ? TestFiles.run(" See ") + field(" REF _Ref1 \\w \\h ", "2.2") + TestFiles.run(".") : "")));
+        }
+        // Other programs need the usual names and types of the parts.
+        ByteArrayOutputStream file = new ByteArrayOutputStream();
+        PackageWriter out = new PackageWriter(file);
+        out.add("word/document.xml", PackageWriter.WORD_TYPE + "document.main+xml", Xml.root("w:document",
+                "<w:body>" + body.toString().replace("</w:tblPr>", "</w:tblPr><w:tblGrid>" + "<w:gridCol w:w='4000'/>".repeat(2) + "</w:tblGrid>").replace("<w:t>", "<w:t xml:space='preserve'>") + line("Signed") + SECTION + "</w:body>"));
+        out.relate("", "officeDocument", "word/document.xml");
+        out.add("word/numbering.xml", PackageWriter.WORD_TYPE + "numbering+xml",
+                Objects.requireNonNull(TestFiles.parts(TestFiles.contract("")).get("numbering.xml")).replace(Xml.DECLARATION, ""));
+        out.relate("word/document.xml", "numbering", "numbering.xml");
+        out.finish();
+        return file.toByteArray();
+    }
+
+    private interface Step {
+        void run(Game game) throws Exception;
+    }
+
+    /* All play the same round together, so that LibreOffice starts once for it. */
+    private void play(List<Game> all) throws Exception {
+        InstalledProgram.find("pandoc");
+        List<Game> games = new ArrayList<>(all);
+        advance(games, Game::begin);
+        for (int round = 1; round <= ROUNDS; round++) {
+            advance(games, Game::send);
+            OtherPrograms.save(games.stream().filter(Game::usesLibreOffice).map(game -> game.path("answer")).toList());
+            advance(games, Game::receive);
+        }
+        advance(games, Game::sign);
+        assertThat(failures).as("%d of %d negotiations in %s", failures.size(), all.size(), folder).isEmpty();
+    }
+
+    private void advance(List<Game> games, Step step) throws Exception {
+        for (Game game : List.copyOf(games)) {
+            id = game.name;
+            try {
+                step.run(game);
+            } catch (AssertionError | RuntimeException e) {
+                failures.add("\n" + game.name + ", round " + game.round + ": " + Xml.cut(e.toString().replaceAll("\\s+", " "), 600));
+                games.remove(game);
+            }
+            Files.write(folder.resolve(game.name + ".log"), game.log);
+        }
+    }
+
+    /* Returns how much more often the first text has each word than the second. */
+    private static Map<String, Integer> surplus(String one, String other) {
+        Map<String, Integer> counts = new TreeMap<>();
+        COUNTED.matcher(one).results().forEach(word -> counts.merge(word.group(), 1, Integer::sum));
+        COUNTED.matcher(other).results().forEach(word -> counts.merge(word.group(), -1, Integer::sum));
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    private final class Game {
+        final String name;
+        final List<String> log = new ArrayList<>();
+        int round;
+        private final int seed;
+        private final byte[] contract;
+        private final Random random;
+        private final OtherSide they;
+        private Readings base = new Readings("", "");
+        /* The two differ where pandoc reads a file in another way, such as its table of contents. */
+        private String firstFile = "";
+        private String firstText = "";
+        /* The words of their suggestions that we have accepted since the base. */
+        private String agreedInsertions = "";
+        private String agreedDeletions = "";
+        private int count;
+
+        Game(String file, int seed, byte[] contract) {
+            name = file + "-" + seed;
+            this.seed = seed;
+            this.contract = contract;
+            random = new Random(name.hashCode() * 1_000_003L);
+            they = new OtherSide(random, log);
+        }
+
+        Path path(String kind) {
+            return folder.resolve(name + "-" + round + "-" + kind + ".docx");
+        }
+
+        boolean usesLibreOffice() {
+            return (seed % 6) == round;
+        }
+
+        void begin() throws Exception {
+            ORIGINALS.create(client, id, contract).join();
+            base = OtherPrograms.read(Files.write(path("answer"), contract));
+            firstFile = base.accepted();
+            firstText = text();
+        }
+
+        private String text() {
+            FlatText text = FlatText.of(read(page -> Suggestions.accepted(page.text()).contents()));
+            return text.substring(0, text.length());
+        }
+
+        private void checkText(String what, Readings file) {
+            assertThat(surplus(file.accepted() + " " + firstText, text() + " " + firstFile)).as("%s, minus our text", what).isEmpty();
+        }
+
+        void send() throws Exception {
+            log.add("round " + ++round);
+            decide();
+            for (int i = 0; i < 5; i++) {
+                editAtRandom(random.nextBoolean());
+            }
+            Files.write(path("answer"), they.answer(checkedRedline()));
+        }
+
+        private byte[] checkedRedline() throws Exception {
+            WordFiles.Export redline = ORIGINALS.redline(client, id, EDITOR).join();
+            Readings file = OtherPrograms.read(Files.write(path("redline"), redline.bytes()));
+            log.add("omissions " + describe(redline.omissions()));
+            checkText("the accepted redline", file);
+            assertThat(surplus(file.rejected(), base.rejected() + agreedInsertions).entrySet()).as("added without tracking")
+                    .filteredOn(word -> word.getValue() > 0).isEmpty();
+            assertThat(surplus(base.rejected(), file.rejected() + agreedDeletions).entrySet()).as("removed without tracking")
+                    .filteredOn(word -> word.getValue() > 0).isEmpty();
+            assertThat(describe(redline.omissions())).as("omissions of the redline")
+                    .filteredOn(each -> !each.equals("field: the table of contents is not updated")).isEmpty();
+            return redline.bytes();
+        }
+
+        private void decide() {
+            agreedInsertions = "";
+            agreedDeletions = "";
+            edit(page -> {
+                for (Suggestion each : Suggestions.list(page.text())) {
+                    int choice = each.author().equals(ADA) ? 2 : random.nextInt(3);
+                    log.add("we " + List.of("accept", "decline", "leave").get(choice) + " " + each.author().name() + " -" + each.deleted() + " +" + each.inserted() + each.formatted());
+                    if (choice == 0) {
+                        accept(page, each);
+                    } else if (choice == 1) {
+                        Suggestions.decline(page.text(), List.of(each.id()));
+                    }
+                }
+            });
+        }
+
+        /* Accepting a counter-offer also deletes the words that the first offer has replaced. */
+        private void accept(Page page, Suggestion suggestion) {
+            String before = RichTexts.toPlainText(page.text().collaborative());
+            Suggestions.accept(page.text(), List.of(suggestion.id()));
+            agreedInsertions += " " + suggestion.inserted();
+            agreedDeletions += " " + suggestion.deleted();
+            surplus(RichTexts.toPlainText(page.text().collaborative()), before).forEach((word, more) -> {
+                agreedInsertions += (" " + word).repeat(Math.max(0, more));
+                agreedDeletions += (" " + word).repeat(Math.max(0, -more));
+            });
+        }
+
+        private void editAtRandom(boolean suggests) {
+            edit(page -> {
+                CollaborativeText target = suggests ? Suggestions.by(ADA, page.text()) : page.text().collaborative();
+                FlatText text = FlatText.of(target.contents());
+                List<MatchResult> words = OtherSide.INNER_WORD.matcher(text.substring(0, text.length())).results()
+                        .filter(each -> IntStream.rangeClosed(each.start(), each.end()).noneMatch(at -> Tags.insertsOrDeletes(text.attributes(at)))).toList();
+                MatchResult word = words.get(random.nextInt(words.size()));
+                int action = random.nextInt(6);
+                String added = "ours" + ++count;
+                JsonObject marks = Tags.without(text.attributes(word.start()));
+                int start = text.lineStart(word.start());
+                JsonObject marker = Tags.without(text.attributes(start));
+                log.add("we " + (suggests ? "suggest " : "edit ") + action + " at " + word.group() + ": " + added);
+                List<TextEdit> edits = new ArrayList<>(List.of(new TextEdit.Retain(action == 2 ? text.lineEnd(start) + 1 : word.start(), JsonObject.EMPTY)));
+                edits.addAll(switch (action) {
+                    case 0 -> List.of(new TextEdit.Delete(word.group().length() + 1));
+                    case 1 -> List.of(new TextEdit.Insert(added + " ", marks));
+                    case 2 -> List.of(new TextEdit.Insert(Schema.MARKER, marker.has(Clause.ID) ? marker.with(Clause.ID, JsonValue.of(added)) : marker),
+                            new TextEdit.Insert("The seller must " + added + " without undue delay.", marks), plain("\n"));
+                    default -> List.of(new TextEdit.Delete(word.group().length()), new TextEdit.Insert(added, marks));
+                });
+                target.apply(edits);
+            });
+        }
+
+        void receive() throws Exception {
+            WordFiles.Response response = ORIGINALS.receive(client, id, Files.readAllBytes(path("answer")), SENDER).join();
+            log.add((usesLibreOffice() ? "from LibreOffice: " : "") + response);
+            edit(page -> {
+                Suggestions.accept(page.text(), response.accepted());
+                Suggestions.decline(page.text(), response.declined());
+            });
+            base = OtherPrograms.read(path("answer"));
+            List<String> reported = describe(response.review().omissions()).stream().filter(each -> !each.startsWith("decision")).toList();
+            checkText("the accepted answer with the omissions " + reported, base);
+            assertThat(reported).as("omissions of the answer").isEmpty();
+        }
+
+        void sign() throws Exception {
+            log.add("round " + ++round);
+            decide();
+            var unused = checkedRedline();
+            byte[] clean = ORIGINALS.cleanCopy(client, id, EDITOR, ORIGINALS.preview(client, id, EDITOR).join().changes()).join().bytes();
+            checkText("the clean copy", OtherPrograms.read(Files.write(path("clean"), clean)));
+            TrackedFiles.check(clean, contract);
+            assertThat(TestFiles.parts(clean).values().stream().filter(xml -> xml.contains("w:author=")).count()).as("parts with changes").isZero();
+        }
+    }
+}
