@@ -1,7 +1,6 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
@@ -25,18 +24,21 @@ import dev.thalweg.richtext.word.internal.review.FileReview;
 import dev.thalweg.richtext.word.internal.review.FileSearch;
 import dev.thalweg.richtext.word.internal.review.LaterEdits;
 import dev.thalweg.richtext.word.internal.review.ReturnedFile;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.Exports;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import java.io.ByteArrayOutputStream;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
 
     WordFiles.Export redline(Author author) {
         return withNext(author, (files, next) -> {
-            Entry entry = next.isStored ? next.entry : files.upload(next.entry, next.bytes);
+            Entry entry = next.isStored ? next.entry : files.upload(next.entry.with(next.result.owners()), next.bytes);
             files.put(sent(entry, next.snapshot), Map.of(StoredFiles.OUR_NAMES, next.result.authors()));
             return new WordFiles.Export(next.bytes, next.snapshot.origin.point(), next.omissions.list());
         });
@@ -114,20 +116,18 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             entry = entry != null ? entry
                     : new Entry(StoredFiles.REDLINE, hash).with("time", JsonValue.of(System.currentTimeMillis()));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            Redline.Result result = Redline.write(original, snapshot.withHash(hash), author,
-                    files.members(StoredFiles.OUR_NAMES), Tags.time(entry.values()),
+            Redline.Result result = Redline.write(
+                    new Redline.Base(original, base, files.members(StoredFiles.OUR_NAMES), theirs(files)),
+                    snapshot.withHash(hash), author, Tags.time(entry.values()),
                     path -> Settings.attachment(document, path), out);
             byte[] stored = files.bytes(entry);
             // The same state gives the same file.
             byte[] file = stored.length == 0 ? out.toByteArray() : stored;
-            PlainFile plain = PlainFile.read(file);
+            PlainFile plain = stored.length == 0 ? new PlainFile(result.written()) : PlainFile.read(stored);
             Omissions omissions = new Omissions(result.omissions());
             RedlineCheck.accepted(plain, result.text(), omissions);
-            Set<String> ours = files.members(StoredFiles.OUR_NAMES);
-            FlatText before = result.base().text;
-            RedlineCheck.rejected(plain, new PlainFile(result.base()),
-                    at -> Tags.insertion(before.attributes(at)) instanceof JsonObject tag && !ours.contains(Tags.name(tag)),
-                    at -> Tags.deletion(before.attributes(at)) instanceof JsonObject tag && !ours.contains(Tags.name(tag)), omissions);
+            BitSet acceptable = ChangeOwners.acceptable(result.base().text);
+            RedlineCheck.rejected(plain, new PlainFile(result.base()), acceptable::get, acceptable::get, omissions);
             return use.apply(files, new Next(entry, snapshot, result, file, stored.length > 0, plain, omissions));
         }
     }
@@ -160,7 +160,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {
             Exports exports = new Exports(settings, client, id);
             return new FileReview(settings, client, id, point != null && files.base() == null
-                    ? ReturnedFile.read(exports, file, point) : new FileSearch(exports, files, file).compare(), sender)
+                    ? ReturnedFile.read(exports, file, point) : new FileSearch(exports, files, theirs(files), file).compare(), sender)
                     .merge(settings.internalComments());
         }
     }
@@ -168,7 +168,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     /** Each step can be repeated, and the last one makes the file the base. */
     WordFiles.Response receive(byte[] file, Author sender) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {
-            FileSearch search = new FileSearch(new Exports(settings, client, id), files, file);
+            FileSearch search = new FileSearch(new Exports(settings, client, id), files, theirs(files), file);
             ReturnedFile returned = search.compare();
             Entry entry = upload(files, file);
             Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
@@ -176,7 +176,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             List<Decision> decisions = Decisions.find(returned.comparison()).stream()
                     .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
             WordFiles.Review review = mergeAndCheck(returned, sender, decisions);
-            makeBase(files, entry.with("compared", JsonValue.of(search.compared())),
+            makeBase(files, entry.with("compared", JsonValue.of(search.compared())).with(returned.members()),
                     Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
             return new WordFiles.Response(review, decisions);
         }
@@ -197,6 +197,11 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     private static boolean isTheirs(@Nullable String suggestion, Set<String> wordings) {
         return suggestion != null && (suggestion.endsWith(IMPORTED)
                 || wordings.contains(suggestion.substring(suggestion.lastIndexOf(LaterEdits.ID_SEPARATOR) + 1)));
+    }
+
+    private static Predicate<String> theirs(StoredFiles files) {
+        Set<String> wordings = files.members(StoredFiles.THEIR_WORDINGS);
+        return suggestion -> isTheirs(suggestion, wordings);
     }
 
     /* The service refuses a file that exceeds a limit or a quota. */

@@ -73,12 +73,12 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
-    void knownFailureAnEditedCleanCopyRepeatsAChange() {
+    void knownFailureAnEditedCleanCopyRepeatsAChangeInsideAWord() {
         byte[] sent = sent(TEXT);
-        review(edited(sent, "thirty", "$0" + inRun(tracked("ins", "Rita", run(" working")))));
-        write(TEXT.replace("days", "weeks"));
-        review(edited(sent, "thirty", "$0 working", "Monday", "Friday"));
-        assertThat(accepted()).containsPattern("working.*working");
+        review(replaced(sent, "Rita", "thir", "six"));
+        write(TEXT.replace(" days", "-odd days"));
+        review(edited(sent, "thirty", "sixty", "Monday", "Friday"));
+        assertThat(accepted()).containsPattern("six.*six");
     }
 
     @Test

@@ -258,10 +258,11 @@ class WordNegotiationTest extends WordFixture {
     }
 
     @Test
-    void knownFailureAnUntrackedEmptyParagraphIsNotSuggested() {
+    void anUntrackedEmptyParagraphIsNoChangeOfEitherSide() {
         begin(PAPER);
-        assertThat(receive(edited(redline(), "The pitch.*?</w:p>", "$0<w:p/>")).review()).isEqualTo(NOTHING);
-        assertThat(body(redline())).contains("w:author=\"Cy\"");
+        byte[] answer = edited(redline(), "The pitch.*?</w:p>", "$0<w:p/>");
+        assertThat(receive(answer).review()).isEqualTo(NOTHING);
+        assertThat(body(redline())).isEqualTo(body(answer));
     }
 
     @Test

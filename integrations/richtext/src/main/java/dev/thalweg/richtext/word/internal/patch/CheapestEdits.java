@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word.internal.patch;
 import dev.thalweg.richtext.internal.Diff.Gap;
 import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import java.util.Arrays;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -83,6 +84,8 @@ final class CheapestEdits {
             return NEVER;
         }
         int cost = (other.isInserted() && !one.isInserted() ? 2 : 0) + (one.isDeleted() && !other.isDeleted() ? 1 : 0);
+        // The text has no suggestion for a disputed deletion, but can strike our copy of its words.
+        cost += one.isDeletedBy(Owner.DISPUTED) && other.isDeleted() ? 1 : 0;
         if (one.children().isEmpty()) {
             return cost;
         }

@@ -24,6 +24,9 @@ final class Edits {
     final Tracking tracking;
     final Content content;
     final Fields fields = new Fields();
+    final Settlement settlement = new Settlement();
+    /** The empty paragraphs of the file that the base leaves out. */
+    final Set<Node> extra = new HashSet<>();
     /** The leaves for the units that only the present text has. */
     final IdentityHashMap<Unit, List<Leaf>> inserted = new IdentityHashMap<>();
     /** The deletions in the rows that only the present text has. A replaced row of the file has not been decided. */
@@ -123,12 +126,29 @@ final class Edits {
         countDeleted(unit, change);
     }
 
-    /** Accepts the other side's deletion of a character or an object. */
+    /** Removes a character or an object without tracking, as the {@link Settlement} allows. */
     void remove(Unit unit) {
         line(node(unit)).decided = true;
         leaves(unit).forEach(Leaf::clear);
         removeNote(unit);
         countDeleted(unit, null);
+    }
+
+    /** Withdraws our deletion of a character outside of fields. */
+    void restore(Unit unit) {
+        leaves(unit).forEach(leaf -> leaf.unwrap(Tracking.DELETIONS));
+    }
+
+    /** Withdraws our deletion of a whole paragraph. */
+    void restore(Node paragraph) {
+        Line line = line(paragraph);
+        line.after(line.start).forEach(leaf -> leaf.unwrap(Tracking.DELETIONS));
+        editable(paragraph).child("pPr").child("rPr").without(Tracking.DELETIONS);
+    }
+
+    /** Returns whether the paragraph of an element of the file is written again. */
+    boolean isChanged(Node node) {
+        return lines.containsKey(node.closest("p"));
     }
 
     void removeNote(Unit unit) {
@@ -145,7 +165,7 @@ final class Edits {
                 field.members.forEach(member -> strike(member, change));
             } else if (field.deleted == field.units.size()) {
                 field.members.stream().flatMap(member -> leaves(member).stream())
-                        .filter(leaf -> leaf.isIn(Tracking.DELETIONS)).forEach(Leaf::clear);
+                        .filter(leaf -> leaf.isIn(Tracking.WRAPPERS)).forEach(Leaf::clear);
             }
         }
     }
@@ -184,7 +204,14 @@ final class Edits {
 
     void strike(Leaf leaf, @Nullable Change change) {
         if (leaf.run != null && !leaf.isIn(Tracking.DELETIONS) && !leaf.is("commentReference")) {
-            leaf.wrap(tracking.wrapper("del", change));
+            Node deletion = tracking.wrapper("del", change);
+            // As in Word. LibreOffice would show the insertion and the deletion of one author as plain text.
+            if (leaf.content == null && leaf.path.stream()
+                    .anyMatch(other -> other.is("ins") && other.get("author").equals(deletion.get("author")))) {
+                leaf.clear();
+            } else {
+                leaf.wrap(deletion);
+            }
         }
     }
 
@@ -192,6 +219,15 @@ final class Edits {
         Node properties = editable(paragraph).ensure("pPr").ensure("rPr");
         if (!properties.has("del") && !properties.has("moveFrom")) {
             properties.put(tracking.element("del", change));
+        }
+    }
+
+    /** Tracks the deletion of the extra paragraphs after one that is joined to the next. */
+    void strikeExtra(Node paragraph, @Nullable Change change) {
+        if (!extra.isEmpty()) {
+            paragraph.parent().children().stream().filter(next -> next.is("p") && next.index > paragraph.index)
+                    .takeWhile(next -> extra.contains(next) && !next.child("pPr").has("sectPr"))
+                    .forEach(next -> strikeMark(next, change));
         }
     }
 

@@ -25,6 +25,8 @@ final class Line {
         @Nullable
         Node content;
         char character;
+        /** Where a character is once its line is finished. */
+        Patcher.@Nullable Place place;
         Leaf previous = this;
         Leaf next = this;
 
@@ -219,11 +221,17 @@ final class Line {
                 text.append(leaves.get(i).character);
             } else if (deleted && (content.is("instrText") || content.is("t"))) {
                 run.add(Node.text(content.is("t") ? "delText" : "delInstrText", content.text()));
+            } else if (!deleted && content.is("delInstrText") && !leaves.getFirst().isIn("moveFrom")) {
+                run.add(Node.text("instrText", content.text()));
             } else {
                 run.add(content);
             }
             if (content == null && (i + 1 == leaves.size() || leaves.get(i + 1).content != null)) {
-                run.add(Node.text(deleted ? "delText" : "t", text.toString()));
+                Node element = Node.text(deleted ? "delText" : "t", text.toString());
+                for (int offset = 0; offset < text.length(); offset++) {
+                    leaves.get(i + 1 - text.length() + offset).place = new Patcher.Place(element, offset);
+                }
+                run.add(element);
                 text.setLength(0);
             }
         }

@@ -58,6 +58,36 @@ final class Matching {
             pair(base.getLast(), present.getLast());
         }
         new Matching(base, present).divide(new Gap(0, base.size() - last, 0, present.size() - last), 0);
+        if (base.stream().anyMatch(unit -> unit.node != null) && base.stream().anyMatch(Matching::isMissing)) {
+            dropMissing(base, present);
+        }
+    }
+
+    /* Such a mark stands for an empty paragraph that the text had, and the file lacked, when that was received. */
+    private static boolean isMissing(Unit unit) {
+        return unit.is(Kind.MARK) && unit.node == null;
+    }
+
+    /* If the paragraph is still empty, it is no difference. Otherwise it is a new one. */
+    private static void dropMissing(List<Unit> base, List<Unit> present) {
+        Set<Unit> empty = IntStream.range(0, present.size()).filter(at -> at == 0 || present.get(at - 1).endsLine())
+                .mapToObj(present::get).filter(unit -> unit.partner != null && isMissing(unit.partner))
+                .collect(Collectors.toSet());
+        present.removeIf(empty::contains);
+        Unit free = null;
+        for (Unit unit : base) {
+            Unit partner = unit.partner;
+            if (!isMissing(unit)) {
+                free = unit.is(Kind.MARK) && partner == null && unit.state() == 0 ? unit : null;
+            } else if (partner != null && !empty.contains(partner)) {
+                unit.separate();
+                if (free != null) {
+                    pair(free, partner);
+                }
+                free = null;
+            }
+        }
+        base.removeIf(Matching::isMissing);
     }
 
     /*

@@ -50,11 +50,6 @@ final class Story {
                 && (unit.is(Kind.TABLE) || !unit.isDeleted() || unit.partner.isDeleted());
     }
 
-    /** Returns whether the other side's insertion of a kept unit has been accepted. */
-    static boolean isAccepted(Unit unit, Unit partner, Tracking tracking) {
-        return !partner.isInserted() && tracking.isTheirs(unit.traits.changes().insertion());
-    }
-
     void write() {
         while (at < base.size() || presentAt < present.size()) {
             int to = at;
@@ -112,8 +107,10 @@ final class Story {
         // A hidden mark without words hides its number, too, so a split at such a mark must follow it.
         boolean passed = !allDeleted && units.getLast().is(Kind.MARK) && !units.getLast().isDeleted()
                 && at < base.size() && passHiddenMark(false);
+        Addition addition = new Addition(base.subList(from, at));
+        addition.findPlace(passed);
+        addition.add(presentAt, presentTo);
         presentAt = presentTo;
-        insert(units, from, passed);
         return passed;
     }
 
@@ -142,13 +139,13 @@ final class Story {
         Unit last = base.get(at - 1);
         Unit partner = last.partner;
         if (last.isDeleted() && !isKept(last) && first.child("pPr").child("rPr").has("del")) {
-            if (partner == null && tracking.isTheirs(last.traits.changes().deletion())) {
+            if (edits.settlement.removes(last)) {
                 removeMark(first, base.get(at));
             }
         } else if (!(last.isDeleted() && isKept(last)) && (amidDeleted || (allDeleted && formats.isEmpty()))) {
             delete(first, partner == null ? null : partner.traits.changes().deletion());
         } else {
-            if (partner != null && isAccepted(last, partner, tracking)) {
+            if (edits.settlement.accepts(last)) {
                 acceptMark(first);
             }
             formats.end(first, formatAt(at), nextMark(present, presentAt), false);
@@ -170,13 +167,14 @@ final class Story {
     }
 
     private void delete(Unit unit) {
-        boolean accepted = unit.partner == null && tracking.isTheirs(unit.traits.changes().deletion());
+        boolean removed = edits.settlement.removes(unit);
+        Unit next = at + 1 == base.size() ? null : base.get(at + 1);
         if (unit.is(Kind.TABLE)) {
             new Tables(edits).rows(unit, List.of());
-        } else if (accepted && unit.is(Kind.MARK)) {
-            removeMark(Edits.node(unit), at + 1 == base.size() ? null : base.get(at + 1));
-        } else if (accepted) {
+        } else if (removed && !unit.is(Kind.MARK)) {
             edits.remove(unit);
+        } else if (removed && (unit.isDeleted() || (next != null && !next.is(Kind.TABLE)) || isLineRemoved())) {
+            removeMark(Edits.node(unit), next);
         } else if (!unit.isDeleted() && unit.is(Kind.MARK)) {
             delete(Edits.node(unit), null);
         } else if (!unit.isDeleted()) {
@@ -185,9 +183,16 @@ final class Story {
         passed(unit);
     }
 
+    /* Words that stay before a table or at the end need their mark. */
+    private boolean isLineRemoved() {
+        return base.subList(lineStart(base, 0, at), at).stream().allMatch(edits.settlement::removes);
+    }
+
     private void delete(Node paragraph, @Nullable Change change) {
         if (allDeleted) {
             edits.strikeRest(paragraph, change);
+        } else {
+            edits.strikeExtra(paragraph, change);
         }
         if (paragraph.child("pPr").has("sectPr")) {
             content.omit("section", "the end of a deleted paragraph stays, because it ends a section");
@@ -204,7 +209,7 @@ final class Story {
 
     private void keep(Unit unit, Unit partner) {
         Change deletion = unit.isDeleted() ? null : partner.traits.changes().deletion();
-        boolean accepted = isAccepted(unit, partner, tracking);
+        boolean accepted = edits.settlement.accepts(unit);
         if (unit.is(Kind.TABLE)) {
             new Tables(edits).rows(unit, partner.children());
         } else if (unit.is(Kind.MARK) && unit.node != null) {
@@ -296,60 +301,94 @@ final class Story {
         }
     }
 
-    /**
-     * @param from            the first unit of the base that the new ones replace
-     * @param afterHiddenMark whether they belong into the paragraph of the next unit, instead of the previous one
-     */
-    private void insert(List<Unit> units, int from, boolean afterHiddenMark) {
-        Unit previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1);
-        Unit next = at == base.size() || base.get(at).is(Kind.TABLE) ? null : base.get(at);
-        // The label of a note precedes its first unit.
-        Unit divided = afterHiddenMark || (at == 0 && container.name.endsWith("note")) ? next : previous;
-        Insertion insertion = new Insertion(edits, formats, container, inherited);
-        if (previous != null && !afterHiddenMark) {
-            insertion.moveTo(edits.after(previous), previous, from < at);
-        } else {
-            insertion.moveTo(divided != null ? edits.before(divided)
-                    : edits.line(next != null ? Edits.node(next) : emptyPlace()).start, null, false);
+    /** Adds new units before the next unit of the base. */
+    private final class Addition {
+        private final Insertion insertion = new Insertion(edits, formats, container, inherited);
+        /* The neighbours in the base, unless the end of a line or a table is between. */
+        private final @Nullable Unit previous = at == 0 || base.get(at - 1).endsLine() ? null : base.get(at - 1);
+        private final @Nullable Unit next = at == base.size() || base.get(at).is(Kind.TABLE) ? null : base.get(at);
+        /* The units of the base whose runs the next words may look like. */
+        private final List<Unit> models = new ArrayList<>();
+        private final List<Unit> replaced;
+        /* A unit of the paragraph that the next new mark splits. */
+        private @Nullable Unit divided;
+
+        Addition(List<Unit> replaced) {
+            this.replaced = replaced;
         }
-        List<Unit> models = new ArrayList<>(previous == null ? List.of() : List.of(previous));
-        models.addAll(0, base.subList(from, previous == null ? from : at));
-        Unit table = at > 0 && base.get(at - 1).is(Kind.TABLE) ? base.get(at - 1) : null;
-        near = (previous == null && from == at && at > 0) || next == null || next.node == null ? near : next.node;
-        for (int i = 0, start = 0; i <= units.size(); i++) {
-            if (i < units.size() && !units.get(i).endsLine()) {
-                continue;
+
+        /** @param afterHiddenMark whether the units belong into the paragraph of the next one, instead of the previous */
+        void findPlace(boolean afterHiddenMark) {
+            // The label of a note precedes its first unit.
+            divided = afterHiddenMark || (at == 0 && container.name.endsWith("note")) ? next : previous;
+            if (previous != null && !afterHiddenMark) {
+                insertion.moveTo(edits.after(previous), previous, !replaced.isEmpty());
+            } else if (divided != null) {
+                insertion.moveTo(edits.before(divided), null, false);
+            } else {
+                insertion.moveTo(edits.line(next != null ? Edits.node(next) : emptyPlace()).start, null, false);
             }
-            if (i == units.size() && next != null && start < i) {
+            if (previous != null) {
+                models.addAll(replaced);
+                models.add(previous);
+            }
+            boolean followsLine = previous == null && replaced.isEmpty() && at > 0;
+            if (!followsLine && next != null && next.node != null) {
+                near = next.node;
+            }
+        }
+
+        /** Adds a range of the present text. */
+        void add(int from, int to) {
+            int start = from;
+            for (int end = from; end < to; end++) {
+                Unit unit = present.get(end);
+                if (unit.endsLine()) {
+                    insertion.words(present.subList(start, end), models);
+                    if (unit.is(Kind.MARK)) {
+                        endParagraph(unit, present.subList(start, end));
+                    } else if (!unit.isDeleted()) {
+                        addTable(end, end == from, end + 1 == to);
+                    }
+                    start = end + 1;
+                }
+            }
+            addLastWords(present.subList(start, to), previous == null || start > from);
+        }
+
+        /* They belong to the paragraph of the next unit, and follow a page break at its start. */
+        private void addLastWords(List<Unit> words, boolean beginLine) {
+            if (next != null && !words.isEmpty()) {
                 models.add(next);
-                if (previous == null || start > 0) {
-                    // The words belong to the paragraph of the next unit, and follow a page break at its start.
+                if (beginLine) {
                     insertion.moveTo(previous == null && divided == null ? edits.before(next) : insertion.cursor, null,
                             false);
                 }
                 edits.editing(Edits.node(next));
             }
-            List<Unit> words = units.subList(start, i);
             insertion.words(words, models);
-            start = i + 1;
-            Unit unit = i < units.size() ? units.get(i) : null;
-            if (unit != null && unit.isDeleted() && unit.is(Kind.MARK)) {
-                formats.join(unit);
-            } else if (unit != null && unit.is(Kind.MARK)) {
-                insertion.mark(unit, divided == null ? null : Edits.paragraph(Edits.node(divided)),
-                        divided == null ? JsonObject.EMPTY : formatAt(Math.max(0, at - 1)), Unit.words(words), near);
-                divided = null;
-                models = new ArrayList<>();
-            } else if (unit != null && !unit.isDeleted()) {
-                int position = presentAt - units.size() + i;
-                boolean follows = position > 0 && present.get(position - 1).is(Kind.TABLE);
-                if (follows || (i == 0 && table != null)) {
-                    insertion.separator(!follows);
-                }
-                insertion.table(unit, from < at ? table : null);
-                if (start == units.size() && at < base.size() && next == null) {
-                    insertion.separator(false);
-                }
+        }
+
+        private void endParagraph(Unit mark, List<Unit> words) {
+            if (mark.isDeleted()) {
+                formats.join(mark);
+                return;
+            }
+            insertion.mark(mark, divided == null ? null : Edits.paragraph(Edits.node(divided)),
+                    divided == null ? JsonObject.EMPTY : formatAt(Math.max(0, at - 1)), Unit.words(words), near);
+            divided = null;
+            models.clear();
+        }
+
+        private void addTable(int position, boolean first, boolean last) {
+            Unit tableOfBase = at > 0 && base.get(at - 1).is(Kind.TABLE) ? base.get(at - 1) : null;
+            boolean followsTable = position > 0 && present.get(position - 1).is(Kind.TABLE);
+            if (followsTable || (first && tableOfBase != null)) {
+                insertion.separator(!followsTable);
+            }
+            insertion.table(present.get(position), replaced.isEmpty() ? null : tableOfBase);
+            if (last && at < base.size() && next == null) {
+                insertion.separator(false);
             }
         }
     }

@@ -47,13 +47,19 @@ record Tables(Edits edits) {
     }
 
     private void delete(Unit row, List<Node> removed) {
-        Change deletion = row.traits.changes().deletion();
-        if (row.partner == null && edits.tracking.isTheirs(deletion) && !edits.pendingInRows.contains(deletion)) {
+        if (edits.settlement.removes(row) && !isPendingElsewhere(row)) {
             removed.add(Edits.node(row));
             Unit.visit(row.children(), edits::removeNote);
         } else if (!row.isDeleted()) {
             strike(row, null);
         }
+    }
+
+    /* The suggestion for a change without a date has the time of its arrival. */
+    private boolean isPendingElsewhere(Unit row) {
+        Change own = row.traits.changes().deletion();
+        return own != null && edits.pendingInRows.stream()
+                .anyMatch(other -> other != null && (own.time() == 0 || own.time() == other.time()));
     }
 
     private void strike(Unit row, @Nullable Change change) {
@@ -67,7 +73,7 @@ record Tables(Edits edits) {
     }
 
     private void keep(Unit row, Unit partner) {
-        if (Story.isAccepted(row, partner, edits.tracking)) {
+        if (edits.settlement.accepts(row)) {
             Edits.node(row).child("trPr").without("ins");
         }
         if (partner.isDeleted() && !row.isDeleted()) {
@@ -83,7 +89,7 @@ record Tables(Edits edits) {
     }
 
     private void keep(Unit cell, Unit wanted, Node element) {
-        if (Story.isAccepted(cell, wanted, edits.tracking)) {
+        if (edits.settlement.accepts(cell)) {
             element.child("tcPr").without("cellIns");
         }
         if (span(wanted, "rowspan") > 1 && !element.child("tcPr").has("vMerge")) {

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -25,11 +26,13 @@ public final class Tracking {
     private final Set<String> ours;
     private final Set<String> usedIds;
     private final Map<List<?>, Node> wrappers = new HashMap<>();
+    /* The ids of the tracked formats that are not theirs. */
+    private final Set<String> ourFormats = new HashSet<>();
     private int lastId;
 
     /**
      * @param direct  stands for the edits that were no suggestions
-     * @param ours    the authors whose changes in the file only the other side may accept
+     * @param ours    the names in which we write changes
      * @param usedIds those that the file has
      */
     public Tracking(Change direct, Set<String> ours, Set<String> usedIds) {
@@ -48,7 +51,16 @@ public final class Tracking {
 
     /** Returns whether the file has a change of the other side. */
     boolean isTheirs(@Nullable Change change) {
-        return change != null && !change.author().equals(direct.author()) && !ours.contains(change.author());
+        return Change.isOf(Owner.THEIRS, change);
+    }
+
+    /** Notes the owner of the tracked format of a unit of the base. */
+    void readFormat(Unit unit) {
+        Change change = unit.traits.changes().format();
+        if (change != null && !isTheirs(change) && unit.node != null) {
+            ourFormats.add((unit.is(Unit.Kind.MARK) ? unit.node.child("pPr").child("pPrChange")
+                    : unit.node.parent().child("rPr").child("rPrChange")).get("id"));
+        }
     }
 
     /** @param change null for a direct edit */
@@ -78,7 +90,7 @@ public final class Tracking {
             // A second change of ours still leads back to what the other side has written.
             Node earlier = present.find(name);
             boolean again = earlier != null
-                    && (earlier.get("id").isEmpty() || !isTheirs(new Change(earlier.get("author"), 0)));
+                    && (earlier.get("id").isEmpty() || ourFormats.contains(earlier.get("id")) || ours.contains(earlier.get("author")));
             owner.put(changed.put(element(name, change).add(again ? present.child(name).child(wanted.name) : old)));
         }
     }

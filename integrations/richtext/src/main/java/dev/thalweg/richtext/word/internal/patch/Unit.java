@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -15,8 +16,12 @@ public sealed class Unit {
         CHARACTER, OBJECT, MARK, TABLE, ROW, CELL
     }
 
-    /** The author of a tracked change, and its time in milliseconds since 1970, or 0. */
-    public record Change(String author, long time) {}
+    /** The author of a tracked change, its time in milliseconds since 1970 or 0, and its side if the base has it. */
+    public record Change(String author, long time, Owner owner) {
+        static boolean isOf(Owner owner, @Nullable Change change) {
+            return change != null && change.owner == owner;
+        }
+    }
 
     /** The pending changes of a unit. */
     public record Changes(@Nullable Change insertion, @Nullable Change deletion, @Nullable Change format) {
@@ -86,6 +91,14 @@ public sealed class Unit {
 
     public boolean isDeleted() {
         return traits.changes.deletion != null;
+    }
+
+    boolean isInsertedBy(Owner owner) {
+        return Change.isOf(owner, traits.changes.insertion);
+    }
+
+    boolean isDeletedBy(Owner owner) {
+        return Change.isOf(owner, traits.changes.deletion);
     }
 
     /** Returns 0 without a pending insertion or deletion, and a number of its own for each combination. */

@@ -67,6 +67,14 @@ public final class FlatText {
         }
     }
 
+    /** Gives the source of a character to another one. */
+    public void moveSource(int from, int to) {
+        if (source(from) != NONE) {
+            setSource(to, source(from));
+            sources[from] = 0;
+        }
+    }
+
     public boolean startsBlock(int at) {
         return at >= 0 && at < length() && charAt(at) == '\uFFFC' && attributes(at).has(Schema.BLOCK);
     }

@@ -7,6 +7,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 /** Reports the tracked changes that no suggestion can express. */
 public final class LostChanges {
     private static final int MAX_QUOTE = 80;
+    private static final String BY = ", by ";
     /* The properties that suggestions have, and those that accompany them or do not show. */
     private static final Set<String> OF_RUNS = Set.of("rStyle", "b", "bCs", "i", "iCs", "u", "strike", "dstrike",
             "vertAlign", "color", "sz", "szCs", "rFonts", "shd", "highlight", "lang", "noProof");
@@ -26,6 +28,7 @@ public final class LostChanges {
 
     private final Omissions omissions;
     private final Map<Omission, List<JsonObject>> tags = new HashMap<>();
+    private final Set<String> subjects = new HashSet<>();
 
     LostChanges(Omissions omissions) {
         this.omissions = omissions;
@@ -36,8 +39,15 @@ public final class LostChanges {
         return tags.containsKey(omission) && tags.get(omission).stream().allMatch(test);
     }
 
+    /** Returns whether an omission is one of another file, apart from a name that the changes of that file have got. */
+    public boolean repeats(Omission omission, LostChanges other, Set<String> names) {
+        return hasOnly(omission, tag -> names.contains(Tags.name(tag)) && other.subjects
+                .contains(omission.content().substring(0, omission.content().lastIndexOf(BY + Tags.name(tag)))));
+    }
+
     private void add(JsonObject tag, String what) {
-        Omission omission = new Omission("change", what + ", by " + Tags.name(tag));
+        Omission omission = new Omission("change", what + BY + Tags.name(tag));
+        subjects.add(what);
         omissions.add(omission.kind(), omission.content());
         tags.computeIfAbsent(omission, absent -> new ArrayList<>()).add(tag);
     }

@@ -11,7 +11,9 @@ import dev.thalweg.text.internal.SuggestionKeys;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
+import java.util.BitSet;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +81,13 @@ public final class Tags {
 
     public static boolean insertsOrDeletes(JsonObject attributes) {
         return insertion(attributes) != null || deletion(attributes) != null;
+    }
+
+    /** Returns the positions with an insertion or a deletion. Consecutive ones form a passage. */
+    public static BitSet insertedOrDeleted(FlatText text) {
+        BitSet positions = new BitSet();
+        IntStream.range(0, text.length()).filter(at -> insertsOrDeletes(text.attributes(at))).forEach(positions::set);
+        return positions;
     }
 
     static boolean isInsertionOrDeletion(String key) {

@@ -11,6 +11,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.ooxml.Picture;
+import dev.thalweg.richtext.word.internal.ooxml.Picture.Fingerprint;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import dev.thalweg.richtext.word.internal.patch.Node;
 import dev.thalweg.richtext.word.internal.patch.NodeParser;
@@ -18,15 +19,20 @@ import dev.thalweg.richtext.word.internal.patch.Patcher;
 import dev.thalweg.richtext.word.internal.patch.Tracking;
 import dev.thalweg.richtext.word.internal.patch.Unit;
 import dev.thalweg.richtext.word.internal.read.BodyReader;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
+import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import dev.thalweg.richtext.word.internal.store.SharedIds;
+import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import dev.thalweg.richtext.word.internal.write.PictureWriter;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import dev.thalweg.text.internal.SuggestionKeys;
-import java.io.OutputStream;
+import java.io.ByteArrayOutputStream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +42,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -45,27 +52,42 @@ public final class Redline {
     /**
      * @param authors the names in which it has tracked changes
      * @param text    what has been compared with the base
+     * @param written the redline, read back
+     * @param owners  the members that record its changes in its entry
      */
-    public record Result(List<Omission> omissions, Set<String> authors, FileContent base, FlatText text) {}
+    public record Result(List<Omission> omissions, Set<String> authors, FileContent base, FlatText text, FileContent written, JsonObject owners) {}
+
+    /**
+     * The received file.
+     *
+     * @param ourNames the {@link Result#authors} of earlier redlines
+     * @param isTheirs tells whether the suggestion with an id has come from the other side
+     */
+    public record Base(byte[] bytes, Entry entry, Set<String> ourNames, Predicate<String> isTheirs) {}
 
     private Redline() {}
 
     /**
      * @param author      the one of the differences that are no pending suggestions
-     * @param ours        the {@link Result#authors} of earlier redlines, whose changes stay tracked in a returned file
      * @param time        that of the author's changes, in milliseconds since 1970
      * @param attachments returns the bytes for a path; none if they are missing
      * @throws IllegalArgumentException if the base is damaged or exceeds a limit
      */
-    public static Result write(byte[] bytes, Snapshot snapshot, Author author, Set<String> ours, long time,
-            Function<String, byte[]> attachments, OutputStream out) {
-        FileContent read = BodyReader
-                .read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true));
-        FlatText text = snapshot.origin.suggestions() ? snapshot.shown : withSuggestionsOf(read.text, snapshot.stored);
+    public static Result write(Base received, Snapshot snapshot, Author author, long time,
+            Function<String, byte[]> attachments, ByteArrayOutputStream out) {
+        FileContent read = read(received.bytes);
+        Unit.Change direct = new Unit.Change(Tags.shownName(author.name()), time, Owner.UNKNOWN);
+        Set<String> ours = new HashSet<>(received.ourNames);
+        ours.add(direct.author());
+        ChangeOwners.read(received.entry, ours, read);
+        FlatText text = snapshot.origin.suggestions() ? snapshot.shown
+                : withSuggestionsOf(read.text, snapshot.stored, received.isTheirs);
         SharedIds.adopt(read, text);
-        PatchedPackage file = new PatchedPackage(bytes, out);
+        PatchedPackage file = new PatchedPackage(received.bytes, out);
         Omissions omissions = new Omissions();
-        RedlineText base = new RedlineText(read.text, at -> node(read, file, at),
+        LayoutDifferences layout = LayoutDifferences.read(received.entry, read.text);
+        FlatText compared = layout.removeFrom(read.text);
+        RedlineText base = new RedlineText(compared, at -> node(read, file::elements, compared.source(at)),
                 source -> checksum(read.pictures.get(source)), new Omissions());
         Map<String, String> checksums = new HashMap<>();
         RedlineText present = new RedlineText(text, at -> null, source -> !PictureWriter.isIncluded(source) ? ""
@@ -75,10 +97,11 @@ public final class Redline {
         if (!base.body.isEmpty() && base.body.getLast().is(Unit.Kind.MARK)) {
             RedlineText.ended(present.body);
         }
-        Tracking tracking = new Tracking(new Unit.Change(Tags.shownName(author.name()), time), ours, file.usedIds);
+        Tracking tracking = new Tracking(direct, ours, file.usedIds);
         RedlineContent content = new RedlineContent(read, base, present, file, tracking, attachments, omissions);
         Patcher patcher = new Patcher(tracking, content);
-        patcher.write(file.root(file.main).child("body"), base.body, present.body);
+        patcher.write(file.root(file.main).child("body"), base.body, present.body,
+                layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, file::elements, at))).toList());
         content.addBookmarks(patcher);
         reportJoins(text, omissions);
         List<CommentThread> threads = Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream()).toList();
@@ -102,7 +125,20 @@ public final class Redline {
         }
         writeProperties(snapshot.origin, file);
         file.finish();
-        return new Result(omissions.list(), tracking.authors, read, text);
+        // A suggestion of theirs that is written again does not make its name ours.
+        ChangeKind.visit(text, (at, kind, tag) -> {
+            if (received.isTheirs.test(SuggestionKeys.id(tag)) && !ours.contains(Tags.name(tag))) {
+                tracking.authors.remove(Tags.name(tag));
+            }
+        });
+        FileContent written = read(out.toByteArray());
+        JsonObject owners = new WrittenChanges(written, file, patcher.places(base.body), text, present)
+                .write(base.body);
+        return new Result(omissions.list(), tracking.authors, read, text, written, owners);
+    }
+
+    private static FileContent read(byte[] file) {
+        return BodyReader.read(new FileContent(new PackageReader(file), styles -> FileContent.Purpose.IMPORT, true));
     }
 
     /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */
@@ -133,34 +169,33 @@ public final class Redline {
     }
 
     /* Returns the paragraph for the start or the end of a block, and otherwise the child of a run. */
-    private static @Nullable Node node(FileContent read, PatchedPackage file, int at) {
-        if (read.places.element(at) < 0) {
+    static @Nullable Node node(FileContent read, Function<String, List<Node>> elements, int at) {
+        if (at == FlatText.NONE || read.places.element(at) < 0) {
             return null;
         }
-        Node found = file.elements(read.places.part(at, file.main)).get(read.places.element(at));
-        for (Node node = found; !node.is("p") && node.index > 0; node = node.parent()) {
+        Node found = elements.apply(read.places.part(at, read.file.main)).get(read.places.element(at));
+        for (Node node = found; !node.is("p") && node.index != 0; node = node.parent()) {
             found = node.parent().is("r") ? node : found;
         }
         return found;
     }
 
     /* Returns the text without pending suggestions, except those that are tracked changes of the file. */
-    private static FlatText withSuggestionsOf(FlatText file, FlatText stored) {
-        Set<String> known = new HashSet<>();
-        for (int at = 0; at < file.length(); at = file.runEnd(at)) {
-            JsonObject attributes = file.attributes(at);
-            Attributes.names(attributes).stream().filter(SuggestionKeys::isReserved)
-                    .forEach(key -> known.add(Tags.signature(Attributes.object(attributes, key))));
-        }
+    private static FlatText withSuggestionsOf(FlatText file, FlatText stored, Predicate<String> isTheirs) {
+        Set<String> signatures = new HashSet<>();
+        ChangeKind.visit(file, (at, kind, tag) -> signatures.add(Tags.time(tag) == 0 ? "" : Tags.signature(tag)));
+        // The suggestion for a change without a date has the time of its arrival.
+        Predicate<JsonObject> known = tag -> signatures.contains(Tags.signature(tag))
+                || (signatures.contains("") && isTheirs.test(SuggestionKeys.id(tag)));
         FlatText text = stored.filter(at -> {
             JsonObject tag = Tags.insertion(stored.attributes(at));
-            return tag == null || known.contains(Tags.signature(tag));
+            return tag == null || known.test(tag);
         });
         for (int at = 0; at < text.length(); at++) {
             JsonObject attributes = text.attributes(at);
             if (SuggestionKeys.hasReserved(attributes)) {
                 JsonObject theirs = Attributes.filter(attributes, key -> SuggestionKeys.isReserved(key)
-                        && known.contains(Tags.signature(Attributes.object(attributes, key))));
+                        && known.test(Attributes.object(attributes, key)));
                 text.setAttributes(at, Attributes.changed(
                         SuggestionKeys.baseAttributes(Attributes.filter(attributes, key -> !theirs.has(key))), theirs));
             }

@@ -22,6 +22,7 @@ import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import dev.thalweg.richtext.word.internal.patch.Unit.Traits;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.write.BodyWriter;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -120,7 +121,7 @@ final class RedlineText {
     }
 
     private static @Nullable Change change(@Nullable JsonObject tag) {
-        return tag == null ? null : new Change(Tags.shownName(Tags.name(tag)), Tags.time(tag));
+        return tag == null ? null : new Change(Tags.shownName(Tags.name(tag)), Tags.time(tag), Owner.of(tag));
     }
 
     private List<Unit> paragraph(Block block) {

@@ -8,11 +8,16 @@ import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
+import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
@@ -29,8 +34,6 @@ import org.jspecify.annotations.Nullable;
  * cannot express is missing on both sides, and is no difference.
  */
 public final class Comparison {
-    private static final String REPEATED = "repeated";
-
     final Snapshot snapshot;
     final FlatText sent;
     final FlatText returned;
@@ -44,20 +47,36 @@ public final class Comparison {
     final Set<String> unmatchedColumns;
     /** See {@link SentFile#direct}. */
     final BitSet direct;
+    /** The sent characters of the deletions that we have declined, if the reviewer has rejected that. */
+    final BitSet insisted = new BitSet();
+    /** See {@link ChangeTracing#names}. */
+    final Set<String> names;
+    /** See {@link SentFile#layout}. */
+    final @Nullable LayoutDifferences layout;
     private final Set<String> sentSignatures;
 
     Comparison(SentFile file, FlatText returned) {
         snapshot = file.snapshot();
         sent = file.content().text;
         direct = file.direct();
+        layout = file.layout();
         this.returned = returned;
         sentSignatures = signatures(sent);
-        findAddedCharacters();
+        ChangeTracing tracing = file.content().live.enabled ? new ChangeTracing(sent, returned) : null;
+        names = tracing == null ? Set.of() : tracing.names;
+        findAddedCharacters(tracing == null ? renamedInsertions() : Set.of());
         findAddedParagraphs();
         FlatText old = returned.filter(at -> !added.get(at) && !file.ignored().get(at));
-        Alignment first = new Alignment(sent, old);
-        decided = DecidedText.find(sent, old, first.matching);
-        Alignment alignment = decided.isEmpty() ? first : new Alignment(sent.filter(at -> !decided.get(at)), old);
+        Alignment alignment = null;
+        if (tracing == null) {
+            alignment = new Alignment(sent, old);
+            decided = DecidedText.find(sent, old, alignment.matching);
+        } else {
+            decided = tracing.decided;
+        }
+        if (alignment == null || !decided.isEmpty()) {
+            alignment = new Alignment(sent.filter(at -> !decided.get(at)), old);
+        }
         unmatchedColumns = alignment.unmatchedColumns;
         sentToReturned = Diff.unmatched(sent.length());
         for (int i = 0, at = decided.nextClearBit(0); at < sent.length(); i++, at = decided.nextClearBit(at + 1)) {
@@ -72,6 +91,7 @@ public final class Comparison {
             }
             from = to;
         }
+        findInsisted();
         unmatchEditedLabels();
         unmatchFilledParagraphs();
         translateIds();
@@ -85,32 +105,61 @@ public final class Comparison {
 
     /** Returns whether a tag of the returned file was not in the export. Programs renumber them, so ids do not tell. */
     boolean isNew(@Nullable JsonObject tag) {
-        return tag != null && (tag.has(REPEATED) || !sentSignatures.contains(Tags.signature(tag)));
+        return tag != null && (tag.has(ChangeTracing.NEW) || !sentSignatures.contains(Tags.signature(tag)));
     }
 
-    /**
-     * Marks the tracked changes that were not sent, but have the name and the time of one that was. That happens in each
-     * round with a side whose files lack both.
-     *
-     * @return whether there are any. The texts must then be compared again
+    /*
+     * A redline inserts the words of a declined deletion again. If the reviewer rejects that copy, the struck words stand for
+     * those of the text again.
      */
-    boolean markRepeatedSignatures() {
-        boolean found = false;
-        for (int from = 0, to; from < returned.length(); from = to) {
-            to = DecidedText.stretchEnd(returned, from, returned.length());
-            JsonObject deletion = Tags.deletion(returned.attributes(from));
-            JsonObject tag = deletion == null ? Tags.insertion(returned.attributes(from)) : deletion;
-            int[] words = IntStream.range(from, to).filter(at -> !returned.isBoundary(at)).toArray();
-            if (tag != null && !isNew(tag) && words.length > 0 && IntStream.of(words)
-                    .noneMatch(at -> Tags.insertsOrDeletes(sent.attributes(returnedToSent[at])))) {
-                String key = deletion == null ? SuggestionKeys.INSERTION
-                        : SuggestionKeys.DELETION + SuggestionKeys.author(tag);
-                IntStream.range(from, to).forEach(at -> returned.setAttributes(at,
-                        returned.attributes(at).with(key, tag.with(REPEATED, Attributes.TRUE))));
-                found = true;
+    private void findInsisted() {
+        BitSet tracked = Tags.insertedOrDeleted(sent);
+        for (int from = tracked.nextSetBit(0), to; from >= 0; from = tracked.nextSetBit(to)) {
+            to = tracked.nextClearBit(from);
+            List<Integer> struck = new ArrayList<>();
+            for (int at = from, end; at < to; at = end) {
+                end = DecidedText.stretchEnd(sent, at, to);
+                JsonObject deletion = Tags.deletion(sent.attributes(at));
+                if (deletion != null && Owner.of(deletion) == Owner.DISPUTED) {
+                    IntStream.range(at, end).filter(each -> direct.get(each) && sentToReturned[each] != Diff.NONE)
+                            .forEach(struck::add);
+                } else if (sent.source(at) != FlatText.NONE) {
+                    if (deletion == null && struck.size() <= end - at) {
+                        insist(struck, at);
+                    }
+                    struck.clear();
+                }
             }
         }
-        return found;
+    }
+
+    private void insist(List<Integer> struck, int copy) {
+        if (IntStream.range(0, struck.size()).allMatch(i -> direct.get(copy + i) && decided.get(copy + i)
+                && sent.charAt(copy + i) == sent.charAt(struck.get(i)))) {
+            for (int i = 0; i < struck.size(); i++) {
+                sent.moveSource(copy + i, struck.get(i));
+                direct.clear(struck.get(i));
+                insisted.set(struck.get(i));
+            }
+        }
+    }
+
+    /** Returns the members that record the owners of the changes in the entry of the returned file. */
+    JsonObject owners() {
+        FlatText text = returned.filter(at -> true);
+        ChangeKind.visit(text, (at, kind, tag) -> {
+            int sentAt = returnedToSent[at];
+            if (kind != ChangeKind.DELETION) {
+                return;
+            }
+            if (sentAt != Diff.NONE && insisted.get(sentAt)) {
+                kind.update(text, at, Owner.THEIRS::mark);
+            } else if (Owner.of(tag) == Owner.THEIRS && isNew(tag) && !added.get(at)
+                    && sentToStored(sentAt) == FlatText.NONE) {
+                kind.update(text, at, Owner.DISPUTED::mark);
+            }
+        });
+        return ChangeOwners.write(text, (at, kind) -> null);
     }
 
     /** Returns whether a returned character is no boundary, and was not sent. */
@@ -129,7 +178,7 @@ public final class Comparison {
     }
 
     /* Word can remove names and times from a file. Exported insertions are then recognized by their words. */
-    private void findAddedCharacters() {
+    private Set<String> renamedInsertions() {
         Set<String> remaining = signatures(returned);
         Set<String> renamed = new HashSet<>();
         for (int from = 0; from < sent.length();) {
@@ -140,6 +189,10 @@ public final class Comparison {
             }
             from = to;
         }
+        return renamed;
+    }
+
+    private void findAddedCharacters(Set<String> renamed) {
         for (int from = 0; from < returned.length();) {
             int to = DecidedText.stretchEnd(returned, from, returned.length());
             added.set(from, to,

@@ -54,8 +54,8 @@ final class DecidedText {
         return to;
     }
 
-    /* Tries to get the returned characters by leaving out whole suggestions. */
-    private static void examine(FlatText sent, int from, int to, String returned, BitSet removed) {
+    /** Tries to get the returned characters by leaving out whole suggestions. */
+    static void examine(FlatText sent, int from, int to, String returned, BitSet removed) {
         if (returned.length() >= to - from) {
             return;
         }

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.word.WordFiles.Decision;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
@@ -95,6 +96,12 @@ public final class Decisions {
         nextReturned = missing ? nextReturned : comparison.sentToReturned[at] + 1;
     }
 
+    /* A change of theirs can stay tracked after its suggestion is decided. It is no edit of ours. */
+    private static boolean isTheirs(JsonObject sent) {
+        JsonObject tag = Tags.deletion(sent) != null ? Tags.deletion(sent) : Tags.insertion(sent);
+        return tag != null && (Owner.of(tag) == Owner.THEIRS || Owner.of(tag) == Owner.DISPUTED);
+    }
+
     private static Fate ofFormat(JsonObject sent, JsonObject returned) {
         if (Tags.first(returned, SuggestionKeys.FORMAT) != null) {
             return Fate.OPEN;
@@ -107,7 +114,7 @@ public final class Decisions {
     private void add(int at, @Nullable JsonObject tag, Fate fate, String before, String after) {
         boolean boundary = comparison.sent.isBoundary(at);
         Change change = tag == null ? direct : suggestions.get(SuggestionKeys.id(tag));
-        if (tag == null && Tags.insertsOrDeletes(comparison.sent.attributes(at)) && !comparison.direct.get(at)) {
+        if (tag == null && Tags.insertsOrDeletes(comparison.sent.attributes(at)) && (!comparison.direct.get(at) || isTheirs(comparison.sent.attributes(at)))) {
             return;
         } else if (change == null) {
             change = new Change(tag == null ? null : SuggestionKeys.id(tag));

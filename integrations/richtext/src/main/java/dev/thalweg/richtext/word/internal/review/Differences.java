@@ -237,7 +237,9 @@ final class Differences {
         Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
                 : before.equals(after) || boundary || stored.startsBlock(source) ? null
                         : markFormat(source, before, after);
-        if (deletion != null && isOwn(deletion, Tags.deletion(before)) && (!boundary || comparison.isNew(deletion))) {
+        if (deletion != null && comparison.insisted.get(sentAt)) {
+            add(null, new Proposal.Delete(source, source + 1));
+        } else if (deletion != null && isOwn(deletion, Tags.deletion(before)) && (!boundary || comparison.isNew(deletion))) {
             add(deletion, new Proposal.Delete(source, source + 1));
         } else if (format instanceof Proposal.Format change && deletion == null) {
             format(change, sentAt, Tags.first(after, SuggestionKeys.FORMAT));

@@ -7,11 +7,13 @@ import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FileContent.Purpose;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.Exports;
 import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the stored file from which an uploaded one was made: by its properties, or else by its words. */
@@ -21,13 +23,16 @@ public final class FileSearch {
 
     private final Exports exports;
     private final StoredFiles files;
+    private final Predicate<String> isTheirs;
     private final byte[] bytes;
     private final PackageReader file;
     private String compared = "";
 
-    public FileSearch(Exports exports, StoredFiles files, byte[] bytes) {
+    /** @param isTheirs tells whether the suggestion with an id has come from the other side */
+    public FileSearch(Exports exports, StoredFiles files, Predicate<String> isTheirs, byte[] bytes) {
         this.exports = exports;
         this.files = files;
+        this.isTheirs = isTheirs;
         this.bytes = bytes;
         file = new PackageReader(bytes);
     }
@@ -46,7 +51,7 @@ public final class FileSearch {
             return compare(same == null ? mostSimilar(returned)
                     : Objects.requireNonNullElse(files.find(same.string("compared")), same), returned, false);
         } else if (!origin.hash().startsWith(StoredFiles.REDLINE)) {
-            return ReturnedFile.read(exports, bytes, null);
+            return ReturnedFile.read(exports, bytes, null, isTheirs);
         }
         exports.requireDocument(origin);
         Entry named = files.find(origin.hash());
@@ -64,14 +69,15 @@ public final class FileSearch {
     private ReturnedFile compare(Entry entry, FileContent returned, boolean verified) {
         compared = entry.hash();
         if (entry.is(StoredFiles.EXPORT)) {
-            return ReturnedFile.of(SentFile.ofExport(exports, snapshot(entry), returned), returned, verified);
+            return ReturnedFile.of(SentFile.ofExport(exports, snapshot(entry), returned, isTheirs), returned, verified);
         }
         FileContent sent = read(entry, returned);
         if (sent == null) {
             throw new ServiceException(
                     Failure.permanent(422, "the stored file from which this one was made is damaged or missing"));
         }
-        return ReturnedFile.of(SentFile.ofStored(snapshot(entry), sent, returned), returned, verified);
+        ChangeOwners.read(entry, files.members(StoredFiles.OUR_NAMES), sent);
+        return ReturnedFile.of(SentFile.ofStored(entry, snapshot(entry), sent, returned), returned, verified);
     }
 
     private Snapshot snapshot(Entry entry) {

@@ -74,8 +74,27 @@ final class Repetitions {
         }
         int[] own = proposal.insertions().flatMapToInt(step -> IntStream.range(step.returnedFrom(), step.returnedTo()))
                 .toArray();
-        int previous = remaining.previousSetBit(places[0] - 1);
-        int next = remaining.nextSetBit(places[0]);
+        if (hasInsertion(places[0], own)) {
+            return true;
+        }
+        // A comparison of words can take the space at the other end of an insertion than its author did.
+        boolean slides = proposal.tag == null && proposal.steps.stream().allMatch(Proposal.Insert.class::isInstance);
+        int first = own[0];
+        int last = own[own.length - 1];
+        return slides && ((isSpace(first - 1) && isSpace(last)
+                && hasInsertion(places[0] - 1, IntStream.range(first - 1, last).toArray()))
+                || (isSpace(first) && isSpace(last + 1)
+                        && hasInsertion(places[0] + 1, IntStream.rangeClosed(first + 1, last + 1).toArray())));
+    }
+
+    private boolean isSpace(int at) {
+        return at >= 0 && at < returned.length() && returned.charAt(at) == ' ';
+    }
+
+    /* Returns whether the present text has some returned characters at a stored position. */
+    private boolean hasInsertion(int place, int[] own) {
+        int previous = remaining.previousSetBit(Math.max(0, place) - 1);
+        int next = remaining.nextSetBit(Math.max(0, place));
         int from = previous < 0 ? 0 : storedToPresent[previous] + 1;
         int to = Math.min(from + own.length + MAX_PARAGRAPH, next < 0 ? present.length() : storedToPresent[next]);
         Map<String, List<Integer>> bySuggestion = IntStream.range(from, to).boxed().collect(Collectors

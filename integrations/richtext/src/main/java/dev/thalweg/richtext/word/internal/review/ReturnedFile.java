@@ -1,6 +1,8 @@
 package dev.thalweg.richtext.word.internal.review;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
@@ -14,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,23 +31,31 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         String wording, Notes notes, List<Omission> omissions, FileContent sent, FileContent returned) {
     /** @param point replaces the one that the file names */
     public static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
+        return read(exports, bytes, point, suggestion -> false);
+    }
+
+    static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point, Predicate<String> isTheirs) {
         PackageReader file = new PackageReader(bytes);
         Origin origin = Origin.read(file);
         FileContent returned = exports.settings().read(file,
                 styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT);
         Snapshot snapshot = exports.find(origin, point);
-        return of(SentFile.ofExport(exports, snapshot, returned), returned, snapshot.origin.equals(origin));
+        return of(SentFile.ofExport(exports, snapshot, returned, isTheirs), returned, snapshot.origin.equals(origin));
+    }
+
+    /** Returns the members for its entry: the owners of its changes, and how its layout differs from the text. */
+    public JsonObject members() {
+        return Attributes.changed(comparison.owners(), new LayoutSearch(comparison).find(proposals.values()).write());
     }
 
     /** @param verified whether the properties of the returned file prove that it was made from the other */
     static ReturnedFile of(SentFile file, FileContent returned, boolean verified) {
         FileContent sent = file.content();
-        Comparison first = new Comparison(file, returned.text);
-        Comparison comparison = file.isStored() && first.markRepeatedSignatures() ? new Comparison(file, returned.text)
-                : first;
+        Comparison comparison = new Comparison(file, returned.text);
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
+                .filter(each -> !returned.lost.repeats(each, sent.lost, comparison.names))
                 .filter(each -> !file.isStored() || !Rewriting.isNoise(each)).toList());
         if (file.isStored()) {
             Rewriting.reportRemoved(sent, returned, omissions);

@@ -2,12 +2,17 @@ package dev.thalweg.richtext.word.internal.review;
 
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.ComputedLabels;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.ObjectReader;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Tells what a word processor changes by itself when it saves another program's file from what a reviewer changes. */
 final class Rewriting {
@@ -32,7 +37,19 @@ final class Rewriting {
                 && (startsEmpty(text, at - 1) || startsEmpty(text, at + 1))));
     }
 
-    private static boolean startsEmpty(FlatText text, int at) {
+    /** Returns the attributes of a character whose untracked changes are noise, or null if it has none. */
+    static @Nullable Predicate<String> layoutAttributes(FlatText text, int at) {
+        if (startsEmpty(text, at)) {
+            return key -> key.equals(Schema.BLOCK)
+                    || (key.startsWith("$.") && !key.equals(Clause.ID) && !key.equals(ComputedLabels.NOTE_ID));
+        } else if (text.startsBlock(at)) {
+            return "$.indent"::equals;
+        }
+        return text.charAt(at) != '\n' && text.words(at, at + 1).isBlank()
+                ? key -> !key.startsWith("$") : null;
+    }
+
+    static boolean startsEmpty(FlatText text, int at) {
         return text.startsBlock(at) && at + 1 < text.length() && text.charAt(at + 1) == '\n'
                 && !text.attributes(at).has(ObjectReader.SOURCE);
     }

@@ -6,23 +6,34 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.FileComment;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FileContent.Purpose;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import dev.thalweg.richtext.word.internal.store.NewText;
 import dev.thalweg.richtext.word.internal.store.SharedIds;
+import dev.thalweg.richtext.word.internal.store.StoredFiles;
+import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,23 +46,32 @@ import org.jspecify.annotations.Nullable;
  * @param direct  the characters with a tracked insertion or deletion that is no suggestion in the text
  * @param threads finds the thread of one of its comments
  * @param isStored false for an export
+ * @param layout  that of a received file, whose other differences from the text are our unsent edits. Null for a file of
+ *                ours, which has all edits
  */
 record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet direct,
-        Function<FileComment, @Nullable CommentThread> threads, boolean isStored) {
+        Function<FileComment, @Nullable CommentThread> threads, boolean isStored, @Nullable LayoutDifferences layout) {
     /** Returns an export, which is written again. */
-    static SentFile ofExport(Exports exports, Snapshot snapshot, FileContent returned) {
+    static SentFile ofExport(Exports exports, Snapshot snapshot, FileContent returned, Predicate<String> isTheirs) {
         FileContent content = exports.readBack(snapshot, returned);
         shareIds(snapshot, content, returned);
+        if (content.live.enabled) {
+            ChangeKind.visit(content.text, (at, kind, tag) -> {
+                boolean theirs = kind.tag(snapshot.shown, content.text.source(at)) instanceof JsonObject suggestion
+                        && isTheirs.test(SuggestionKeys.id(suggestion));
+                kind.update(content.text, at, (theirs ? Owner.THEIRS : Owner.OURS)::mark);
+            });
+        }
         List<CommentThread> numbered = snapshot.threads.stream()
                 .flatMap(thread -> thread.comments().stream().map(comment -> thread)).toList();
         return new SentFile(snapshot, content,
                 returned.purpose == Purpose.IMPORT ? KnownChanges.adopt(content, returned) : new BitSet(), new BitSet(),
-                comment -> numbered.get(Integer.parseInt(comment.id())), false);
+                comment -> numbered.get(Integer.parseInt(comment.id())), false, null);
     }
 
     /** @param snapshot the text when the file was sent, or after it was received */
-    static SentFile ofStored(Snapshot snapshot, FileContent content, FileContent returned) {
-        findSources(content.text, withNotesInOrder(snapshot.shown));
+    static SentFile ofStored(Entry entry, Snapshot snapshot, FileContent content, FileContent returned) {
+        findSources(content.text, withNotesInOrder(snapshot.shown), ChangeOwners.deletions(entry, content.text));
         shareIds(snapshot, content, returned);
         ChangedPictures.shareNames(content, returned);
         Map<String, List<CommentThread>> byWords = new HashMap<>();
@@ -64,7 +84,7 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
                         .min(Comparator.comparingInt(
                                 thread -> Math.abs(thread.to() - content.text.source(comment.to() - 1))))
                         .orElse(null),
-                true);
+                true, entry.is(StoredFiles.RECEIVED) ? LayoutDifferences.read(entry, content.text) : null);
     }
 
     private static void shareIds(Snapshot snapshot, FileContent sent, FileContent returned) {
@@ -94,9 +114,10 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
 
     /*
      * With all changes accepted, the file has the words of the text. What the text suggests to delete is then searched
-     * between them, among the words that the file also strikes for direct edits.
+     * between them, among the words that the file also strikes for direct edits. The entry of a redline tells which.
      */
-    private static void findSources(FlatText file, FlatText shown) {
+    private static void findSources(FlatText file, FlatText shown, Map<Integer, String> deletions) {
+        Set<String> recorded = new HashSet<>(deletions.values());
         FlatText blocks = NewText.withBlockImages(file);
         FlatText own = remaining(blocks);
         FlatText other = remaining(shown);
@@ -110,8 +131,11 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         for (Diff.Gap gap : Diff.gaps(matching, blocks.length())) {
             int[] struck = IntStream.range(gap.from(), gap.to())
                     .filter(at -> Tags.deletion(shown.attributes(at)) != null).toArray();
-            int[] pairs = Alignment.equal(characters(shown, IntStream.of(struck)),
-                    characters(blocks, IntStream.range(gap.otherFrom(), gap.otherTo())));
+            int[] pairs = Alignment.equal(IntStream.of(struck).mapToObj(at -> {
+                String id = SuggestionKeys.id(Objects.requireNonNull(Tags.deletion(shown.attributes(at))));
+                return key(shown, at, recorded.contains(id) ? id : "");
+            }).toList(), IntStream.range(gap.otherFrom(), gap.otherTo())
+                    .mapToObj(at -> key(blocks, at, deletions.getOrDefault(blocks.source(at), ""))).toList());
             IntStream.range(0, pairs.length).filter(i -> pairs[i] != Diff.NONE)
                     .forEach(i -> matching[struck[i]] = gap.otherFrom() + pairs[i]);
         }
@@ -154,9 +178,13 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         return remaining;
     }
 
-    /* Quoted, because a comparison skips blank elements. */
     private static List<String> characters(FlatText text, IntStream positions) {
-        return positions.mapToObj(at -> "'" + text.charAt(at)).toList();
+        return positions.mapToObj(at -> key(text, at, "")).toList();
+    }
+
+    /* Quoted, because a comparison skips blank elements. */
+    private static String key(FlatText text, int at, String suggestion) {
+        return "'" + text.charAt(at) + (text.isBoundary(at) ? "" : suggestion);
     }
 
     /* A file and a text can have the tag of a paragraph on different ends, so these count only with their whole change. */

@@ -4,12 +4,9 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.jvm.FullQuota;
-import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.FileDocuments;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.schema.DocumentType;
@@ -17,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -30,7 +26,7 @@ public final class StoredFiles implements AutoCloseable {
     public static final String EXPORT = "export";
     /** The set of the names in which redlines have tracked changes. */
     public static final String OUR_NAMES = "name";
-    /** The set of the {@linkplain Repetitions#wording wordings} of the received files. */
+    /** The set of the wordings of the received files. */
     public static final String THEIR_WORDINGS = "wording";
     /** The set of the hashes of the properties that an imported file already had. They do not name its source. */
     public static final String IMPORTED_HASHES = "properties";
@@ -47,6 +43,10 @@ public final class StoredFiles implements AutoCloseable {
 
         public Entry with(String name, JsonValue value) {
             return new Entry(kind, hash, values.with(name, value));
+        }
+
+        public Entry with(JsonObject members) {
+            return new Entry(kind, hash, Attributes.changed(values, members));
         }
 
         public boolean is(String other) {
@@ -143,15 +143,7 @@ public final class StoredFiles implements AutoCloseable {
 
     /** Stores an entry as the latest one, drops the oldest ones, and adds members to sets. */
     public void put(Entry entry, Map<String, Set<String>> members) {
-        SharedDocument<SharedMap> open = connected(entry);
-        CompletableFuture<@Nullable Void> refused = new CompletableFuture<>();
-        // The client would otherwise send the edit again until there is space.
-        var unused = open.onDeferredEdit(edit -> {
-            if (edit != null && FullQuota.of(edit).isPresent()) {
-                refused.completeExceptionally(new ServiceException(Failure.permanent(429, edit.reason())));
-            }
-        });
-        open.edit(map -> {
+        Settings.store(connected(entry), map -> {
             int order = 1 + entries(map).stream().mapToInt(Entry::order).max().orElse(0);
             map.set(key(entry.kind, entry.hash), entry.values.with("order", JsonValue.of(order)));
             entries(map).stream().filter(each -> each.is(RECEIVED) == entry.is(RECEIVED))
@@ -160,7 +152,6 @@ public final class StoredFiles implements AutoCloseable {
             members.forEach((set, added) -> added.stream().map(member -> key(set, member)).filter(key -> !map.has(key))
                     .forEach(key -> map.set(key, Attributes.TRUE)));
         });
-        CompletableFuture.anyOf(open.synced(), refused).join();
     }
 
     /* A redline never creates the document: an erasure may just have deleted it, with the text that the redline has. */

@@ -1,0 +1,87 @@
+package dev.thalweg.richtext.word.internal.patch;
+
+import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
+import dev.thalweg.richtext.word.internal.read.Owner;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+/**
+ * Decides which tracked changes of the base end. One of theirs ends if we have accepted it, and one of ours if we have
+ * withdrawn it. Where one side has answered a change of the other, both end together or not at all: otherwise, rejecting
+ * the rest would give words that neither side has proposed. A passage consists of the adjacent changes in a paragraph.
+ */
+final class Settlement {
+    /* The units whose changes we have accepted, but which depend on an open change. */
+    private final Set<Unit> held = new HashSet<>();
+    /* The struck units that an accepted answer has replaced. */
+    private final Set<Unit> replaced = new HashSet<>();
+
+    /** Returns whether the other side's insertion of a kept unit ends. */
+    boolean accepts(Unit unit) {
+        return unit.partner != null && !unit.partner.isInserted() && unit.isInsertedBy(Owner.THEIRS)
+                && !held.contains(unit);
+    }
+
+    /** Returns whether a unit leaves the file without a tracked deletion. */
+    boolean removes(Unit unit) {
+        return unit.partner == null && !held.contains(unit)
+                && (unit.isDeletedBy(Owner.THEIRS) || unit.isInsertedBy(Owner.OURS) || replaced.contains(unit));
+    }
+
+    /** Examines the units of the base once they have their partners. */
+    void read(List<Unit> units) {
+        List<Unit> passage = new ArrayList<>();
+        for (Unit unit : units) {
+            if (!unit.children().isEmpty()) {
+                read(unit.children());
+            }
+            if (unit.state() != 0 && (unit.is(Kind.MARK) || !unit.endsLine())) {
+                passage.add(unit);
+            }
+            if (!passage.isEmpty() && (unit.state() == 0 || unit.endsLine())) {
+                examine(passage);
+                passage.clear();
+            }
+        }
+    }
+
+    private void examine(List<Unit> passage) {
+        List<Unit> beforeAnswer = passage.stream().takeWhile(unit -> !isCountered(unit)).toList();
+        boolean countered = beforeAnswer.size() < passage.size();
+        boolean accepted = passage.stream().anyMatch(unit -> !unit.isDeleted() && accepts(unit));
+        if ((accepted || countered) && passage.stream().noneMatch(Settlement::isUndecided)) {
+            passage.stream().filter(unit -> unit.isDeletedBy(Owner.DISPUTED)).forEach(replaced::add);
+            if (countered) {
+                beforeAnswer.stream().filter(unit -> unit.isDeletedBy(Owner.OURS) && (accepted || unit.isInserted()))
+                        .forEach(replaced::add);
+            }
+        }
+        boolean open = passage.stream().anyMatch(unit -> isOpenDeletion(unit) || isOpenInsertion(unit));
+        boolean inside = isOpenInsertion(passage.getFirst()) && isOpenInsertion(passage.getLast());
+        boolean replaces = IntStream.range(1, passage.size())
+                .anyMatch(at -> isOpenDeletion(passage.get(at - 1)) && passage.get(at).isInsertedBy(Owner.THEIRS));
+        if (accepted && ((countered && open) || inside || replaces)) {
+            passage.stream().filter(unit -> unit.isInsertedBy(Owner.THEIRS) || isCountered(unit)).forEach(held::add);
+        }
+    }
+
+    /* They have struck our insertion. */
+    private static boolean isCountered(Unit unit) {
+        return unit.isInserted() && !unit.isInsertedBy(Owner.THEIRS) && unit.isDeletedBy(Owner.THEIRS);
+    }
+
+    private static boolean isUndecided(Unit unit) {
+        return isOpenInsertion(unit) || (unit.partner != null && (unit.isDeleted() || unit.partner.state() != 0));
+    }
+
+    private static boolean isOpenInsertion(Unit unit) {
+        return unit.isInserted() && !unit.isInsertedBy(Owner.THEIRS) && unit.partner != null;
+    }
+
+    private boolean isOpenDeletion(Unit unit) {
+        return unit.isDeleted() && !unit.isInserted() && !unit.isDeletedBy(Owner.THEIRS) && !replaced.contains(unit);
+    }
+}
