@@ -130,6 +130,23 @@ test("a note and its words are one suggestion", async (t) => {
     assert.equal(bob.suggestions.list().length, 1);
 });
 
+test("a new clause has the font and the indentation of its neighbours", async (t) => {
+    const arial = (insert) => ({ insert, attributes: { textStyle: { fontFamily: "Arial" } } });
+    const indented = paragraph(arial("Remark"));
+    indented[0].attributes["$.indent"] = 2;
+    const { ada, settle } = await openContract(t, [...clause("rent", 0, arial("Rent")), ...indented]);
+    await press(ada, "Remark|", "Enter");
+    ada.commands.toggleClause();
+    await input.type(ada, "Pets");
+    // The editor forgets the marks of an empty block when the caret leaves it.
+    await press(ada, "Pets|", "Enter");
+    select(ada, "Re|nt").commands.setTextSelection(ada.state.doc.content.size - 1);
+    await input.type(ada, "Keys");
+    assert.equal(await settle(), "1. Rent / Remark / 2. Pets / 3. Keys");
+    const added = [2, 3].map((i) => ada.state.doc.child(i));
+    assert.deepEqual(added.map(({ attrs, firstChild }) => [attrs.indent, firstChild.marks[0]?.attrs.fontFamily]), [[0, "Arial"], [0, "Arial"]]);
+});
+
 test("users who number paragraphs concurrently share one list", async (t) => {
     const { ada, bob, settle } = await openContract(t, [...paragraph("Oak"), ...paragraph("Elm")], { writer: true });
     select(ada, "|Oak").commands.toggleClause();

@@ -40,12 +40,16 @@ export const toggleClause: Command = (state, dispatch) => {
         for (const [position, node] of plain.length > 0 ? plain : blocks) {
             const model = clauses.findLast((entry) => entry.position < position) ?? clauses[0];
             tr.setNodeAttribute(position, NUMBER, plain.length === 0 ? null : model ? sibling(clauseOf(model)!) : FIRST_LIST);
+            // The level indents a clause, so the indentation of the paragraph would count twice.
+            if (plain.length > 0 && model) {
+                tr.setNodeAttribute(position, "indent", model.attrs.indent);
+            }
             // A block without a number keeps its id, so that its references work again with the next one.
             if (plain.length > 0 && node.attrs[ID] === null) {
                 tr.setNodeAttribute(position, ID, randomId());
             }
         }
-        dispatch(tr);
+        dispatch(tr.setStoredMarks(state.storedMarks));
     }
     return blocks.length > 0;
 };

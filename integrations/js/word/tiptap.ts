@@ -14,6 +14,7 @@ import { Plugin, type Command } from "prosemirror-state";
 import { clauseClipboard } from "./clipboard.js";
 import { changeLevel, goToTarget, guardBody, insertNote, insertReference, toggleClause } from "./commands.js";
 import { labelDisplay } from "./display.js";
+import { inheritedFont } from "./fonts.js";
 import { clauseOf } from "./format.js";
 import { uniqueIds } from "./identity.js";
 import { isEmbed } from "./outline.js";
@@ -70,7 +71,7 @@ const Clauses = Extension.create({
     // After the binding, which hides struck text from the commands of keys, and before Tiptap's own keys.
     priority: 500,
 
-    addProseMirrorPlugins: () => [labelDisplay(), uniqueIds(), new Plugin({
+    addProseMirrorPlugins: () => [labelDisplay(), uniqueIds(), inheritedFont(), new Plugin({
         props: { handleDoubleClickOn: ({ state, dispatch }, _, node, position) => isEmbed(node) && goToTarget(position)(state, dispatch) },
     })],
 

@@ -35,6 +35,7 @@ final class Revision {
     private final Map<Block, Block> moves = new HashMap<>();
 
     private final List<PlannedBlock> plan = new ArrayList<>();
+    private final Set<List<Run>> copies = new HashSet<>();
     private int nextRevised;
     private int nextStored;
 
@@ -143,7 +144,7 @@ final class Revision {
         while (nextStored < stored.size()) {
             keepNext();
         }
-        return withoutNeedlessRepairs(withOmittedInPlace());
+        return InheritedFormats.apply(ExportedLabels.completed(withoutNeedlessRepairs(withOmittedInPlace())), copies, format);
     }
 
     /* The empty paragraph that only the original has before an item's image is needed when the rest of the item goes. */
@@ -202,6 +203,9 @@ final class Revision {
             keepNext();
         }
         plan.add(PlannedBlock.copy(moves.getOrDefault(block, block), path));
+        if (moves.containsKey(block)) {
+            copies.add(List.copyOf(plan.getLast().runs));
+        }
     }
 
     private boolean isOmitted(PlannedBlock planned) {

@@ -157,7 +157,7 @@ public final class RichTextFormat {
                 : read(original, allowed, stored);
         ExportedLabels versions = new ExportedLabels(format, before.blocks(), after.blocks(), stored);
         List<TextEdit> edits = EditWriter.write(contents,
-                ExportedLabels.completed(new Revision(format, versions.original, versions.revised, stored).plan()));
+                new Revision(format, versions.original, versions.revised, stored).plan());
         if (!edits.isEmpty()) {
             text.apply(base.translate(images.withPaths(edits), Editing.DIRECT));
         }
