@@ -29,10 +29,11 @@ export async function api<Result>(path: string, fields?: Record<string, string |
 export const report = (...parts: (Node | string)[]): void => byId("report").replaceChildren(...parts);
 
 /** Returns a list that is folded if it is long, or nothing if it is empty. */
-export const listOf = (title: string, items: string[]): Node | string => (items.length === 0 ? ""
-    : h("details", { open: items.length <= 5 }, h("summary", {}, `${title} (${items.length})`), h("ul", {}, ...items.map((item) => h("li", {}, item)))));
+export const listOf = (title: string, items: string[], open = items.length <= 5): Node | string => (items.length === 0 ? ""
+    : h("details", { open }, h("summary", {}, `${title} (${items.length})`), h("ul", {}, ...items.map((item) => h("li", {}, item)))));
 
-export const leftOut = (omissions: Omission[]) => listOf("Left out", omissions.map(({ kind, content }) => `${kind}: ${content}`));
+export const leftOut = (omissions: Omission[]) => listOf("Left out", omissions.map(({ kind, content }) => `${kind}: ${content}`),
+    omissions.length <= 5 || omissions.some(({ kind }) => kind === "difference"));
 
 /** Disables a button while its task runs, and reports a failure. */
 export function run(button: HTMLButtonElement, task: () => Promise<void>): void {

@@ -1,7 +1,8 @@
-// What only staff can do: instruct the assistant, and exchange Word files with the customer.
+// What only staff can do: instruct the assistant, and exchange Word files with the customer and our counsel.
 
 import type { Suggestions } from "thalweg/suggestions";
 import { api, byId, h, leftOut, listOf, onSubmit, report, run, titleOf, type Omission } from "./common";
+import { prepareDownload } from "./downloads";
 
 interface Answer {
     review: { suggestions: number; comments: number; conflicts: { before: string; after: string }[]; omissions: Omission[] };
@@ -25,18 +26,18 @@ function showAnswer({ review, accepted, declined }: Answer, suggestions: Suggest
 export function offerStaffActions(id: string, container: { synced(): Promise<unknown> }, suggestions: Suggestions): void {
     // The backend reads what the service has stored.
     const post = <Result>(path: string, fields = {}) => container.synced().then(() => api<Result>(`staff/${path}`, { id, ...fields }));
-    const [redline, answer, chooser] = [byId<HTMLButtonElement>("redline"), byId<HTMLButtonElement>("answer"), byId<HTMLInputElement>("file")];
+    const [prepare, chooser] = [byId<HTMLButtonElement>("prepare"), byId<HTMLInputElement>("file")];
+    const onUpload = (button: HTMLButtonElement, task: (file: File) => Promise<void>) => button.addEventListener("click", () => {
+        chooser.value = "";
+        chooser.onchange = () => run(button, () => task(chooser.files![0]));
+        chooser.click();
+    });
 
     onSubmit(byId("instruct"), async (fields) => report((await post<{ message: string }>("instructions", fields)).message));
-    redline.addEventListener("click", () => run(redline, async () => {
-        const { file, omissions } = await post<{ file: string; omissions: Omission[] }>("redlines");
-        h("a", { href: `data:application/octet-stream;base64,${file}`, download: `${titleOf(id)} (redline).docx` }).click();
-        report("The redline has our changes, the pending suggestions and the comments for everyone.", leftOut(omissions));
-    }));
-    answer.addEventListener("click", () => chooser.click());
-    chooser.addEventListener("change", () => run(answer, async () => {
-        const file = chooser.files![0];
-        chooser.value = "";
-        showAnswer(await post<Answer>("answers", { file }), suggestions);
-    }));
+    prepare.addEventListener("click", () => run(prepare, () => prepareDownload(titleOf(id), post)));
+    onUpload(byId("answer"), async (file) => showAnswer(await post<Answer>("answers", { file }), suggestions));
+    onUpload(byId("advice"), async (file) => {
+        showAnswer({ review: await post<Answer["review"]>("advice", { file }), accepted: [], declined: [] }, suggestions);
+        byId("report").prepend("The comments are internal. The customer sees the suggestions, here and in the next redline.\n");
+    });
 }

@@ -21,6 +21,8 @@ import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -84,6 +86,10 @@ class AssistantSampleIT {
             decide(ada);
 
             Path redline = folder.resolve("redline.docx");
+            button(ada, "Prepare download").click();
+            assertThat(report(ada).locator("li")).containsText(new String[] {
+                "Assistant for ada replaces “ninety” with “thirty”", "“capped”", "ada inserts “ Freight is paid.”"});
+            check(ada, "changes");
             ada.waitForDownload(() -> button(ada, "Download redline").click()).saveAs(redline);
             assertThat(CustomerFile.read(redline)).contains("Draft of Carl", "Which port?", "Assistant for ada")
                     .doesNotContain("could go", "at least", "yearly");
@@ -95,6 +101,7 @@ class AssistantSampleIT {
             assertThat(carl.locator(".tiptap p")).containsText(new String[] {"Payment is due after thirty days.",
                 "Liability is unlimited.", "Deliveries are weekly.", "Goods are delivered to Porto. Freight is paid."});
             assertThat(carl.getByLabel("Days for payment")).hasValue("30");
+            consultAndSign(ada);
             assertThat(carl.locator("body")).not().containsText("could go");
             List.of(ada, carl).forEach(page -> page.navigate("about:blank"));
         }
@@ -174,7 +181,8 @@ class AssistantSampleIT {
     }
 
     private void requestAsCustomers() throws Exception {
-        for (String route : List.of("contracts", "redlines", "answers", "instructions")) {
+        for (String route : List.of("contracts", "previews", "redlines", "clean-copies", "answers", "advice",
+                "instructions")) {
             String path = "api/staff/" + route + "?id=" + URLEncoder.encode(ID, UTF_8);
             assertThat(request("carl", path, "{}").statusCode()).as(route).isEqualTo(403);
         }
@@ -202,6 +210,26 @@ class AssistantSampleIT {
         assertThat(threadsOf(ada).suggestions()).hasCount(0);
         button(ada, "History").click();
         assertThat(ada.locator("thalweg-history")).containsText("Assistant for ada");
+    }
+
+    private void consultAndSign(Page ada) throws IOException {
+        ada.keyboard().press("Escape");
+        Path advice = download(ada, "Download redline", "advice.docx");
+        try (FileSystem parts = FileSystems.newFileSystem(advice)) {
+            Path comments = parts.getPath("word/comments.xml");
+            Files.writeString(comments, Files.readString(comments).replace("Not negotiable", "You could go to court"));
+        }
+        ada.waitForFileChooser(() -> button(ada, "Upload our counsel's file").click()).setFiles(advice);
+        assertThat(report(ada)).containsText("New comments: 1.");
+        assertThat(threadsOf(ada).threads()).containsText(new String[] {"InternalLiability"});
+        assertThat(CustomerFile.read(download(ada, "Download for signing, with these changes accepted", "clean.docx")))
+                .contains("Porto", "Freight is paid.").doesNotContain("Lisbon", "w:author", "could go", "ThalwegHash");
+    }
+
+    private Path download(Page ada, String choice, String name) {
+        button(ada, "Prepare download").click();
+        ada.waitForDownload(() -> button(ada, choice).click()).saveAs(folder.resolve(name));
+        return folder.resolve(name);
     }
 
     private static void decideOn(Page page, String inserted, String decision) {

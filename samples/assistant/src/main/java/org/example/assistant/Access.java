@@ -51,7 +51,7 @@ class Access implements DocumentAuthorizer {
 
     @Bean
     EditRule<Comments> ownInternalComments() {
-        return Comments.rule("comments", Internal.documents(id -> true));
+        return Comments.rule("comments", Internal.documents(id -> true), edit -> edit.userId().equals("backend"));
     }
 
     /** It makes no difference whether a user has typed the value, or has applied an agent's proposal. */

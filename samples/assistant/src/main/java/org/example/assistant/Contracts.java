@@ -4,6 +4,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTextFormat.Omission;
+import dev.thalweg.richtext.word.OpenChangesException;
 import dev.thalweg.richtext.word.WordFiles;
 import java.io.IOException;
 import java.util.List;
@@ -18,14 +19,18 @@ import org.springframework.web.multipart.MultipartFile;
 @RestController
 @RequestMapping("/api")
 record Contracts(ThalwegClient thalweg, Access access) {
-    private static final WordFiles<Contract> WORD =
-            WordFiles.of(Contract.TYPE, Contract::text).withComments(Contract::comments).withOriginals();
+    private static final WordFiles<Contract> WORD = WordFiles.of(Contract.TYPE, Contract::text)
+            .withComments(Contract::comments).withOriginals().withInternalReviewComments();
 
     record User(String name, boolean staff, List<String> customers) {}
 
     record Created(String id, List<Omission> omissions) {}
 
-    record Redline(byte[] file, List<Omission> omissions) {}
+    record Download(byte[] file, List<Omission> omissions) {
+        Download(WordFiles.Export export) {
+            this(export.bytes(), export.omissions());
+        }
+    }
 
     record Answer(WordFiles.Review review, Set<String> accepted, Set<String> declined) {}
 
@@ -47,11 +52,22 @@ record Contracts(ThalwegClient thalweg, Access access) {
         return new Created(id, WORD.create(thalweg, id, file.getBytes()).join());
     }
 
+    /** Lists the changes and the omissions of the next redline. */
+    @PostMapping("/staff/previews")
+    WordFiles.Preview preview(@RequestParam String id, Authentication user) {
+        return WORD.preview(thalweg, id, authorOf(user)).join();
+    }
+
     /** Returns the customer's last file, with all our changes tracked. */
     @PostMapping("/staff/redlines")
-    Redline redline(@RequestParam String id, Authentication user) {
-        var redline = WORD.redline(thalweg, id, new Author(user.getName(), user.getName())).join();
-        return new Redline(redline.bytes(), redline.omissions());
+    Download redline(@RequestParam String id, Authentication user) {
+        return new Download(WORD.redline(thalweg, id, authorOf(user)).join());
+    }
+
+    /** Returns the file for signing, if the user has confirmed all open changes. */
+    @PostMapping("/staff/clean-copies")
+    Download cleanCopy(@RequestParam String id, @RequestPart List<WordFiles.Change> confirmed, Authentication user) {
+        return new Download(WORD.cleanCopy(thalweg, id, authorOf(user), confirmed).join());
     }
 
     /** Adds the customer's changes as suggestions, and returns what they have decided on ours. */
@@ -60,6 +76,21 @@ record Contracts(ThalwegClient thalweg, Access access) {
         String customer = Contract.customerOf(id);
         var response = WORD.receive(thalweg, id, file.getBytes(), new Author(customer, customer)).join();
         return new Answer(response.review(), response.accepted(), response.declined());
+    }
+
+    /** Adds the changes of our own counsel as suggestions, and their comments as internal threads. */
+    @PostMapping("/staff/advice")
+    WordFiles.Review review(@RequestParam String id, @RequestParam MultipartFile file) throws IOException {
+        return WORD.review(thalweg, id, file.getBytes(), new Author("counsel", "Counsel")).join();
+    }
+
+    private static Author authorOf(Authentication user) {
+        return new Author(user.getName(), user.getName());
+    }
+
+    @ExceptionHandler(OpenChangesException.class)
+    ProblemDetail unconfirmed() {
+        return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "The text has changed. Prepare the download again.");
     }
 
     @ExceptionHandler
