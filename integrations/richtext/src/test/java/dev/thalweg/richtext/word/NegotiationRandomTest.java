@@ -19,13 +19,16 @@ import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
@@ -140,6 +143,16 @@ class NegotiationRandomTest extends RedlineFixture {
         COUNTED.matcher(other).results().forEach(word -> counts.merge(word.group(), -1, Integer::sum));
         counts.values().removeIf(count -> count == 0);
         return counts;
+    }
+
+    private static Set<String> footers(Path file) throws IOException {
+        return TestFiles.parts(Files.readAllBytes(file)).entrySet().stream().filter(part -> part.getKey().startsWith("word/footer"))
+                .map(part -> letters(TrackedFiles.all(TrackedFiles.parse(part.getValue()), "t").stream().map(each -> each.getTextContent()).collect(Collectors.joining())))
+                .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private static String letters(String words) {
+        return words.replaceAll("[^A-Za-z]", "");
     }
 
     private final class Game {
@@ -277,7 +290,11 @@ class NegotiationRandomTest extends RedlineFixture {
             base = OtherPrograms.read(path("answer"));
             List<String> reported = describe(response.review().omissions()).stream().filter(each -> !each.startsWith("decision")).toList();
             checkText("the accepted answer with the omissions " + reported, base);
-            assertThat(reported).as("omissions of the answer").isEmpty();
+            Set<String> rewritten = footers(path("answer"));
+            rewritten.removeAll(footers(path("redline")));
+            // LibreOffice can drop words of a footer, which must be reported.
+            assertThat(reported).as("omissions of the answer")
+                    .filteredOn(each -> !each.startsWith("footer: ") || !rewritten.contains(letters(each.substring("footer: ".length())))).isEmpty();
         }
 
         void sign() throws Exception {

@@ -79,7 +79,8 @@ final class OtherSide {
             runs.forEach(this::strike);
         } else if (choice == 3 && !refusals.isEmpty() && changes.stream().allMatch(Node::hasChildNodes)) {
             log.add("they insist on " + words);
-            TrackedFiles.decide(root, false, change -> refusals.contains(change) || offers.contains(change));
+            TrackedFiles.decide(root, false, change -> refusals.contains(change) || (offers.contains(change) && refusals.stream().map(Node::getParentNode)
+.anyMatch(own -> own.equals(change.getPreviousSibling()) || own.equals(change.getNextSibling()))));
         }
     }
 

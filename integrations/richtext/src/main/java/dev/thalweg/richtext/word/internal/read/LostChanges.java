@@ -118,6 +118,8 @@ public final class LostChanges {
         Element old = change.child(properties.name());
         List<String> lost = Stream.concat(properties.children().stream(), old.children().stream()).map(Element::name)
                 .filter(name -> !NO_PROPERTIES.contains(name) && !(suggested && known.contains(name))).distinct()
+                // LibreOffice names the default style, but not among the earlier properties.
+                .filter(name -> !properties.value(name).equals("Normal") || old.child(name).exists())
                 .filter(name -> !properties.child(name).says(old.child(name))).toList();
         if (!lost.isEmpty()) {
             add(Tags.read(change, ""),
