@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tests that {@code ./dev check} selects for changed files. */
 class AffectedTestsTest {
@@ -38,23 +40,40 @@ class AffectedTestsTest {
         assertThat(testsOf("server/src/test/java/dev/thalweg/server/GoneTest.java")).containsExactly("TextRulesTest");
     }
 
+    @ParameterizedTest
+    @CsvSource({"stores/work.ts, PagesIT", "word/commands.ts, ClausesIT", "elements/threads/margin.ts, ReviewIT",
+            "comments/internal.ts, InternalNotesIT", "internal/binding.ts, ProseMirrorIT"})
+    void anIntegrationSelectsTheTestsOfItsPages(String file, String test) throws Exception {
+        assertThat(testsOf("integrations/js/" + file)).contains(test);
+    }
+
     @Test
-    void eachSubpathOfTheNpmPackageHasTests() throws Exception {
+    void eachFolderOfTheNpmPackageHasTests() throws Exception {
         try (Stream<Path> folders = Files.list(ROOT.resolve("integrations/js"))) {
-            for (Path index : folders.map(each -> each.resolve("index.ts")).filter(Files::exists).toList()) {
-                assertThat(testsOf(ROOT.relativize(index).toString())).as("tests of %s", index).isNotEmpty();
+            for (Path folder : folders.filter(Files::isDirectory)
+                    .filter(each -> !each.endsWith("target") && !each.endsWith("node_modules")).toList()) {
+                assertThat(testsOf(ROOT.relativize(folder) + "/index.ts")).as("tests of %s", folder).isNotEmpty();
             }
         }
     }
 
+    @Test
+    void aFolderWithoutAnEntryIsAnError() throws Exception {
+        assertThat(run("integrations/js/svelte/index.ts", 1)).contains("integrations/js/svelte has no entry");
+    }
+
     private static List<String> testsOf(String path) throws IOException, InterruptedException {
+        return run(path, 0).lines().map(line -> line.replaceAll(".*/|\\.java$", "")).toList();
+    }
+
+    private static String run(String path, int status) throws IOException, InterruptedException {
         Process script = new ProcessBuilder(ROOT.resolve("tools/scripts/affected-tests").toString())
                 .redirectErrorStream(true).start();
         try (OutputStream paths = script.getOutputStream()) {
             paths.write((path + "\n").getBytes(StandardCharsets.UTF_8));
         }
         String output = new String(script.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertThat(script.waitFor()).as(output).isZero();
-        return output.lines().map(line -> line.replaceAll(".*/|\\.java$", "")).toList();
+        assertThat(script.waitFor()).as(output).isEqualTo(status);
+        return output;
     }
 }
