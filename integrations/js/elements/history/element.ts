@@ -60,8 +60,9 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     declare text: HistoryProperties["text"];
     readonly #name = h("input", "input", { maxlength: "200", autocomplete: "off", dir: "auto" });
     readonly #save = button("", () => void this.#saveVersion());
+    readonly #readers = h("div", "muted");
     /* It is no form, because the element may be inside one. */
-    readonly #naming = h("div", "actions", {}, this.#name, this.#save);
+    readonly #naming = h("div", "actions", {}, this.#name, this.#save, this.#readers);
     readonly #onlyNamed = h("input", "", { type: "checkbox" });
     readonly #filter = h("label", "muted", {}, this.#onlyNamed, h("span"));
     readonly #result = h("div", "result", { role: "status", tabindex: "-1", dir: "auto" });
@@ -110,7 +111,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         const edited = () => {
             this.#outdatedSince ??= Date.now();
             clearTimeout(this.#timer);
-            this.#timer = setTimeout(resume, Math.min(PAUSE_MILLIS, this.#outdatedSince + MAX_DELAY_MILLIS - Date.now()));
+            // Browsers cut a delay to 32 bits, which can turn a negative one into weeks.
+            this.#timer = setTimeout(resume, Math.max(0, Math.min(PAUSE_MILLIS, this.#outdatedSince + MAX_DELAY_MILLIS - Date.now())));
         };
         // An element has no width in a closed dialog or a hidden tab. In closed details, it may keep its width.
         const look = () => {
@@ -165,7 +167,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         }));
         const loaded = timeline?.loaded === true;
         const failed = this.#failure !== undefined;
-        setAttributes(this.#name, { "aria-label": texts.historyName, "placeholder": texts.historyName });
+        setAttributes(this.#name, { "aria-label": texts.historyName, "aria-description": texts.historyNameReaders, "placeholder": texts.historyName });
+        setText(this.#readers, texts.historyNameReaders);
         setText(this.#save, texts.historySave);
         setText(this.#filter.lastElementChild!, texts.historyOnlyNamed);
         setText(this.#retry, texts.historyRetry);

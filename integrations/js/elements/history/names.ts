@@ -4,7 +4,7 @@ import { originOf } from "../../forms/origin.js";
 import { displaysOf } from "../../stores/shown.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
-import { inWords, isUuid, memberOf, titleOf } from "../values.js";
+import { bodyOf, inWords, isUuid, memberOf, titleOf } from "../values.js";
 import { isIndex } from "./changes.js";
 
 const MAX_QUOTE_LENGTH = 120;
@@ -23,6 +23,11 @@ export class Names {
     quote(text = "", limit = MAX_QUOTE_LENGTH): string {
         const words = text.replaceAll(/\s+/g, " ").trim();
         return words && this.texts.valueQuoted(words.length > limit ? `${words.slice(0, limit).replace(/\p{Surrogate}/u, "")}…` : words);
+    }
+
+    /** Returns the present body of the comment that a change has added, or undefined if that was deleted. */
+    comment({ part, path }: StoredChange): string | undefined {
+        return bodyOf((memberOf(this.container.initialObjects, part) as { get?(key?: string): unknown } | undefined)?.get?.(path[0]));
     }
 
     /** Names the place with a path, which is that of the change or of its list. */

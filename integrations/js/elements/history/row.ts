@@ -1,11 +1,12 @@
 // One entry in the list of thalweg-history.
 
 import { same } from "../../stores/store.js";
-import type { StoredEdit } from "../../thalweg.js";
+import type { StoredChange, StoredEdit } from "../../thalweg.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { relativeTime } from "../time.js";
+import { bodyOf } from "../values.js";
 import { changedBlocks } from "./comparison.js";
 import type { Names } from "./names.js";
 import { stepsOf, type Step } from "./steps.js";
@@ -49,6 +50,8 @@ export class Row {
     #limit = FOLDED_STEPS;
     #steps: readonly Step[] = [];
     #described: readonly unknown[] = [];
+    /* The changes whose steps quote a comment, which later edits can change. */
+    #comments: readonly StoredChange[] = [];
     #shownHead: unknown;
     /* What the latest request for details was about. */
     #requested: unknown;
@@ -112,7 +115,10 @@ export class Row {
     #describe(edits: readonly StoredEdit[] | undefined, names: Names): void {
         const { describe, language } = this.host.element;
         const { users: [user], sequenceNumber: point, restore } = this.entry;
-        const inputs = [edits, describe, language];
+        if (edits !== this.#described[0]) {
+            this.#comments = edits?.flatMap(({ changes }) => changes.filter(({ after }) => bodyOf(after))) ?? [];
+        }
+        const inputs = [edits, describe, language, ...this.#comments.map((change) => names.comment(change))];
         if (inputs.some((input, i) => input !== this.#described[i])) {
             this.#described = inputs;
             this.#steps = user && (restore || point === 0) ? [{ kind: "other", user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]

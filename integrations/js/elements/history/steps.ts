@@ -155,7 +155,9 @@ function sentencesOf(change: StoredChange, names: Names): string[] {
         return [texts.changeEdited(names.field(change, kind === "other" || isText(change) ? path : path.slice(0, -1)))];
     }
     if (bodyOf(after ?? before) !== undefined) {
-        return [!after ? texts.changeCommentDeleted : before ? texts.changeCommentEdited : texts.changeCommented(names.quote(bodyOf(after)))];
+        // Its author may have deleted or corrected words that others were not meant to read.
+        const body = names.quote(names.comment(change));
+        return [!after ? texts.changeCommentDeleted : before ? texts.changeCommentEdited : body ? texts.changeCommented(body) : texts.changeCommentAdded];
     }
     if (isResolution(after ?? before)) {
         return [after ? texts.changeResolved : texts.changeReopened];

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Comparisons and decisions in {@code thalweg-history}, the colours of users, and printed pages. */
 @Tag("interop")
@@ -69,6 +71,46 @@ class VersionsIT extends OrderForms {
     private void yields(String expression, Object expected) {
         await().pollInSameThread().atMost(Duration.ofSeconds(30))
                 .untilAsserted(() -> assertEquals(expected, page.evaluate(expression)));
+    }
+
+    /* A browser keeps 32 bits of a timer's delay, so a delay that contains the date has another sign at each of these. */
+    @ParameterizedTest
+    @ValueSource(doubles = {420.25, 420.75})
+    void loadsIfAnEditArrivesWhileItAppears(double cycles) {
+        visit();
+        page.evaluate("""
+                (cycles) => {
+                    Date.now = () => cycles * 2 ** 32;
+                    const history = document.createElement('thalweg-history');
+                    document.querySelector('thalweg-history').replaceWith(history);
+                    Object.assign(history, { client: ada.client, container: ada.container });
+                    // This observer runs before that of the element, and the event of its edit follows both.
+                    new ResizeObserver((_, observer) => {
+                        observer.disconnect();
+                        ada.order.title = 'Saws';
+                    }).observe(history);
+                }""", cycles);
+        assertThat(steps.first()).containsText("“Saws”");
+    }
+
+    @Test
+    void quotesACommentOnlyAsItReadsNow() {
+        visit();
+        Locator history = page.locator("thalweg-history");
+        assertThat(history).containsText("Everyone who can open this document sees the name.");
+        run("ada.editor.view.dispatch(ada.editor.state.tr.insertText('Deliver in May'))",
+                "window.thread = bob.comments.add({ from: 1, to: 8 }, 'June would do')");
+        assertThat(history).containsText("commented “June would do”");
+        save("Sent");
+        run("bob.comments.edit(thread, bob.comments.threads()[0].comments[0].id, 'Is that firm?')");
+        assertThat(history).containsText("commented “Is that firm?”");
+        assertThat(history).not().containsText("would do");
+        run("bob.comments.delete(thread)");
+        assertThat(history).containsText("wrote a comment");
+        assertThat(history).not().containsText("firm");
+        page.reload();
+        assertThat(history).containsText("wrote a comment");
+        assertThat(history).not().containsText("would do");
     }
 
     @Test
