@@ -81,14 +81,16 @@ function keepTypedCell(units, edits, author) {
 
 /*
  * The empty cell of a new row in a struck column goes with that column, and so does that of a new column in a struck row. A header
- * must be stored, because readers would add an ordinary cell.
+ * must be stored, because readers would add an ordinary cell. So must a row or column that has only such cells, or the command
+ * would have no effect.
  */
 function withoutCrossings(units, original) {
     const linesOf = ({ attributes }) => (attributes?.$in ?? []).filter(({ type }) => /^table./.test(type)).map(({ id }) => id);
     const [known, remaining] = [original, original.filter((unit) => !isStruck(unit))].map((each) => new Set(each.flatMap(linesOf)));
     const isCrossing = (i) => units[i]?.isNew && units[i + 1]?.insert === "\n" && units[i].attributes?.$in?.at(-1).type === "tableCell"
         && linesOf(units[i]).some((line) => !known.has(line)) && linesOf(units[i]).some((line) => known.has(line) && !remaining.has(line));
-    return units.filter((_, i) => !isCrossing(i) && !isCrossing(i - 1));
+    const stored = units.filter((_, i) => !isCrossing(i) && !isCrossing(i - 1));
+    return stored.some(({ isNew, attributes }) => isNew && attributes?.$block) ? stored : units;
 }
 
 /* Returns the text of some spans. The end of a block among the other spans separates words, and is a # meanwhile. */
@@ -188,11 +190,11 @@ test("known failure: two writers suggest a format concurrently, and a further ch
 });
 
 const aroundImages = (t, seed) => inTurn(t, seed, fillWithInlineImages);
-// This seed adds a column to a table whose rows are all struck. The column is stored, but `withoutCrossings` leaves it out.
+// This seed adds a column to a table whose rows are all struck.
 const STRUCK_TABLE = 11;
 
-for (const seed of SEEDS) {
-    for (const [name, play] of [["in turn", inTurn], ["concurrently", concurrently], ...seed === STRUCK_TABLE ? [] : [["around inline images", aroundImages]]]) {
+for (const seed of new Set([...SEEDS, STRUCK_TABLE])) {
+    for (const [name, play] of [["in turn", inTurn], ["concurrently", concurrently], ["around inline images", aroundImages]]) {
         test(`${name} with seed ${seed}`, (t) => {
             // Ids decide the order of suggestions that begin at the same character.
             const ids = generator(-seed);
