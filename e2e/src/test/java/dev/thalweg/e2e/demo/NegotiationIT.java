@@ -47,14 +47,13 @@ class NegotiationIT {
             document.RecordChanges = True
             def changes():
                 return len(list(document.Redlines.createEnumeration()))
-            # A command reports no result, so this waits for its effect.
+            # A command reports no result. The assertion tells one that LibreOffice ignores from a decision that we miss.
             def decide(command, words):
                 before = changes()
-                while changes() == before:
-                    document.CurrentController.select(find(words))
-                    services.createInstance("com.sun.star.frame.DispatchHelper").executeDispatch(
-                        document.CurrentController.Frame, ".uno:" + command, "", 0, ())
-                    time.sleep(0.05)
+                document.CurrentController.select(find(words))
+                services.createInstance("com.sun.star.frame.DispatchHelper").executeDispatch(
+                    document.CurrentController.Frame, ".uno:" + command, "", 0, ())
+                assert changes() < before, f"{command} has no effect on {words}"
             """;
 
     private final InMemoryService service = ThalwegClient.inMemory();
