@@ -7,7 +7,7 @@ import dev.thalweg.storage.internal.CopiedSummary;
 
 /**
  * Connects to services over Phoenix Channels, the protocol of Levee, instead of Socket.IO. Everything else is like
- * {@link SocketIoServiceFactory}.
+ * {@link SocketIoServiceFactory}. Levee itself needs {@link LeveeServiceFactory}.
  *
  * <pre>{@code
  * var client = ThalwegClient.at(platform -> new PhoenixServiceFactory(platform, endpoint, tokens));
