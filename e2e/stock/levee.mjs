@@ -49,6 +49,22 @@ await container.attach({ url: "/new" });
 const id = container.resolvedUrl.id;
 const bob = await load("bob", id);
 
+// Like watershed's client, another connection begins with a high number, and proposes a summary in its own format.
+const messages = [];
+const joe = await properties("joe").documentServiceFactory.createDocumentService({ id });
+const raw = await joe.connectToDeltaStream(properties("joe").options.client);
+raw.on("op", (_, sequenced) => messages.push(...sequenced));
+bob.other.set("counted", "from 1");
+const bobsEdit = () => messages.find((each) => each.type === "op" && each.contents.includes("from 1"));
+await until("the edit to repeat", bobsEdit);
+const tree = "5".repeat(40);
+raw.submit([
+  { type: "summarize", contents: { handle: tree, head: tree, message: "", parents: [] } },
+  { type: "op", contents: bobsEdit().contents.replace("from 1", "from 900") },
+].map((each, i) => Object.assign(each, { clientSequenceNumber: 900 + i, referenceSequenceNumber: -1 })));
+await until("the edit with a high number", () => bob.other.get("counted") === "from 900");
+raw.dispose();
+
 const summaries = [];
 bob.container.deltaManager.on("op", (message) => {
   if (message.type === "summaryAck") summaries.push(message.contents.handle);

@@ -128,6 +128,22 @@ public final class Sequencer {
     }
 
     /**
+     * Sets the client sequence number that a client's first message must have, instead of 1. Does nothing if the client
+     * is not in the quorum, or if its next number is no longer 1.
+     *
+     * @throws IllegalArgumentException if the number is below 1
+     */
+    public void startAt(String clientId, int clientSequenceNumber) {
+        if (clientSequenceNumber < 1) {
+            throw new IllegalArgumentException("clientSequenceNumber must be at least 1, was " + clientSequenceNumber);
+        }
+        Writer writer = writers.get(clientId);
+        if (writer != null && writer.clientSequenceNumber == 0) {
+            writer.clientSequenceNumber = clientSequenceNumber - 1;
+        }
+    }
+
+    /**
      * Removes a client from the quorum.
      *
      * @return the leave message, or null if the client was not in the quorum
@@ -149,7 +165,7 @@ public final class Sequencer {
         }
         writer.lastActive = now;
         int expected = writer.clientSequenceNumber + 1;
-        if (message.clientSequenceNumber() < expected) {
+        if (message.clientSequenceNumber() <= writer.clientSequenceNumber) {
             return new Ticket.Duplicate();
         }
         Nack nack = refusal(writer, message, expected);

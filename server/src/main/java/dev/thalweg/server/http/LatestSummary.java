@@ -1,39 +1,68 @@
 package dev.thalweg.server.http;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.server.session.internal.WatershedSummaries;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryStore;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The latest summary of a document.
  *
- * @param handle the id of its commit
+ * @param handle the id of its commit, its name, or the id of the tree that watershed's client has uploaded
  * @param sequenceNumber the last message that it includes
  */
 public record LatestSummary(String handle, int sequenceNumber) {
     /* A summary that only has a name is found among so many of the last messages. */
     private static final int RECENT = 1000;
+    /* Clients put a handle into a URL, where such a name could lead to an uploaded tree that was not checked. */
+    private static final Pattern URL_SYNTAX = Pattern.compile("[\\p{Cntrl}/\\\\?#%]| $");
 
     /** Returns the latest summary of a document, or null if there was none yet. Blocks. */
     static @Nullable LatestSummary of(DocumentStore store, DocumentKey key) throws ProtocolException, StoreException {
-        Scribe scribe = Scribe.open(new SummaryStore(new StagedObjects(store, key)), key.documentId());
+        SummaryStore objects = new SummaryStore(new StagedObjects(store, key));
+        Scribe scribe = Scribe.open(objects, key.documentId());
         DocumentStore.Header header = store.header(key);
         if (scribe == null || header == null) {
             return null;
+        }
+        boolean empty = WatershedSummaries.isEmpty(objects, scribe.latest());
+        LatestSummary uploaded = empty ? uploaded(store, key, header.headSequenceNumber()) : null;
+        // If it is damaged, clients read the whole log.
+        if (uploaded != null && WatershedSummaries.fault(objects, uploaded.handle()) == null) {
+            return uploaded;
         }
         int last = scribe.summarySequenceNumber();
         LatestSummary latest = last == 0 ? null : new LatestSummary(scribe.latest(), last);
         int after = Math.max(last, header.headSequenceNumber() - RECENT);
         for (LoggedMessage message : store.quorumMessages(key, after, Integer.MAX_VALUE)) {
             NamedSummary named = NamedSummary.of(message);
-            latest = named == null ? latest : new LatestSummary(named.handle(), message.sequenceNumber());
+            if (named != null && !GitObject.isId(named.handle())
+                    && !(empty && URL_SYNTAX.matcher(named.handle()).find())) {
+                latest = new LatestSummary(named.handle(), message.sequenceNumber());
+            }
         }
         return latest;
+    }
+
+    /* Searches backwards for the last summary of watershed's client, which has to read all messages after it anyway. */
+    private static @Nullable LatestSummary uploaded(DocumentStore store, DocumentKey key, int head)
+            throws ProtocolException, StoreException {
+        for (int end = head; end > 0; end -= RECENT) {
+            for (LoggedMessage message : store.quorumMessages(key, Math.max(0, end - RECENT), end + 1).reversed()) {
+                NamedSummary named = NamedSummary.of(message);
+                if (named != null && GitObject.isId(named.handle())) {
+                    return new LatestSummary(named.handle(), message.sequenceNumber());
+                }
+            }
+        }
+        return null;
     }
 }

@@ -9,20 +9,22 @@ import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.server.session.internal.WatershedSummaries;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.storage.GitObject;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A summary of which only the name is known. Levee accepts summarize operations for summaries that nobody has uploaded,
- * and its tests depend on that. The service stores their names, but documents are never loaded from them.
+ * and its tests depend on that. The service stores their names, but documents are never loaded from them. A
+ * summary of watershed's client is stored in the same way after the service has checked it; its name is the id of its tree.
  */
 /*
  * The message has the type "accept" in the log. Fluid's clients ignore its contents, while they would look for the
  * summary of a summarize message.
  */
 public final class NamedSummary {
-    private static final String MEMBER = "summary";
+    private static final String MEMBER = WatershedSummaries.MEMBER;
     private static final String MARK = "\"type\":\"" + MessageType.ACCEPT.wireName() + "\"";
 
     private final JsonObject contents;
@@ -58,7 +60,9 @@ public final class NamedSummary {
         try {
             return message.type() == MessageType.ACCEPT && contents != null
                     && contents.value() instanceof JsonObject object && object.get(MEMBER) instanceof JsonObject summary
-                    && summary.get("handle") instanceof JsonString ? new NamedSummary(summary) : null;
+                    && summary.get("handle") instanceof JsonString handle
+                    && (!GitObject.isId(handle.value()) || WatershedSummaries.isAccepted(message))
+                            ? new NamedSummary(summary) : null;
         } catch (ProtocolException e) {
             // Clients can send messages of this type with any contents, such as a number that is too large.
             return null;

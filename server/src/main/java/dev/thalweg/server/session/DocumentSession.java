@@ -17,6 +17,7 @@ import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.LockRequest;
+import dev.thalweg.server.session.internal.PhoenixStart;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -180,6 +181,11 @@ final class DocumentSession implements Ordering.Results {
     /** Sequences messages of one connection, up to the first one that is rejected. */
     void submit(Member member, List<DocumentMessage> messages) {
         if (stopped != null || !members.containsKey(member.clientId())) {
+            return;
+        }
+        Integer first = PhoenixStart.of(messages);
+        if (first != null) {
+            ordering.startPhoenix(member.clientId(), first);
             return;
         }
         String full = context.committer().full();

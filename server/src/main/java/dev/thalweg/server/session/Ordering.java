@@ -125,6 +125,8 @@ final class Ordering {
         boolean ignored;
         /* The client sequence number with which a rejected batch began, or 0. A message that has it ends `ignored`. */
         int resumeAt;
+        /* Whether it uses Levee's protocol. */
+        boolean phoenix;
 
         Sender(Member member, TokenClaims claims, IncompleteBatch incomplete) {
             this.member = member;
@@ -184,6 +186,17 @@ final class Ordering {
         add(round -> {
             senders.put(member.clientId(), new Sender(member, claims, new IncompleteBatch(context.replicas())));
             round.append(sequencer.join(member.clientId(), member.client(), round.now));
+        });
+    }
+
+    /** Notes that a connection uses Levee's protocol, and the client sequence number with which it begins. */
+    void startPhoenix(String clientId, int first) {
+        add(round -> {
+            Sender sender = senders.get(clientId);
+            if (sender != null) {
+                sender.phoenix = true;
+                sequencer.startAt(clientId, first);
+            }
         });
     }
 
@@ -416,8 +429,11 @@ final class Ordering {
         String clientId = sender.member.clientId();
         Runnable undo = sequencer.savepoint(clientId);
         List<SequencedMessage> messages = new ArrayList<>(batch.size());
+        WatershedProposal proposal = sender.phoenix ? WatershedProposal.of(batch, sender.claims) : null;
         for (DocumentMessage message : batch) {
-            switch (sequencer.ticket(clientId, message, round.now)) {
+            Ticket ticket = proposal == null ? sequencer.ticket(clientId, message, round.now)
+                    : proposal.ticket(sequencer, clientId, round.now);
+            switch (ticket) {
                 case Ticket.Sequenced sequenced -> messages.add(sequenced.message());
                 case Ticket.Duplicate duplicate -> {
                 }
@@ -450,7 +466,11 @@ final class Ordering {
                 lock.edited(clientId, message.sequenceNumber());
                 round.batch.editedBy(Credential.user(sender.member.client().user()), message, received);
             }
-            round.append(message);
+            if (proposal == null) {
+                round.append(message);
+            } else {
+                proposal.answer(context, key, round, message);
+            }
         }
         return true;
     }

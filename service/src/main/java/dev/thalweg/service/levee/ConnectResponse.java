@@ -6,7 +6,10 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.http.LatestSummary;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +21,7 @@ final class ConnectResponse {
     private static final List<String> VERSIONS = List.of("^0.1.0", "^1.0.0");
     private static final String SIGNALS = "submit_signals_v2";
     private static final Set<String> UNCHANGED = Set.of("claims", "clientId", "existing", "maxMessageSize", "mode",
-            "serviceConfiguration", "initialMessages", "initialSignals");
+            "serviceConfiguration", "initialSignals");
 
     private ConnectResponse() {}
 
@@ -27,12 +30,12 @@ final class ConnectResponse {
      *
      * @param response as for Socket.IO
      * @param request of the client
-     * @param joined sequence number of a writer's join, or null for a reader
+     * @param joined a writer's join, or null for a reader
      * @param self the client with its id, or null if it adds itself to the list
      * @param summary the latest one, or null
      */
-    static JsonObject of(JsonObject response, JsonObject request, @Nullable Integer joined, @Nullable JsonObject self,
-            @Nullable LatestSummary summary) {
+    static JsonObject of(JsonObject response, JsonObject request, @Nullable SequencedMessage joined,
+            @Nullable JsonObject self, @Nullable LatestSummary summary) {
         JsonObject.Builder builder = JsonObject.builder();
         for (String name : UNCHANGED) {
             builder.putIfPresent(name, response.get(name));
@@ -47,16 +50,38 @@ final class ConnectResponse {
         JsonValue last = messages.size() == 0 ? null : messages.get(messages.size() - 1);
         JsonValue known = last instanceof JsonObject message ? message.get("sequenceNumber") : null;
         builder.put("initialClients", new JsonArray(clients))
+                .put("initialMessages", joined == null ? messages : initialMessages(messages, request, joined))
                 .put("supportedVersions", JsonArray.ofStrings(VERSIONS))
                 .put("supportedFeatures", JsonObject.of(SIGNALS, JsonValue.of(signals(request))))
                 .put("version", version(request))
                 .put("checkpointSequenceNumber",
-                        joined != null ? new JsonNumber(joined) : known != null ? known : new JsonNumber(0));
+                        joined != null ? new JsonNumber(joined.sequenceNumber())
+                                : known != null ? known : new JsonNumber(0));
         if (summary != null) {
             builder.put("summaryContext", JsonObject.builder().put("handle", summary.handle())
                     .put("sequenceNumber", summary.sequenceNumber()).build());
         }
         return builder.build();
+    }
+
+    /*
+     * watershed's client requests the messages before the initial ones, but skips those between them and the checkpoint.
+     * There are some if others edit while it connects, or if the last message was too long to be sent along.
+     */
+    private static JsonArray initialMessages(JsonArray messages, JsonObject request, SequencedMessage joined) {
+        try {
+            int last = messages.size() == 0 ? 0 : JsonCasts.object(messages.get(messages.size() - 1), "message")
+                    .integer("sequenceNumber", 0, Integer.MAX_VALUE);
+            String type = Client.read(request.object("client")).type();
+            if (last + 1 == joined.sequenceNumber() || type == null || !type.startsWith("watershed")) {
+                return messages;
+            }
+            JsonWriter writer = new JsonWriter();
+            joined.write(writer);
+            return JsonArray.of(JsonValue.parse(writer.toString()));
+        } catch (ProtocolException e) {
+            throw new IllegalStateException("an invalid connection was accepted", e);
+        }
     }
 
     private static JsonArray array(JsonObject object, String name) {

@@ -12,12 +12,14 @@ import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.http.DocumentClient;
 import dev.thalweg.server.http.EndpointSocket;
 import dev.thalweg.server.http.LatestSummary;
 import dev.thalweg.server.http.NamedSummary;
 import dev.thalweg.server.session.DocumentConnection;
 import dev.thalweg.server.session.Frame;
+import dev.thalweg.server.session.internal.PhoenixStart;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ final class DocumentChannel {
     private @Nullable JsonObject self;
     private @Nullable LatestSummary summary;
     private int lastSubmitted;
+    private boolean started;
     private boolean left;
 
     DocumentChannel(EndpointSocket socket, Serializer serializer, PhoenixMessage join, String tenantId,
@@ -138,12 +141,12 @@ final class DocumentChannel {
         } else {
             waiting.addAll(event.frames());
         }
-        Integer joined = event.joined().get(clientId);
+        SequencedMessage joined = event.joined().get(clientId);
         return joined != null || own && document != null && !document.writes() ? begin(pending, joined) : List.of();
     }
 
     /* Returns the response to connect_document and what has waited for it. */
-    private List<Frame> begin(JsonObject response, @Nullable Integer joined) {
+    private List<Frame> begin(JsonObject response, @Nullable SequencedMessage joined) {
         success = null;
         // The driver adds itself to the list as it described itself. It would fail later if it is not what it said.
         boolean differs = joined == null || request.get("client") instanceof JsonObject described
@@ -165,11 +168,16 @@ final class DocumentChannel {
         try {
             submission = Submission.read(payload);
         } catch (ProtocolException e) {
+            // Its numbers are unknown, and later messages must not overtake it.
+            start(1);
             client.refuse(Nack.badRequest("Malformed submitOp: " + e.getMessage(), -1, null));
             return;
         }
         DocumentConnection document = client.connection();
         List<DocumentMessage> messages = submission.messages();
+        if (!messages.isEmpty()) {
+            start(Math.max(1, messages.getFirst().clientSequenceNumber()));
+        }
         if (document == null) {
             client.refuse(Nack.badRequest("Client not connected", -1, null));
         } else if (!document.clientId().equals(submission.clientId())) {
@@ -193,6 +201,15 @@ final class DocumentChannel {
             if (nack != null) {
                 client.refuse(nack);
             }
+        }
+    }
+
+    /* watershed's client goes on counting after a reconnect. Only the first call has an effect. */
+    private void start(int clientSequenceNumber) {
+        DocumentConnection document = client.connection();
+        if (!started && document != null && document.writes()) {
+            started = true;
+            document.submit(PhoenixStart.at(clientSequenceNumber));
         }
     }
 

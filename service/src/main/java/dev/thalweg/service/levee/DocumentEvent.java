@@ -29,10 +29,10 @@ import org.jspecify.annotations.Nullable;
  * @param name of the event
  * @param frames to send; none for {@link #SUCCESS}, which each client completes
  * @param subject the client that does not receive a signal: its sender, or the one that joined
- * @param joined clients that joined, with the sequence number of their messages
+ * @param joined clients that joined, with their messages
  * @param body of {@link #SUCCESS}, and of a signal with which a client joined
  */
-record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, Map<String, Integer> joined,
+record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, Map<String, SequencedMessage> joined,
         JsonObject body) {
     static final String SUCCESS = "connect_document_success";
     static final String NACK = "nack";
@@ -84,7 +84,7 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
         RawJson messages = reader.raw();
         // Clients of Levee receive an acknowledgement twice, also as an event of its own.
         List<Frame> acknowledgements = new ArrayList<>();
-        Map<String, Integer> joined = new HashMap<>();
+        Map<String, SequencedMessage> joined = new HashMap<>();
         boolean named = NamedSummary.mayBeIn(messages.text());
         if (named || has(messages, MessageType.JOIN) || has(messages, MessageType.SUMMARY_ACK)) {
             JsonWriter all = new JsonWriter().beginArray();
@@ -95,7 +95,7 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                 SequencedMessage message = SequencedMessage.read(new JsonReader(raw.text(), JsonLimits.DEFAULT));
                 NamedSummary summary = NamedSummary.of(message);
                 if (message.type() == MessageType.JOIN && message.body() instanceof MessageBody.Join join) {
-                    joined.put(join.clientId(), message.sequenceNumber());
+                    joined.put(join.clientId(), message);
                 } else if (message.type() == MessageType.SUMMARY_ACK) {
                     acknowledgements.add(frame(serializer, topic, ACK, raw));
                 } else if (summary != null) {

@@ -21,6 +21,8 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.http.EventLoops;
 import dev.thalweg.service.cluster.internal.ClusterOptions;
+import dev.thalweg.service.levee.Levee;
+import dev.thalweg.service.levee.WatershedClient;
 import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.PostgresStore;
 import dev.thalweg.service.postgres.TestDatabase;
@@ -61,7 +63,8 @@ class ServiceClusterTest {
                     : "[::1]";
             cluster = ServiceCluster.start(ClusterSettings.of(host + ":" + ChildProcess.freePort(), List.of()), PATIENT,
                     loops.next());
-            server = ThalwegServer.start(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))
+            ServerSettings settings = ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0));
+            server = ThalwegServer.start(Levee.addTo(settings)
                     .withEventLoops(loops).withDocuments(cluster::host).withLocalFirst(cluster::localFirst)
                     .withMonitor(new ServerMonitor() {
                         @Override
@@ -98,6 +101,7 @@ class ServiceClusterTest {
                     await().atMost(SECONDS, TimeUnit.SECONDS).until(() -> his.<Boolean>read(map -> map.has("done")));
                 }
                 assertOnlyTheOwnerReportsEdits(nodes);
+                assertWatershedContinuesAtEitherNode(nodes);
                 Config pekko = nodes.get(0).cluster.config().getConfig("pekko");
                 assertThat(pekko.getDuration("cluster.split-brain-resolver.stable-after"))
                         .isEqualTo(PATIENT.stableTime());
@@ -127,6 +131,22 @@ class ServiceClusterTest {
         } finally {
             System.clearProperty("pekko.logging-filter");
             ConfigFactory.invalidateCaches();
+        }
+    }
+
+    private static void assertWatershedContinuesAtEitherNode(List<Node> nodes) throws Exception {
+        String summary = null;
+        for (int i = 0; i <= nodes.size(); i++) {
+            try (WatershedClient client = new WatershedClient(nodes.get(i % 2).server.address(), "cellar")) {
+                assertThat(client.summary()).isEqualTo(summary);
+                int first = 40 + 2 * i;
+                summary = client.upload("header", "state " + i);
+                client.edit(first);
+                client.summarize(first + 1, summary);
+                client.edit(first + 3);
+                assertThat(List.of(client.stored(), client.stored())).containsExactly(first, first + 1);
+                assertThat(client.refused()).contains("Gap");
+            }
         }
     }
 

@@ -16,6 +16,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.http.internal.rest.RestRoutes.Handler;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.RouteTable;
+import dev.thalweg.server.session.internal.WatershedSummaries;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -29,7 +30,6 @@ import dev.thalweg.storage.GitJson;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ObjectInfo;
-import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SmallBlobs;
 import dev.thalweg.storage.SummaryStore;
 import dev.thalweg.storage.internal.SummaryPacker;
@@ -366,7 +366,9 @@ public final class GitRoutes {
         String ref = name.startsWith("heads/") ? name.substring("heads/".length()) : name;
         String target = store.ref(key, ref);
         target = target == null ? store.ref(key, wished(name)) : target;
-        if (target == null || levee && ref.equals(key.documentId()) && empty(objects(key), target)) {
+        // Levee's clients cannot load a document that only a connection has created, and report that it does not exist.
+        if (target == null
+                || levee && ref.equals(key.documentId()) && WatershedSummaries.isEmpty(objects(key), target)) {
             throw new Refusal(404, "No ref " + name);
         }
         return RestResponse.ok(ref(levee ? FULL + name : name, target));
@@ -407,19 +409,6 @@ public final class GitRoutes {
         String target = body.string("sha");
         found(objects(key), target, GitCommit.class);
         return target;
-    }
-
-    /*
-     * Returns whether a document was only created by a connection. Levee's clients then report that it does not exist;
-     * they cannot load it.
-     */
-    private static boolean empty(SummaryStore objects, String commit) throws ProtocolException {
-        for (GitTree.Entry entry : objects.tree(objects.commit(commit).tree()).entries()) {
-            if (!ProtocolState.ofService(entry.name())) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static String wished(String name) {
