@@ -33,7 +33,8 @@ class ProgramsTest {
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> releases = Files.list(HERE.resolve("programs"))) {
-            return releases.sorted().toList();
+            // The others have only a sample that needs Spring Boot, which ReleasedAssistantIT compiles.
+            return releases.filter(release -> Files.exists(release.resolve("samples/src"))).sorted().toList();
         }
     }
 
