@@ -73,6 +73,13 @@ export function joined(ts, options, project, entry) {
             const [specifier] = found.declarations;
             const clause = ts.isImportSpecifier(specifier) ? `{ ${(specifier.propertyName ?? specifier.name).text} as ${found.name} }` : found.name;
             imports.add(`import ${clause} from ${importing.moduleSpecifier.getText()};`);
+        } else if (importing && found.name !== symbol.name && symbol.flags & ts.SymbolFlags.TypeAlias) {
+            // Its declared name may be that of another type.
+            const [alias] = symbol.declarations;
+            if (!statements.has(found)) {
+                statements.set(found, `type ${found.name}${alias.getSourceFile().text.slice(alias.name.end, alias.end)}`);
+                follow(alias);
+            }
         } else if (symbol?.declarations?.every(isOwn) && !(symbol.flags & ts.SymbolFlags.TypeParameter)
             && !names.has(symbol.name) && !ts.findAncestor(symbol.declarations[0], ts.isGlobalScopeAugmentation)) {
             add(symbol);
