@@ -17,6 +17,7 @@ import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
@@ -195,6 +196,29 @@ class ChangeOwnersTest extends RedlineFixture {
         replace("days", "weeks");
         receive(edited(sent, "thirty", "$0 working", "stall", "booth"));
         assertThat(accepted()).contains("booth", "thirty working weeks");
+    }
+
+    @Test
+    void aRejectedHalfOfASuggestionIsNotSentAgain() {
+        open(file(START + TERMS));
+        suggest(declined().replace("thirty", "sixty"));
+        assertThat(receive(edited(redline(), "<w:ins .*?</w:ins>", "")).decisions()).isEmpty();
+        assertThat(suggestions()).contains("sam -sixty +");
+        assertThat(next()).isEqualTo("Pay in [-thirty] days at most.¶");
+    }
+
+    @Test
+    void ourUpdateOfAReferenceEndsIfTheyRejectItsCause() {
+        names = "removed";
+        open(TestFiles.contract(START + TestFiles.clause("", bookmarked("Fees"))
+                + line(run("See ") + field("REF _Ref1 \\r", "1.1"))));
+        String before = next();
+        int at = find("Fees") - 1;
+        change(at, new TextEdit.Insert(Schema.MARKER, stored().attributes(at).with(Clause.ID, JsonValue.of("new"))),
+                plain("Deposit\n"));
+        receive(edited(redline(), "(</w:p>).*?Deposit.*?</w:p>", "$1"));
+        decideAll(true);
+        assertThat(next()).isEqualTo(before);
     }
 
     @Test

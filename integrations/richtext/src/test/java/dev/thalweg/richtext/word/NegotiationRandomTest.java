@@ -248,7 +248,7 @@ class NegotiationRandomTest extends RedlineFixture {
             String before = RichTexts.toPlainText(page.text().collaborative());
             Suggestions.accept(page.text(), List.of(suggestion.id()));
             agreedInsertions += " " + suggestion.inserted();
-            agreedDeletions += " " + suggestion.deleted();
+            agreedDeletions += " " + suggestion.deleted() + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
             surplus(RichTexts.toPlainText(page.text().collaborative()), before).forEach((word, more) -> {
                 agreedInsertions += (" " + word).repeat(Math.max(0, more));
                 agreedDeletions += (" " + word).repeat(Math.max(0, -more));

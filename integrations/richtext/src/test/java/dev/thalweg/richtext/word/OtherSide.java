@@ -5,6 +5,7 @@ import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,8 @@ final class OtherSide {
     /** A word between two others. */
     static final Pattern INNER_WORD = Pattern.compile("(?<=[a-z] )[a-z]{4,}(?= [a-z])");
 
+    /** For the word of each counter-offer: those that the offer has replaced. */
+    final Map<String, String> replaced = new HashMap<>();
     private final Random random;
     private final List<String> log;
     private int count;
@@ -77,6 +80,11 @@ final class OtherSide {
             List<Element> runs = TrackedFiles.all(offer, "r");
             offer.getParentNode().insertBefore(tracked("ins", run(runs.getFirst(), "t", counter)), offer.getNextSibling());
             runs.forEach(this::strike);
+            for (Node before = offer.getPreviousSibling(); changes.contains(before); before = before.getPreviousSibling()) {
+                if (before.getLocalName().equals("del")) {
+                    replaced.merge(counter.strip(), " " + before.getTextContent(), String::concat);
+                }
+            }
         } else if (choice == 3 && !refusals.isEmpty() && changes.stream().allMatch(Node::hasChildNodes)) {
             log.add("they insist on " + words);
             TrackedFiles.decide(root, false, change -> refusals.contains(change) || (offers.contains(change) && refusals.stream().map(Node::getParentNode)

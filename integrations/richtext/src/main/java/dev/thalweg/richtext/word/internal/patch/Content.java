@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 public interface Content {
     /** The member of a format that hides the mark of a paragraph. */
     String HIDDEN = "hidden";
+    /** The value of a reference whose shown text comes from an earlier redline, and may be wrong by now. */
+    String RENUMBERED = "renumbered";
 
     /** A paragraph of the file with its format. */
     record Model(Node paragraph, JsonObject format) {}

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The changed paragraphs of a file, and the edits of single units. The elements stay as they are until the end. */
@@ -132,6 +133,34 @@ final class Edits {
         leaves(unit).forEach(Leaf::clear);
         removeNote(unit);
         countDeleted(unit, null);
+    }
+
+    /** Tracks another shown text of a reference. */
+    void relabel(Unit reference, String label) {
+        List<Leaf> result = leaves(reference).stream().filter(
+                leaf -> leaf.run != null && (leaf.content == null || leaf.is("noBreakHyphen") || leaf.is("tab"))).toList();
+        List<Leaf> shown = result.stream().filter(leaf -> !leaf.isIn(Tracking.DELETIONS)).toList();
+        if (shown.isEmpty() || reads(shown, label)) {
+            return;
+        }
+        List<Leaf> original = result.stream().filter(leaf -> !leaf.isIn(Tracking.INSERTIONS)).toList();
+        boolean revises = reference.traits.values().has(Content.RENUMBERED);
+        if (revises && reads(original, label)) {
+            original.forEach(leaf -> leaf.unwrap(Tracking.DELETIONS));
+        } else {
+            Leaf last = shown.getLast();
+            Leaf added = last.append(new Leaf(last.path, last.run, Node.text("t", label), ' '));
+            shown.forEach(leaf -> strike(leaf, null));
+            added.unwrap(Tracking.INSERTIONS);
+            added.wrap(tracking.wrapper("ins", null));
+        }
+        result.stream().filter(leaf -> revises && !original.contains(leaf)).forEach(Leaf::clear);
+    }
+
+    /* Word begins the shown text with a mark for its direction. */
+    private static boolean reads(List<Leaf> leaves, String label) {
+        return leaves.stream().map(leaf -> String.valueOf(leaf.character)).collect(Collectors.joining())
+                .replaceAll("[\u200E\u200F]", "").equals(label);
     }
 
     /** Withdraws our deletion of a character outside of fields. */

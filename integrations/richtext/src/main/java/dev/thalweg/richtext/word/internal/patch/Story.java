@@ -2,7 +2,6 @@ package dev.thalweg.richtext.word.internal.patch;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.internal.Clause;
-import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.ArrayList;
@@ -279,25 +278,12 @@ final class Story {
     /* Writes the differences in a note, or the new label of a reference. */
     private void update(Unit object, Unit partner) {
         Node note = content.note(object);
-        if (note != null && !object.children().isEmpty()) {
+        if (note != null && !object.isDeleted() && !object.children().isEmpty()) {
             new Story(edits, object.children(), partner.children(), note, note, null).write();
         }
         String label = partner.isDeleted() ? null : content.shownText(object, partner);
-        if (label == null) {
-            return;
-        }
-        List<Leaf> shown = edits.leaves(object).stream().filter(leaf -> leaf.run != null
-                && !leaf.isIn(Tracking.DELETIONS)
-                && (leaf.content == null || leaf.is("noBreakHyphen") || leaf.is("tab"))).toList();
-        StringBuilder old = new StringBuilder();
-        shown.forEach(leaf -> old.append(leaf.character));
-        // Word begins the shown text with a mark for its direction.
-        if (!shown.isEmpty() && !old.toString().replaceAll("[\u200E\u200F]", "").equals(label)) {
-            Leaf last = shown.getLast();
-            Leaf added = last.append(new Leaf(last.path, last.run, Node.text("t", label), ' '));
-            shown.forEach(leaf -> edits.strike(leaf, null));
-            added.unwrap(Tracking.INSERTIONS);
-            added.wrap(tracking.wrapper("ins", null));
+        if (label != null) {
+            edits.relabel(object, label);
         }
     }
 

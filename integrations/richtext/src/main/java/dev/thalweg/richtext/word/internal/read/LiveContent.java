@@ -11,9 +11,11 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.ooxml.Element;
 import dev.thalweg.richtext.word.internal.ooxml.Limit;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
+import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -36,6 +38,9 @@ public final class LiveContent {
 
     /** False if the file is read with labels as text. */
     public final boolean enabled;
+    /** What the fields of references show, by their positions, and where that is a tracked update. */
+    public final Map<Integer, String> shownLabels = new HashMap<>();
+    public final BitSet updatedLabels = new BitSet();
     private final FlatText text;
     private final Map<String, Integer> bookmarkPositions = new LinkedHashMap<>();
     /* The properties of the sections, by the positions of their ends. */
@@ -121,6 +126,9 @@ public final class LiveContent {
         for (int at : markers) {
             JsonObject embed = text.attributes(at);
             if (isEmbed(embed, ComputedLabels.REFERENCE)) {
+                shownLabels.put(at, Attributes.string(embed, ComputedLabels.LABEL, ""));
+                updatedLabels.set(at, embed.has(ReferenceField.UPDATED));
+                embed = Attributes.without(embed, ReferenceField.UPDATED);
                 String id = ("note".equals(Attributes.string(embed, "$.form")) ? noteTargets : blockTargets)
                         .get(Attributes.string(embed, ComputedLabels.TARGET, "").toLowerCase(Locale.ROOT));
                 text.setAttributes(at, id == null ? Attributes.without(embed, ComputedLabels.TARGET)

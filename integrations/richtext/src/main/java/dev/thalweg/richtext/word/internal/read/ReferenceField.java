@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /** A field that shows the number of a clause or a note. All of it is one embed. */
 public final class ReferenceField {
+    /** Marks an embed whose result has a tracked update, until {@link LiveContent#finish}. */
+    static final String UPDATED = "$.updated";
+
     private static final int MAX_LABEL = 200;
     private static final Set<String> SWITCHES = Set.of("\\r", "\\n", "\\w", "\\t", "\\h", "\\f", "\\*", "mergeformat",
             "charformat", "\\*mergeformat", "\\*charformat");
@@ -81,6 +84,7 @@ public final class ReferenceField {
     JsonObject attributes() {
         JsonObject shown = kept != null ? kept : first != null ? first : begin;
         JsonObject marks = inserted ? shown : Attributes.without(shown, SuggestionKeys.INSERTION);
+        marks = !inserted && Tags.insertion(shown) != null ? marks.with(UPDATED, Attributes.TRUE) : marks;
         return Attributes.changed(Attributes.changed(marks, Attributes.filter(begin, Tags::isInsertionOrDeletion)),
                 embed.with(ComputedLabels.LABEL, JsonValue.of(result.toString())));
     }

@@ -89,6 +89,8 @@ public final class Redline {
         FlatText compared = layout.removeFrom(read.text);
         RedlineText base = new RedlineText(compared, at -> node(read, file::elements, compared.source(at)),
                 source -> checksum(read.pictures.get(source)), new Omissions());
+        IntStream.range(0, compared.length()).filter(at -> compared.source(at) != FlatText.NONE
+                && layout.renumbered.get(compared.source(at))).forEach(base::markRenumbered);
         Map<String, String> checksums = new HashMap<>();
         RedlineText present = new RedlineText(text, at -> null, source -> !PictureWriter.isIncluded(source) ? ""
                 : checksums.computeIfAbsent(source,

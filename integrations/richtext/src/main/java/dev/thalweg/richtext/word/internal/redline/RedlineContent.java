@@ -7,6 +7,7 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
 import dev.thalweg.richtext.word.internal.patch.Content;
+import dev.thalweg.richtext.word.internal.patch.Content.Model;
 import dev.thalweg.richtext.word.internal.patch.Fields;
 import dev.thalweg.richtext.word.internal.patch.Node;
 import dev.thalweg.richtext.word.internal.patch.NodeParser;
@@ -131,7 +132,7 @@ final class RedlineContent implements Content {
 
     @Override
     public @Nullable String shownText(Unit old, Unit unit) {
-        if (!is(unit, RedlineText.REFERENCE) || value(old, LABEL).equals(value(unit, LABEL))) {
+        if (!is(unit, RedlineText.REFERENCE) || (value(old, LABEL).equals(value(unit, LABEL)) && !old.traits.values().has(RENUMBERED))) {
             return null;
         } else if (!present.targets.containsKey(value(unit, "target"))) {
             omissions.add("reference", "its target is deleted: " + value(old, LABEL));

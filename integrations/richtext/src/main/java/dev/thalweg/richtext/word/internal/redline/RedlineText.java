@@ -13,6 +13,7 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.ooxml.Links;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
+import dev.thalweg.richtext.word.internal.patch.Content;
 import dev.thalweg.richtext.word.internal.patch.Content.Model;
 import dev.thalweg.richtext.word.internal.patch.Node;
 import dev.thalweg.richtext.word.internal.patch.Unit;
@@ -86,6 +87,15 @@ final class RedlineText {
     @Nullable
     Unit at(int position) {
         return positions[position];
+    }
+
+    /** See {@link Content#RENUMBERED}. */
+    void markRenumbered(int position) {
+        if (positions[position] instanceof Unit unit) {
+            Traits own = unit.traits;
+            unit.traits = new Traits(own.kind(), own.key(), own.link(), own.format(),
+                    own.values().with(Content.RENUMBERED, Attributes.TRUE), own.changes());
+        }
     }
 
     /** Adds the paragraph without which Word cannot end a text, a cell or a note. */

@@ -61,9 +61,9 @@ final class ChangeTracing {
         findDecided();
     }
 
-    /* A program that changes the name or the time of a change does so for all of that author. */
+    /* A program renames all changes of an author or none. LibreOffice also gives adjacent ones the same time. */
     private boolean canBecome(JsonObject old, JsonObject tag) {
-        return Tags.signature(old).equals(Tags.signature(tag)) || !returnedSignatures.contains(Tags.signature(old));
+        return Tags.name(old).equals(Tags.name(tag)) || !returnedSignatures.contains(Tags.signature(old));
     }
 
     private boolean hasSameFormat(int sentAt, int at) {

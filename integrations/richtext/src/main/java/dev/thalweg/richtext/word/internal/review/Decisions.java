@@ -32,6 +32,8 @@ public final class Decisions {
         /* Word processors do not keep the changes of all paragraph marks, so these count only if there are no words. */
         final Set<Fate> ofBoundaries = EnumSet.noneOf(Fate.class);
         boolean insertionStays;
+        /* Whether a character is gone that it has struck in an insertion. Rejecting the insertion also does that. */
+        boolean lostInserted;
 
         Change(@Nullable String suggestion) {
             this.suggestion = suggestion;
@@ -40,6 +42,9 @@ public final class Decisions {
         @Nullable
         Decision decision() {
             Set<Fate> fates = EnumSet.copyOf(ofWords.isEmpty() ? ofBoundaries : ofWords);
+            if (lostInserted && ofWords.isEmpty()) {
+                fates = EnumSet.of(Fate.ACCEPTED);
+            }
             // Other words in the place of all inserted ones are a counter-offer, which accepts nothing.
             boolean countered = fates.remove(Fate.REPLACED) && !insertionStays;
             boolean accepted = fates.equals(Set.of(Fate.ACCEPTED)) && !countered;
@@ -102,6 +107,11 @@ public final class Decisions {
         return tag != null && (Owner.of(tag) == Owner.THEIRS || Owner.of(tag) == Owner.DISPUTED);
     }
 
+    private boolean isStruckInsertion(int at) {
+        JsonObject sent = comparison.sent.attributes(at);
+        return Tags.insertion(sent) != null && Tags.deletion(sent) != null;
+    }
+
     private static Fate ofFormat(JsonObject sent, JsonObject returned) {
         if (Tags.first(returned, SuggestionKeys.FORMAT) != null) {
             return Fate.OPEN;
@@ -124,7 +134,11 @@ public final class Decisions {
         if (tag != null) {
             suggestions.put(SuggestionKeys.id(tag), change);
         }
-        (boundary ? change.ofBoundaries : change.ofWords).add(fate);
+        if (tag != null && fate == Fate.ACCEPTED && isStruckInsertion(at)) {
+            change.lostInserted = true;
+        } else {
+            (boundary ? change.ofBoundaries : change.ofWords).add(fate);
+        }
         change.insertionStays |= fate == Fate.ACCEPTED && !boundary && !after.isEmpty();
         change.before.append(before);
         change.after.append(after);

@@ -24,7 +24,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the differences between an export and a returned file into proposals. Adjacent ones of an author are one. */
@@ -44,6 +47,8 @@ final class Differences {
     private final BitSet accepted = new BitSet();
     private final BitSet declined = new BitSet();
     private final BitSet reformatted = new BitSet();
+    /* The suggestions that the reviewer has declined as a whole, or null if the sent file is no stored one. */
+    private final @Nullable Set<String> declinedIds;
     private int nextSent;
     private int place;
     /* The inserted or deleted column that the paragraph is in, or the empty string. */
@@ -51,7 +56,9 @@ final class Differences {
     /* The author of the words in a paragraph that is new but not tracked itself. */
     private @Nullable JsonObject paragraphTag;
 
-    private Differences(Comparison comparison, Notes notes) {
+    private Differences(Comparison comparison, Notes notes, boolean isStored) {
+        declinedIds = !isStored ? null : Decisions.find(comparison).stream().filter(each -> !each.accepted())
+                .flatMap(each -> Stream.ofNullable(each.suggestion())).collect(Collectors.toSet());
         this.comparison = comparison;
         this.notes = notes;
         sent = comparison.sent;
@@ -66,8 +73,8 @@ final class Differences {
     }
 
     /** Also reports what the reviewer has decided about exported suggestions. */
-    static List<Proposal> find(Comparison comparison, Notes notes, Omissions omissions) {
-        Differences differences = new Differences(comparison, notes);
+    static List<Proposal> find(Comparison comparison, Notes notes, boolean isStored, Omissions omissions) {
+        Differences differences = new Differences(comparison, notes, isStored);
         differences.walk();
         differences.report("accepted: ", differences.accepted, omissions);
         differences.report("declined: ", differences.declined, omissions);
@@ -155,6 +162,7 @@ final class Differences {
         enterColumn(sent, sentAt);
         if (Tags.deletion(sent.attributes(sentAt)) != null) {
             note(accepted, sentAt);
+            deleteIfItStays(sentAt, source);
         } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null
                 && comparison.isNewWord(at)) {
             // The reviewer has put other words in the place of a suggested insertion.
@@ -162,9 +170,31 @@ final class Differences {
             add(comparison.isNew(tag) ? tag : null, new Proposal.Delete(source, source + 1));
         } else if (comparison.decided.get(sentAt) && !comparison.direct.get(sentAt)) {
             note(declined, sentAt);
+            deleteIfItStays(sentAt, source);
         } else if (source != FlatText.NONE) {
             add(null, new Proposal.Delete(source, source + 1));
         }
+    }
+
+    private void deleteIfItStays(int sentAt, int source) {
+        if (contradictsDecisions(sentAt, false)) {
+            add(null, new Proposal.Delete(source, source + 1));
+        }
+    }
+
+    /*
+     * A reviewer can reject a part of a suggestion, which is no decision. That part must become a proposal, or the next
+     * redline would make the change again in the name of its author.
+     */
+    private boolean contradictsDecisions(int sentAt, boolean inAnswer) {
+        JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
+        if (declinedIds == null || !Tags.insertsOrDeletes(shown)) {
+            return false;
+        }
+        JsonObject insertion = Tags.insertion(shown);
+        JsonObject deletion = Tags.deletion(shown);
+        return inAnswer != ((insertion == null || !declinedIds.contains(SuggestionKeys.id(insertion)))
+                && (deletion == null || declinedIds.contains(SuggestionKeys.id(deletion))));
     }
 
     /** A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
@@ -227,8 +257,8 @@ final class Differences {
         } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
             note(declined, sentAt);
         }
-        if (comparison.direct.get(sentAt) && Tags.deletion(before) != null && deletion == null) {
-            // The reviewer has declined a direct deletion, so the text needs the words again.
+        if (Tags.deletion(before) != null && deletion == null && (comparison.direct.get(sentAt) || contradictsDecisions(sentAt, true))) {
+            // The reviewer has declined a deletion, and no decision gives the text these words again.
             var unused = inserted(at);
             return;
         } else if (source == FlatText.NONE) {

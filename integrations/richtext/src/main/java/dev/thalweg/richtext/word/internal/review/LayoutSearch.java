@@ -8,6 +8,7 @@ import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.LiveContent;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import java.util.BitSet;
@@ -16,6 +17,7 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,17 +41,28 @@ final class LayoutSearch {
         shown = comparison.snapshot.shown;
     }
 
-    LayoutDifferences find(Iterable<Proposal> proposals) {
-        for (Proposal proposal : proposals) {
+    LayoutDifferences find(ReturnedFile file) {
+        for (Proposal proposal : file.proposals().values()) {
             proposal.steps.forEach(step -> changed.set(step.from(), step.to()));
             proposal.insertions().forEach(step -> inserted.set(step.returnedFrom(), step.returnedTo()));
         }
+        findRenumbered(file.sent().live, file.returned().live);
         findExtra();
         findMissing();
         for (int at = 0; at < returned.length(); at++) {
             findFormat(at);
         }
         return found;
+    }
+
+    private void findRenumbered(LiveContent ofSent, LiveContent ofReturned) {
+        if (ofSent.updatedLabels.isEmpty()) {
+            return;
+        }
+        ComputedLabels labels = ComputedLabels.withSuggestions(sent.contents(UnaryOperator.identity()));
+        ofSent.updatedLabels.stream().filter(at -> labels.at(at).equals(ofSent.shownLabels.get(at))
+                && labels.at(at).equals(ofReturned.shownLabels.get(comparison.sentToReturned[at])))
+                .forEach(at -> found.renumbered.set(comparison.sentToReturned[at]));
     }
 
     private int source(int at) {

@@ -45,7 +45,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
 
     /** Returns the members for its entry: the owners of its changes, and how its layout differs from the text. */
     public JsonObject members() {
-        return Attributes.changed(comparison.owners(), new LayoutSearch(comparison).find(proposals.values()).write());
+        return Attributes.changed(comparison.owners(), new LayoutSearch(comparison).find(this).write());
     }
 
     /** @param verified whether the properties of the returned file prove that it was made from the other */
@@ -64,7 +64,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         ChangedNumbers.report(comparison, sent, returned, omissions);
         Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
         Map<String, Proposal> proposals = new LinkedHashMap<>();
-        for (Proposal proposal : Differences.find(comparison, returned.notes, omissions)) {
+        for (Proposal proposal : Differences.find(comparison, returned.notes, file.isStored(), omissions)) {
             if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
                 continue;
             }

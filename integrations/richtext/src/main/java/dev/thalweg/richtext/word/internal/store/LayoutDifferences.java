@@ -27,6 +27,8 @@ public final class LayoutDifferences {
     public final SortedMap<Integer, Integer> missing = new TreeMap<>();
     /** The attributes in which the text differs. Null stands for one that it lacks. */
     public final SortedMap<Integer, JsonObject> formats = new TreeMap<>();
+    /** The references that still show the label which a redline has tracked for them. It follows their target. */
+    public final BitSet renumbered = new BitSet();
 
     public static LayoutDifferences read(Entry entry, FlatText file) {
         LayoutDifferences layout = new LayoutDifferences();
@@ -34,18 +36,17 @@ public final class LayoutDifferences {
         Ranges.read(entry, MEMBER, "missing", file,
                 (at, values) -> layout.missing.put(at, Attributes.integer(values, "count", 0)));
         Ranges.read(entry, MEMBER, "formats", file, layout.formats::put);
+        Ranges.read(entry, MEMBER, "renumbered", file, (at, values) -> layout.renumbered.set(at));
         return layout;
     }
 
     /** Returns the members of an entry. They need those of {@link ChangeOwners#write} beside them. */
     public JsonObject write() {
-        Ranges ofExtra = new Ranges();
         Ranges ofMissing = new Ranges();
         Ranges ofFormats = new Ranges();
-        extra.stream().forEach(at -> ofExtra.add(at, JsonObject.EMPTY));
         missing.forEach((at, count) -> ofMissing.add(at, JsonObject.of("count", JsonValue.of(count))));
         formats.forEach(ofFormats::add);
-        return JsonObject.of(MEMBER, JsonObject.builder().put("extra", ofExtra.toJson())
+        return JsonObject.of(MEMBER, JsonObject.builder().put("extra", Ranges.of(extra)).put("renumbered", Ranges.of(renumbered))
                 .put("missing", ofMissing.toJson()).put("formats", ofFormats.toJson()).build());
     }
 

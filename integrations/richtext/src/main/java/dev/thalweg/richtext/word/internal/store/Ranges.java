@@ -9,6 +9,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Origin;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.IntStream;
@@ -32,6 +33,12 @@ final class Ranges {
         return new JsonArray(ranges.stream()
                 .<JsonValue>map(each -> JsonArray.of(JsonValue.of(each.from), JsonValue.of(each.to), each.values))
                 .toList());
+    }
+
+    static JsonArray of(BitSet positions) {
+        Ranges ranges = new Ranges();
+        positions.stream().forEach(at -> ranges.add(at, JsonObject.EMPTY));
+        return ranges.toJson();
     }
 
     static String hashOf(FlatText text) {
