@@ -23,6 +23,7 @@ import dev.thalweg.richtext.word.internal.read.BodyReader;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.redline.CleanCopy;
 import dev.thalweg.richtext.word.internal.store.NewText;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
@@ -149,11 +150,15 @@ abstract class RedlineFixture extends WordFixture {
     }
 
     void checkAccepted(byte[] redline) {
-        FileContent file = BodyReader.read(new FileContent(
-                new PackageReader(TrackedFiles.decided(redline, true, author -> true)),
-                styles -> FileContent.Purpose.IMPORT, true));
-        assertSame("accepted", outline(NewText.withBlockImages(file.text).contents(Tags::without)),
-                outline(read(page -> Suggestions.accepted(page.text()).contents())));
+        assertThat(omissions).noneMatch(each -> each.startsWith("difference"));
+        List<String> expected = outline(read(page -> Suggestions.accepted(page.text()).contents()));
+        assertSame("accepted", outlineOf(TrackedFiles.decided(redline, true, author -> true)), expected);
+        assertSame("clean copy", outlineOf(CleanCopy.of(redline)), expected);
+    }
+
+    private static List<String> outlineOf(byte[] bytes) {
+        FileContent file = BodyReader.read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true));
+        return outline(NewText.withBlockImages(file.text).contents(Tags::without));
     }
 
     private void assertSame(String what, List<String> actual, List<String> expected) {
