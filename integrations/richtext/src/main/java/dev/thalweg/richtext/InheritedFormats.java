@@ -55,7 +55,8 @@ final class InheritedFormats {
 
     /* Returns what blocks with the same layout have in common, and then what those with the same font have. */
     private static List<List<?>> kinds(PlannedBlock planned) {
-        List<?> font = List.of(type(planned), Attributes.integer(planned.marker, "$.level", 0), planned.marker.has(ComputedLabels.NOTE_ID));
+        List<?> font = List.of(type(planned), Attributes.integer(planned.marker, "$.level", 0),
+                planned.marker.has(ComputedLabels.NOTE_ID));
         Clause clause = Clause.of(planned.marker);
         return List.of(List.of(font, clause == null ? "" : clause.list() + " " + clause.level(),
                 planned.path.stream().map(Container::type).toList()), font);
@@ -65,7 +66,8 @@ final class InheritedFormats {
         List<List<?>> kinds = kinds(planned);
         Block sibling = models.get(kinds.getFirst());
         // The last paragraph without a number can be far away, and is then often a title.
-        Block model = sibling != null && (planned.marker.has(Clause.NUMBER) || !planned.path.isEmpty()) ? sibling : models.get(kinds.getLast());
+        Block model = sibling != null && (planned.marker.has(Clause.NUMBER) || !planned.path.isEmpty()) ? sibling
+                : models.get(kinds.getLast());
         if (model == null) {
             return planned;
         }
@@ -74,7 +76,8 @@ final class InheritedFormats {
             Run run = planned.runs.get(i);
             if (run.at() != Run.NOT_STORED) {
                 font = run.isMarker() ? font : font(run);
-            } else if (font.size() > 0 && !run.attributes().has(STYLE) && !run.attributes().has("code") && !run.embed().equals("image")) {
+            } else if (font.size() > 0 && !run.attributes().has(STYLE) && !run.attributes().has("code")
+                    && !run.embed().equals("image")) {
                 planned.runs.set(i, new Run(run.text(), run.attributes().with(STYLE, font)));
             }
         }
@@ -82,7 +85,8 @@ final class InheritedFormats {
             return planned;
         }
         JsonObject layout = Attributes.filter(model.marker, key -> key.equals(INDENT)
-                || (key.equals(ALIGN) && (model.marker.has(Clause.NUMBER) || "justify".equals(Attributes.string(model.marker, key)))));
+                || (key.equals(ALIGN) && (model.marker.has(Clause.NUMBER)
+                        || "justify".equals(Attributes.string(model.marker, key)))));
         return planned.with(Attributes.changed(layout, planned.marker));
     }
 

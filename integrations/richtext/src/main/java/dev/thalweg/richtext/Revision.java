@@ -144,7 +144,8 @@ final class Revision {
         while (nextStored < stored.size()) {
             keepNext();
         }
-        return InheritedFormats.apply(ExportedLabels.completed(withoutNeedlessRepairs(withOmittedInPlace())), copies, format);
+        return InheritedFormats.apply(ExportedLabels.completed(withoutNeedlessRepairs(withOmittedInPlace())), copies,
+                format);
     }
 
     /* The empty paragraph that only the original has before an item's image is needed when the rest of the item goes. */

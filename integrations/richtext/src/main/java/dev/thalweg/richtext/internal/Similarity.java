@@ -8,7 +8,8 @@ import java.util.stream.IntStream;
 /** Measures how many words two texts share. The words of a text are the sorted hash codes of {@link #words}. */
 public final class Similarity {
     /** Letters, digits and combining marks in a row, or one ideograph. */
-    public static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}\\p{M}&&[^\\p{IsIdeographic}]]++|\\p{IsIdeographic}");
+    public static final Pattern WORD = Pattern
+            .compile("[\\p{L}\\p{N}\\p{M}&&[^\\p{IsIdeographic}]]++|\\p{IsIdeographic}");
 
     /** Tells which coefficient two elements must exceed to be versions of each other. */
     @FunctionalInterface
@@ -45,9 +46,11 @@ public final class Similarity {
      *
      * @param window how far ahead it searches, which keeps the time linear
      */
-    public static void match(Diff.Gap gap, IntFunction<String> one, IntFunction<String> other, Threshold threshold, int window, int[] matching) {
+    public static void match(Diff.Gap gap, IntFunction<String> one, IntFunction<String> other, Threshold threshold,
+            int window, int[] matching) {
         List<int[]> own = IntStream.range(gap.from(), gap.to()).mapToObj(one).map(Similarity::words).toList();
-        List<int[]> others = IntStream.range(gap.otherFrom(), gap.otherTo()).mapToObj(other).map(Similarity::words).toList();
+        List<int[]> others = IntStream.range(gap.otherFrom(), gap.otherTo()).mapToObj(other).map(Similarity::words)
+                .toList();
         for (int i = 0, next = 0; i < own.size(); i++) {
             double most = 0;
             int best = Diff.NONE;

@@ -64,7 +64,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     /** The next redline. Its omissions include those of the check. */
-    private record Next(Entry entry, Snapshot snapshot, Redline.Result result, byte[] bytes, boolean isStored, PlainFile plain, Omissions omissions) {}
+    private record Next(Entry entry, Snapshot snapshot, Redline.Result result, byte[] bytes, boolean isStored,
+            PlainFile plain, Omissions omissions) {}
 
     WordFiles.Export redline(Author author) {
         return withNext(author, (files, next) -> {
@@ -160,7 +161,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {
             Exports exports = new Exports(settings, client, id);
             return new FileReview(settings, client, id, point != null && files.base() == null
-                    ? ReturnedFile.read(exports, file, point) : new FileSearch(exports, files, theirs(files), file).compare(), sender)
+                    ? ReturnedFile.read(exports, file, point)
+                    : new FileSearch(exports, files, theirs(files), file).compare(), sender)
                     .merge(settings.internalComments());
         }
     }
@@ -187,7 +189,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         PlainFile returned = new PlainFile(file.returned());
         FileReview merging = new FileReview(settings, client, id, file, sender);
         WordFiles.Review review = merging.merge(false);
-        FlatText merged = FlatText.of(client.read(id, settings.type(), shared -> settings.text().apply(shared).collaborative().contents()).join());
+        FlatText merged = FlatText.of(client
+                .read(id, settings.type(), shared -> settings.text().apply(shared).collaborative().contents()).join());
         Omissions omissions = new Omissions(review.omissions());
         AnswerCheck.run(sent, returned, merged, new WordFiles.Response(review, decisions),
                 suggestion -> suggestion.endsWith(file.wording()), merging.uploadedEarlier(), omissions);

@@ -16,7 +16,8 @@ import org.junit.jupiter.api.Test;
 
 /** The comments of our own counsel become internal threads. */
 class CounselCommentsTest extends RedlineFixture {
-    private static final WordFiles<Page> OURS = PLAIN.withInternalReviewComments().withComments(Page::comments).withOriginals();
+    private static final WordFiles<Page> OURS = PLAIN.withInternalReviewComments().withComments(Page::comments)
+            .withOriginals();
 
     private static String around(int id, String content) {
         return "<w:commentRangeStart w:id='%d'/>%s<w:commentRangeEnd w:id='%1$d'/>".formatted(id, content);
@@ -30,14 +31,18 @@ class CounselCommentsTest extends RedlineFixture {
     private byte[] advice() {
         open(TestFiles.file(line("The rent is due in winter.") + line("Pets are welcome.")));
         edit(page -> page.comments().add(page.text(), "Pets", ADA, "Also snakes?"));
-        return TestFiles.edited(redline(), "rent is", inRun(around(91, tracked("ins", "Cy", run("net"))) + run(" rent is")),
-                "winter", inRun(around(92, run("winter"))), "Pets", inRun(around(93, run("Pets"))), "done=\"0\"", "done=\"1\"", "</w:comments>",
+        return TestFiles.edited(redline(), "rent is",
+                inRun(around(91, tracked("ins", "Cy", run("net"))) + run(" rent is")),
+                "winter", inRun(around(92, run("winter"))), "Pets", inRun(around(93, run("Pets"))), "done=\"0\"",
+                "done=\"1\"", "</w:comments>",
                 comment(91, "Secret tax") + comment(92, "Secret date") + comment(93, "Secret reply") + "$0");
     }
 
     private List<String> internal() {
         return InternalThreads.read(client, id).join().stream()
-                .map(thread -> stored().words(thread.from(), thread.to()) + thread.comments().stream().map(Comment::body).toList()).toList();
+                .map(thread -> stored().words(thread.from(), thread.to())
+                        + thread.comments().stream().map(Comment::body).toList())
+                .toList();
     }
 
     @Test
@@ -58,7 +63,8 @@ class CounselCommentsTest extends RedlineFixture {
         service.rule(Comments.rule("comments", Internal.documents(any -> true)));
         byte[] advice = advice();
         assertThatThrownBy(() -> OURS.review(client, id, advice, SENDER).join()).cause()
-                .isInstanceOfSatisfying(ServiceException.class, refusal -> assertThat(refusal.failure().code()).isEqualTo(403));
+                .isInstanceOfSatisfying(ServiceException.class,
+                        refusal -> assertThat(refusal.failure().code()).isEqualTo(403));
         assertThat(suggestions()).isEmpty();
         assertThat(threads()).containsExactly("Pets[ada Also snakes?]");
         assertThat(internal()).isEmpty();

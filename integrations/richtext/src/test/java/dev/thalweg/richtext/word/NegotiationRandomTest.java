@@ -51,8 +51,10 @@ class NegotiationRandomTest extends RedlineFixture {
     private static final Author EDITOR = new Author("eve", "Eve");
     /* Without the numbers of references, which follow their clauses. */
     private static final Pattern COUNTED = Pattern.compile("\\b(?![ivxl]+\\b)[a-z]{3,}\\d*\\b");
-    private static final List<String> TERMS = List.of(("the supplier customer shall deliver goods within thirty days after"
-            + " written notice unless either party pays every invoice and keeps records of all orders").split(" ", -1));
+    private static final List<String> TERMS = List
+            .of(("the supplier customer shall deliver goods within thirty days after"
+                    + " written notice unless either party pays every invoice and keeps records of all orders")
+                    .split(" ", -1));
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
@@ -72,7 +74,8 @@ class NegotiationRandomTest extends RedlineFixture {
         try (var files = Files.newDirectoryStream(contracts, System.getProperty("negotiation.files", "") + "*.docx")) {
             for (Path file : files) {
                 byte[] bytes = Files.readAllBytes(file);
-                seeds(1).forEach(seed -> games.add(new Game(file.getFileName().toString().replace(".docx", ""), seed, bytes)));
+                seeds(1).forEach(
+                        seed -> games.add(new Game(file.getFileName().toString().replace(".docx", ""), seed, bytes)));
             }
         }
         play(games);
@@ -86,20 +89,30 @@ class NegotiationRandomTest extends RedlineFixture {
     private static byte[] generated(Random random) {
         Supplier<String> sentence = () -> random.ints(8 + random.nextInt(20), 0, TERMS.size()).mapToObj(TERMS::get)
                 .collect(Collectors.joining(" ", "So ", "."));
-        StringBuilder body = new StringBuilder(line("Supply agreement") + table(TestFiles.cell("", "Fees") + TestFiles.cell("", sentence.get()),
-                TestFiles.cell("", "Term") + TestFiles.cell("", sentence.get())));
+        StringBuilder body = new StringBuilder(
+                line("Supply agreement") + table(TestFiles.cell("", "Fees") + TestFiles.cell("", sentence.get()),
+                        TestFiles.cell("", "Term") + TestFiles.cell("", sentence.get())));
         for (int i = 0; i < 20; i++) {
-            body.append(TestFiles.paragraph(TestFiles.numbered(i % 5 == 0 ? 0 : 1), (i == 7 ? bookmarked(sentence.get()) : TestFiles.run(sentence.get()))
-                    + (i % 8 == 3 ? TestFiles.run(" See ") + field(" REF _Ref1 \\w \\h ", "2.2") + TestFiles.run(".") : "")));
+            body.append(TestFiles.paragraph(TestFiles.numbered(i % 5 == 0 ? 0 : 1),
+                    (i == 7 ? bookmarked(sentence.get()) : TestFiles.run(sentence.get()))
+                            + (i % 8 == 3
+                                    ? TestFiles.run(" See ") + field(" REF _Ref1 \\w \\h ", "2.2") + TestFiles.run(".")
+                                    : "")));
         }
         // Other programs need the usual names and types of the parts.
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         PackageWriter out = new PackageWriter(file);
         out.add("word/document.xml", PackageWriter.WORD_TYPE + "document.main+xml", Xml.root("w:document",
-                "<w:body>" + body.toString().replace("</w:tblPr>", "</w:tblPr><w:tblGrid>" + "<w:gridCol w:w='4000'/>".repeat(2) + "</w:tblGrid>").replace("<w:t>", "<w:t xml:space='preserve'>") + line("Signed") + SECTION + "</w:body>"));
+                "<w:body>"
+                        + body.toString()
+                                .replace("</w:tblPr>",
+                                        "</w:tblPr><w:tblGrid>" + "<w:gridCol w:w='4000'/>".repeat(2) + "</w:tblGrid>")
+                                .replace("<w:t>", "<w:t xml:space='preserve'>")
+                        + line("Signed") + SECTION + "</w:body>"));
         out.relate("", "officeDocument", "word/document.xml");
         out.add("word/numbering.xml", PackageWriter.WORD_TYPE + "numbering+xml",
-                Objects.requireNonNull(TestFiles.parts(TestFiles.contract("")).get("numbering.xml")).replace(Xml.DECLARATION, ""));
+                Objects.requireNonNull(TestFiles.parts(TestFiles.contract("")).get("numbering.xml"))
+                        .replace(Xml.DECLARATION, ""));
         out.relate("word/document.xml", "numbering", "numbering.xml");
         out.finish();
         return file.toByteArray();
@@ -129,7 +142,8 @@ class NegotiationRandomTest extends RedlineFixture {
             try {
                 step.run(game);
             } catch (AssertionError | RuntimeException e) {
-                failures.add("\n" + game.name + ", round " + game.round + ": " + Xml.cut(e.toString().replaceAll("\\s+", " "), 600));
+                failures.add("\n" + game.name + ", round " + game.round + ": "
+                        + Xml.cut(e.toString().replaceAll("\\s+", " "), 600));
                 games.remove(game);
             }
             Files.write(folder.resolve(game.name + ".log"), game.log);
@@ -146,8 +160,10 @@ class NegotiationRandomTest extends RedlineFixture {
     }
 
     private static Set<String> footers(Path file) throws IOException {
-        return TestFiles.parts(Files.readAllBytes(file)).entrySet().stream().filter(part -> part.getKey().startsWith("word/footer"))
-                .map(part -> letters(TrackedFiles.all(TrackedFiles.parse(part.getValue()), "t").stream().map(each -> each.getTextContent()).collect(Collectors.joining())))
+        return TestFiles.parts(Files.readAllBytes(file)).entrySet().stream()
+                .filter(part -> part.getKey().startsWith("word/footer"))
+                .map(part -> letters(TrackedFiles.all(TrackedFiles.parse(part.getValue()), "t").stream()
+                        .map(each -> each.getTextContent()).collect(Collectors.joining())))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -201,7 +217,8 @@ class NegotiationRandomTest extends RedlineFixture {
         }
 
         private void checkText(String what, Readings file) {
-            assertThat(surplus(file.accepted() + " " + firstText, text() + " " + firstFile)).as("%s, minus our text", what).isEmpty();
+            assertThat(surplus(file.accepted() + " " + firstText, text() + " " + firstFile))
+                    .as("%s, minus our text", what).isEmpty();
         }
 
         void send() throws Exception {
@@ -218,9 +235,11 @@ class NegotiationRandomTest extends RedlineFixture {
             Readings file = OtherPrograms.read(Files.write(path("redline"), redline.bytes()));
             log.add("omissions " + describe(redline.omissions()));
             checkText("the accepted redline", file);
-            assertThat(surplus(file.rejected(), base.rejected() + agreedInsertions).entrySet()).as("added without tracking")
+            assertThat(surplus(file.rejected(), base.rejected() + agreedInsertions).entrySet())
+                    .as("added without tracking")
                     .filteredOn(word -> word.getValue() > 0).isEmpty();
-            assertThat(surplus(base.rejected(), file.rejected() + agreedDeletions).entrySet()).as("removed without tracking")
+            assertThat(surplus(base.rejected(), file.rejected() + agreedDeletions).entrySet())
+                    .as("removed without tracking")
                     .filteredOn(word -> word.getValue() > 0).isEmpty();
             assertThat(describe(redline.omissions())).as("omissions of the redline")
                     .filteredOn(each -> !each.equals("field: the table of contents is not updated")).isEmpty();
@@ -233,7 +252,8 @@ class NegotiationRandomTest extends RedlineFixture {
             edit(page -> {
                 for (Suggestion each : Suggestions.list(page.text())) {
                     int choice = each.author().equals(ADA) ? 2 : random.nextInt(3);
-                    log.add("we " + List.of("accept", "decline", "leave").get(choice) + " " + each.author().name() + " -" + each.deleted() + " +" + each.inserted() + each.formatted());
+                    log.add("we " + List.of("accept", "decline", "leave").get(choice) + " " + each.author().name()
+                            + " -" + each.deleted() + " +" + each.inserted() + each.formatted());
                     if (choice == 0) {
                         accept(page, each);
                     } else if (choice == 1) {
@@ -248,7 +268,8 @@ class NegotiationRandomTest extends RedlineFixture {
             String before = RichTexts.toPlainText(page.text().collaborative());
             Suggestions.accept(page.text(), List.of(suggestion.id()));
             agreedInsertions += " " + suggestion.inserted();
-            agreedDeletions += " " + suggestion.deleted() + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
+            agreedDeletions += " " + suggestion.deleted()
+                    + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
             surplus(RichTexts.toPlainText(page.text().collaborative()), before).forEach((word, more) -> {
                 agreedInsertions += (" " + word).repeat(Math.max(0, more));
                 agreedDeletions += (" " + word).repeat(Math.max(0, -more));
@@ -260,7 +281,9 @@ class NegotiationRandomTest extends RedlineFixture {
                 CollaborativeText target = suggests ? Suggestions.by(ADA, page.text()) : page.text().collaborative();
                 FlatText text = FlatText.of(target.contents());
                 List<MatchResult> words = OtherSide.INNER_WORD.matcher(text.substring(0, text.length())).results()
-                        .filter(each -> IntStream.rangeClosed(each.start(), each.end()).noneMatch(at -> Tags.insertsOrDeletes(text.attributes(at)))).toList();
+                        .filter(each -> IntStream.rangeClosed(each.start(), each.end())
+                                .noneMatch(at -> Tags.insertsOrDeletes(text.attributes(at))))
+                        .toList();
                 MatchResult word = words.get(random.nextInt(words.size()));
                 int action = random.nextInt(6);
                 String added = "ours" + ++count;
@@ -268,12 +291,16 @@ class NegotiationRandomTest extends RedlineFixture {
                 int start = text.lineStart(word.start());
                 JsonObject marker = Tags.without(text.attributes(start));
                 log.add("we " + (suggests ? "suggest " : "edit ") + action + " at " + word.group() + ": " + added);
-                List<TextEdit> edits = new ArrayList<>(List.of(new TextEdit.Retain(action == 2 ? text.lineEnd(start) + 1 : word.start(), JsonObject.EMPTY)));
+                List<TextEdit> edits = new ArrayList<>(List.of(
+                        new TextEdit.Retain(action == 2 ? text.lineEnd(start) + 1 : word.start(), JsonObject.EMPTY)));
                 edits.addAll(switch (action) {
                     case 0 -> List.of(new TextEdit.Delete(word.group().length() + 1));
                     case 1 -> List.of(new TextEdit.Insert(added + " ", marks));
-                    case 2 -> List.of(new TextEdit.Insert(Schema.MARKER, marker.has(Clause.ID) ? marker.with(Clause.ID, JsonValue.of(added)) : marker),
-                            new TextEdit.Insert("The seller must " + added + " without undue delay.", marks), plain("\n"));
+                    case 2 -> List.of(
+                            new TextEdit.Insert(Schema.MARKER,
+                                    marker.has(Clause.ID) ? marker.with(Clause.ID, JsonValue.of(added)) : marker),
+                            new TextEdit.Insert("The seller must " + added + " without undue delay.", marks),
+                            plain("\n"));
                     default -> List.of(new TextEdit.Delete(word.group().length()), new TextEdit.Insert(added, marks));
                 });
                 target.apply(edits);
@@ -281,30 +308,38 @@ class NegotiationRandomTest extends RedlineFixture {
         }
 
         void receive() throws Exception {
-            WordFiles.Response response = ORIGINALS.receive(client, id, Files.readAllBytes(path("answer")), SENDER).join();
+            WordFiles.Response response = ORIGINALS.receive(client, id, Files.readAllBytes(path("answer")), SENDER)
+                    .join();
             log.add((usesLibreOffice() ? "from LibreOffice: " : "") + response);
             edit(page -> {
                 Suggestions.accept(page.text(), response.accepted());
                 Suggestions.decline(page.text(), response.declined());
             });
             base = OtherPrograms.read(path("answer"));
-            List<String> reported = describe(response.review().omissions()).stream().filter(each -> !each.startsWith("decision")).toList();
+            List<String> reported = describe(response.review().omissions()).stream()
+                    .filter(each -> !each.startsWith("decision")).toList();
             checkText("the accepted answer with the omissions " + reported, base);
             Set<String> rewritten = footers(path("answer"));
             rewritten.removeAll(footers(path("redline")));
-            // LibreOffice can drop words of a footer, which must be reported.
+            // LibreOffice can drop words of a footer, and counts struck clauses when it updates references.
             assertThat(reported).as("omissions of the answer")
-                    .filteredOn(each -> !each.startsWith("footer: ") || !rewritten.contains(letters(each.substring("footer: ".length())))).isEmpty();
+                    .filteredOn(each -> !usesLibreOffice() || !each.contains(": a reference reads "))
+                    .filteredOn(each -> !each.startsWith("footer: ")
+                            || !rewritten.contains(letters(each.substring("footer: ".length()))))
+                    .isEmpty();
         }
 
         void sign() throws Exception {
             log.add("round " + ++round);
             decide();
             var unused = checkedRedline();
-            byte[] clean = ORIGINALS.cleanCopy(client, id, EDITOR, ORIGINALS.preview(client, id, EDITOR).join().changes()).join().bytes();
+            byte[] clean = ORIGINALS
+                    .cleanCopy(client, id, EDITOR, ORIGINALS.preview(client, id, EDITOR).join().changes()).join()
+                    .bytes();
             checkText("the clean copy", OtherPrograms.read(Files.write(path("clean"), clean)));
             TrackedFiles.check(clean, contract);
-            assertThat(TestFiles.parts(clean).values().stream().filter(xml -> xml.contains("w:author=")).count()).as("parts with changes").isZero();
+            assertThat(TestFiles.parts(clean).values().stream().filter(xml -> xml.contains("w:author=")).count())
+                    .as("parts with changes").isZero();
         }
     }
 }

@@ -24,14 +24,18 @@ class NewClausesTest extends RedlineFixture {
             html     | </p>        | </p><p>1.2 Dogs stay outside.</p>
             """)
     void newWordsHaveTheFontAndTheLayout(String format, String words, String replacement) {
-        open(TestFiles.contract(clause(LAYOUT, formatted(FONT, "The rent is due in winter.")) + paragraph(LAYOUT, formatted(FONT, "Both sides sign two copies."))));
+        open(TestFiles.contract(clause(LAYOUT, formatted(FONT, "The rent is due in winter."))
+                + paragraph(LAYOUT, formatted(FONT, "Both sides sign two copies."))));
         if (format.equals("html")) {
             String revised = html().replaceFirst(words, replacement);
             edit(page -> RichTexts.setHtml(page.text().collaborative(), revised));
         } else {
             suggest(declined().replace(words, replacement.replace("¶", "\n\n")));
         }
-        assertThat(Stream.of(xml("text/main.xml").split("</w:p>", -1)).filter(each -> each.contains("Dogs"))).singleElement().asString()
-                .contains(LAYOUT).containsPattern("Georgia./><w:sz w:val=.18./>(<w:szCs[^>]*>)?</w:rPr><w:t[^>]*> ?Dogs").doesNotContain("PrChange");
+        assertThat(Stream.of(xml("text/main.xml").split("</w:p>", -1)).filter(each -> each.contains("Dogs")))
+                .singleElement().asString()
+                .contains(LAYOUT)
+                .containsPattern("Georgia./><w:sz w:val=.18./>(<w:szCs[^>]*>)?</w:rPr><w:t[^>]*> ?Dogs")
+                .doesNotContain("PrChange");
     }
 }

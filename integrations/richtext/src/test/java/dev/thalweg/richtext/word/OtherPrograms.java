@@ -27,10 +27,12 @@ final class OtherPrograms {
 
     static Readings read(Path file) throws IOException, InterruptedException, ProtocolException {
         Path json = Path.of(file + ".json");
-        run(List.of(InstalledProgram.find("pandoc"), "--track-changes=all", "-o", json.toString(), file.toString()), file.resolveSibling("log"));
+        run(List.of(InstalledProgram.find("pandoc"), "--track-changes=all", "-o", json.toString(), file.toString()),
+                file.resolveSibling("log"));
         JsonValue tree = JsonValue.parse(Files.readString(json));
         Files.delete(json);
-        return new Readings(append(tree, "deletion", new StringBuilder()).toString(), append(tree, "insertion", new StringBuilder()).toString());
+        return new Readings(append(tree, "deletion", new StringBuilder()).toString(),
+                append(tree, "insertion", new StringBuilder()).toString());
     }
 
     private static StringBuilder append(@Nullable JsonValue node, String skipped, StringBuilder text) {
@@ -38,11 +40,13 @@ final class OtherPrograms {
             IntStream.range(0, array.size()).forEach(i -> append(array.get(i), skipped, text));
         } else if (node instanceof JsonObject object) {
             String type = Attributes.string(object, "t", "");
-            String classes = type.equals("Span") && object.get("c") instanceof JsonArray span ? span.get(0).toJson() : "";
+            String classes = type.equals("Span") && object.get("c") instanceof JsonArray span ? span.get(0).toJson()
+                    : "";
             if (type.equals("Str")) {
                 text.append(Attributes.string(object, "c", ""));
             } else if (!classes.contains('"' + skipped + '"') && !classes.contains("comment-start")) {
-                String space = type.matches("Span|Strong|Emph|Underline|SmallCaps|Link|Strikeout|\\w+script") ? "" : " ";
+                String space = type.matches("Span|Strong|Emph|Underline|SmallCaps|Link|Strikeout|\\w+script") ? ""
+                        : " ";
                 text.append(space);
                 IntStream.range(0, object.size()).forEach(i -> append(object.value(i), skipped, text));
                 text.append(space);
@@ -57,8 +61,11 @@ final class OtherPrograms {
             return;
         }
         Path saved = files.getFirst().resolveSibling("saved");
-        run(Stream.concat(Stream.of(InstalledProgram.find("lowriter"), "--headless", "-env:UserInstallation=" + saved.resolveSibling("profile").toUri(),
-                "--convert-to", "docx", "--outdir", saved.toString()), files.stream().map(Path::toString)).toList(), saved.resolveSibling("log"));
+        run(Stream
+                .concat(Stream.of(InstalledProgram.find("lowriter"), "--headless",
+                        "-env:UserInstallation=" + saved.resolveSibling("profile").toUri(),
+                        "--convert-to", "docx", "--outdir", saved.toString()), files.stream().map(Path::toString))
+                .toList(), saved.resolveSibling("log"));
         for (Path file : files) {
             Files.move(saved.resolve(file.getFileName()), file, StandardCopyOption.REPLACE_EXISTING);
         }

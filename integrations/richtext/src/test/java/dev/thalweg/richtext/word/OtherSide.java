@@ -44,7 +44,8 @@ final class OtherSide {
         for (int i = 0; i < 4; i++) {
             edit(root, random.nextInt(3) > 0);
         }
-        parts.put(main, new String(new Dom(root).toXml().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
+        parts.put(main,
+                new String(new Dom(root).toXml().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
         switch (random.nextInt(4)) {
             case 0 -> {
                 log.add("they remove the names");
@@ -53,7 +54,8 @@ final class OtherSide {
             }
             case 1 -> {
                 log.add("they change the names");
-                parts.replaceAll((name, xml) -> xml.replaceAll("w:author=\"[^\"]*\"", "w:author=\"Firm " + round + "\""));
+                parts.replaceAll(
+                        (name, xml) -> xml.replaceAll("w:author=\"[^\"]*\"", "w:author=\"Firm " + round + "\""));
             }
             default -> log.add("they keep the names");
         }
@@ -66,9 +68,12 @@ final class OtherSide {
             return;
         }
         List<Element> offers = changes.stream().filter(each -> each.getLocalName().equals("ins")
-                && each.getTextContent().matches("(?! ?" + WORD + ") ?[a-z]{4,}\\d* ?") && TrackedFiles.all(each, "del").isEmpty()).toList();
-        List<Element> refusals = changes.stream().filter(each -> each.getParentNode().getLocalName().equals("ins")).toList();
-        String words = changes.stream().map(each -> each.getLocalName() + " " + Xml.cut(each.getTextContent(), 30)).limit(6).toList().toString();
+                && each.getTextContent().matches("(?! ?" + WORD + ") ?[a-z]{4,}\\d* ?")
+                && TrackedFiles.all(each, "del").isEmpty()).toList();
+        List<Element> refusals = changes.stream().filter(each -> each.getParentNode().getLocalName().equals("ins"))
+                .toList();
+        String words = changes.stream().map(each -> each.getLocalName() + " " + Xml.cut(each.getTextContent(), 30))
+                .limit(6).toList().toString();
         int choice = random.nextInt(5);
         if (choice < 2) {
             log.add((choice == 0 ? "they accept " : "they reject ") + words);
@@ -78,25 +83,31 @@ final class OtherSide {
             String counter = offer.getTextContent().replaceFirst("\\w+", newWord());
             log.add("they counter " + words + " with " + counter);
             List<Element> runs = TrackedFiles.all(offer, "r");
-            offer.getParentNode().insertBefore(tracked("ins", run(runs.getFirst(), "t", counter)), offer.getNextSibling());
+            offer.getParentNode().insertBefore(tracked("ins", run(runs.getFirst(), "t", counter)),
+                    offer.getNextSibling());
             runs.forEach(this::strike);
-            for (Node before = offer.getPreviousSibling(); changes.contains(before); before = before.getPreviousSibling()) {
+            for (Node before = offer.getPreviousSibling(); changes
+                    .contains(before); before = before.getPreviousSibling()) {
                 if (before.getLocalName().equals("del")) {
                     replaced.merge(counter.strip(), " " + before.getTextContent(), String::concat);
                 }
             }
         } else if (choice == 3 && !refusals.isEmpty() && changes.stream().allMatch(Node::hasChildNodes)) {
             log.add("they insist on " + words);
-            TrackedFiles.decide(root, false, change -> refusals.contains(change) || (offers.contains(change) && refusals.stream().map(Node::getParentNode)
-.anyMatch(own -> own.equals(change.getPreviousSibling()) || own.equals(change.getNextSibling()))));
+            TrackedFiles.decide(root, false, change -> refusals.contains(change) || (offers.contains(change) && refusals
+                    .stream().map(Node::getParentNode)
+                    .anyMatch(own -> own.equals(change.getPreviousSibling()) || own.equals(change.getNextSibling()))));
         }
     }
 
     private void edit(Element root, boolean tracking) {
         List<Element> runs = TrackedFiles.all(root, "r").stream()
-                .filter(run -> run.getParentNode().getLocalName().equals("p") && run.getParentNode().getParentNode().getLocalName().matches("body|tc")
-                        && TrackedFiles.children(run, "(?!rPr).*").size() == 1 && !TrackedFiles.children(run, "t").isEmpty()
-                        && INNER_WORD.matcher(run.getTextContent()).find()).toList();
+                .filter(run -> run.getParentNode().getLocalName().equals("p")
+                        && run.getParentNode().getParentNode().getLocalName().matches("body|tc")
+                        && TrackedFiles.children(run, "(?!rPr).*").size() == 1
+                        && !TrackedFiles.children(run, "t").isEmpty()
+                        && INNER_WORD.matcher(run.getTextContent()).find())
+                .toList();
         Element run = runs.get(random.nextInt(runs.size()));
         Element paragraph = (Element) run.getParentNode();
         String text = TrackedFiles.children(run, "t").getFirst().getTextContent();
@@ -104,7 +115,8 @@ final class OtherSide {
         MatchResult word = words.get(random.nextInt(words.size()));
         int action = random.nextInt(5);
         String added = action == 0 ? "" : newWord() + " ";
-        log.add("they " + List.of("delete", "insert before", "add a clause near", "replace", "replace").get(action) + " " + word.group() + ": " + added + (tracking ? "" : "untracked"));
+        log.add("they " + List.of("delete", "insert before", "add a clause near", "replace", "replace").get(action)
+                + " " + word.group() + ": " + added + (tracking ? "" : "untracked"));
         if (action == 2) {
             addClause(paragraph, run(run, "t", "The buyer may " + added + "at any time."), tracking);
             return;
@@ -123,7 +135,8 @@ final class OtherSide {
     private void addClause(Element next, Element run, boolean tracking) {
         Element clause = create(next, "p");
         Node properties = clause.appendChild(create(next, "pPr"));
-        TrackedFiles.children(next, "pPr").stream().flatMap(each -> TrackedFiles.children(each, "pStyle|numPr|ind|jc").stream())
+        TrackedFiles.children(next, "pPr").stream()
+                .flatMap(each -> TrackedFiles.children(each, "pStyle|numPr|ind|jc").stream())
                 .forEach(each -> properties.appendChild(each.cloneNode(true)));
         if (tracking) {
             properties.appendChild(create(next, "rPr")).appendChild(change("ins", next));

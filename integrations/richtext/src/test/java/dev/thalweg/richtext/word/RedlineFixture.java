@@ -157,7 +157,8 @@ abstract class RedlineFixture extends WordFixture {
     }
 
     private static List<String> outlineOf(byte[] bytes) {
-        FileContent file = BodyReader.read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true));
+        FileContent file = BodyReader
+                .read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true));
         return outline(NewText.withBlockImages(file.text).contents(Tags::without));
     }
 

@@ -90,7 +90,8 @@ class RedlineTablesTest extends RedlineFixture {
         checkRejected(redline());
         assertThat(shown("main")).isEqualTo("Item¶Price¶[-Bo]Tent¶90¶End¶");
         assertThat(omissions)
-                .containsExactly("change: new words in a struck cell are deleted with it: 80", "difference: 80: with all changes accepted, the file lacks “80”");
+                .containsExactly("change: new words in a struck cell are deleted with it: 80",
+                        "difference: 80: with all changes accepted, the file lacks “80”");
     }
 
     @Test

@@ -20,8 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The checks report wrong results, which these tests make up, and nothing else. */
 class WordChecksTest extends RedlineFixture {
-    private static final byte[] LEASE = withNote(contract(clause("", bookmarked("The rent is not due in winter.") + NOTE)
-            + clause("", run("Pets are welcome on the ground floor of the house, despite clause ") + field("REF _Ref1 \\r", "1.1") + run(" above."))), "By transfer");
+    private static final byte[] LEASE = withNote(
+            contract(clause("", bookmarked("The rent is not due in winter.") + NOTE)
+                    + clause("", run("Pets are welcome on the ground floor of the house, despite clause ")
+                            + field("REF _Ref1 \\r", "1.1") + run(" above."))),
+            "By transfer");
 
     private static List<String> reported(Consumer<Omissions> check) {
         Omissions omissions = new Omissions();
@@ -60,14 +63,16 @@ class WordChecksTest extends RedlineFixture {
         open(LEASE);
         replace("Pets", "Cats");
         PlainFile answer = PlainFile.read(TestFiles.replaced(edited(LEASE, " not", ""), "Bo", "ground", "first"));
-        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(LEASE), answer, stored(), new WordFiles.Response(NOTHING, List.of()), suggestion -> false, List.of(), all)))
+        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(LEASE), answer, stored(),
+                new WordFiles.Response(NOTHING, List.of()), suggestion -> false, List.of(), all)))
                 .containsExactly("1.1: their file lacks “not”", "1.2: their file has “first” instead of “ground”");
     }
 
     @Test
     void conflictsAndDeclinedChangesOfAnEarlierUploadAreNoOmissions() {
         open(LEASE);
-        byte[] answer = TestFiles.replaced(edited(redline(), "winter", "summer", "Pets", "Dogs"), "Bo", "ound fl", "een fl");
+        byte[] answer = TestFiles.replaced(edited(redline(), "winter", "summer", "Pets", "Dogs"), "Bo", "ound fl",
+                "een fl");
         replace("Pets are welcome", "Smoking is banned");
         assertThat(receive(answer)).isEmpty();
         decline("Sam");
@@ -79,10 +84,13 @@ class WordChecksTest extends RedlineFixture {
     @ValueSource(booleans = {true, false})
     void aNumberThatTheyTypeIntoAReference(boolean tracking) {
         open(LEASE);
-        assertThat(receive(edited(redline(), run("1.1"), tracking ? tracked("del", "Bo", run("1.1").replace("w:t", "w:delText")) + tracked("ins", "Bo", run("1.2")) : run("1.2"))))
+        assertThat(receive(edited(redline(), run("1.1"),
+                tracking ? tracked("del", "Bo", run("1.1").replace("w:t", "w:delText"))
+                        + tracked("ins", "Bo", run("1.2")) : run("1.2"))))
                 .containsExactly("difference: 1.2: a reference reads “1.2” in the file, but leads to “1.1”");
         WordFiles.Preview next = ORIGINALS.preview(client, id, ADA).join();
         assertThat(next.omissions()).hasSize(tracking ? 1 : 0);
-        assertThat(describe(ORIGINALS.cleanCopy(client, id, ADA, next.changes()).join().omissions())).containsExactly("difference: 1.2: a reference reads “1.2” in the file, but leads to “1.1”");
+        assertThat(describe(ORIGINALS.cleanCopy(client, id, ADA, next.changes()).join().omissions()))
+                .containsExactly("difference: 1.2: a reference reads “1.2” in the file, but leads to “1.1”");
     }
 }

@@ -5,7 +5,6 @@ import static dev.thalweg.richtext.word.TestFiles.clause;
 import static dev.thalweg.richtext.word.TestFiles.contract;
 import static dev.thalweg.richtext.word.TestFiles.edited;
 import static dev.thalweg.richtext.word.TestFiles.file;
-import static dev.thalweg.richtext.word.TestFiles.inRun;
 import static dev.thalweg.richtext.word.TestFiles.mark;
 import static dev.thalweg.richtext.word.TestFiles.newClause;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;

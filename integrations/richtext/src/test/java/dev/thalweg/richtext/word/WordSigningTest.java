@@ -24,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** The list of open changes, and the clean copy. */
 class WordSigningTest extends RedlineFixture {
     private static final byte[] LEASE = withNote(contract(clause("", run("The rent is due in winter.") + NOTE)
-            + paragraph(numbered(2), run("Pets are welcome.")) + line("Both sides sign this lease in two copies on the same day.")), "By transfer");
+            + paragraph(numbered(2), run("Pets are welcome."))
+            + line("Both sides sign this lease in two copies on the same day.")), "By transfer");
 
     private List<Change> changes() {
         return ORIGINALS.preview(client, id, ADA).join().changes();
@@ -34,7 +35,8 @@ class WordSigningTest extends RedlineFixture {
         WordFiles.Export copy = ORIGINALS.cleanCopy(client, id, ADA, confirmed).join();
         assertThat(copy.omissions()).isEmpty();
         TrackedFiles.check(copy.bytes(), original);
-        assertThat(TestFiles.parts(copy.bytes()).toString()).doesNotContain("w:author", "ThalwegHash", "comments", "commentR", "trackRevisions");
+        assertThat(TestFiles.parts(copy.bytes()).toString()).doesNotContain("w:author", "ThalwegHash", "comments",
+                "commentR", "trackRevisions");
         return copy.bytes();
     }
 
@@ -50,10 +52,12 @@ class WordSigningTest extends RedlineFixture {
         replace("Pets", "Cats");
         change(find("two"), new TextEdit.Retain(3, JsonObject.of("bold", JsonValue.of(true))));
         assertThat(changes()).containsExactly(new Change("text", "1.1", "Bo", "winter", "summer"),
-                new Change("text", "footnote 1", "Ada", "transfer", "cheque"), new Change("text", "1.1(a)", "Ada", "Pets", "Cats"),
+                new Change("text", "footnote 1", "Ada", "transfer", "cheque"),
+                new Change("text", "1.1(a)", "Ada", "Pets", "Cats"),
                 new Change("format", "Both sides sign this lease in two copies …", "Ada", "two", "two"));
         checkAccepted(clean(changes()));
-        try (var files = FileDocuments.opener().open(client, id, DocumentType.of(parts -> parts.object("files", SharedMap.TYPE)), FileDocuments.Mode.READ).join()) {
+        try (var files = FileDocuments.opener().open(client, id,
+                DocumentType.of(parts -> parts.object("files", SharedMap.TYPE)), FileDocuments.Mode.READ).join()) {
             List<String> keys = files.read(map -> List.copyOf(map.keys()));
             assertThat(keys).singleElement().asString().contains("received");
         }
@@ -89,9 +93,11 @@ class WordSigningTest extends RedlineFixture {
 
     @Test
     void changesThatTheTextLacksAreOpenToo() {
-        open(TestFiles.file(line(run("Lease") + "<w:r><w:pict><w:txbxContent>" + line(tracked("ins", "Bo", run("Void"))) + "</w:txbxContent></w:pict></w:r>")
+        open(TestFiles.file(line(run("Lease") + "<w:r><w:pict><w:txbxContent>" + line(tracked("ins", "Bo", run("Void")))
+                + "</w:txbxContent></w:pict></w:r>")
                 + "<w:sectPr>" + tracked("sectPrChange", "Bo", SECTION) + "</w:sectPr>", "footer", THEIR_REPLACEMENT));
-        assertThat(changes()).containsExactly(new Change("text", "text box", "Bo", "", "Void"), new Change("format", "Lease", "Bo", "", ""),
+        assertThat(changes()).containsExactly(new Change("text", "text box", "Bo", "", "Void"),
+                new Change("format", "Lease", "Bo", "", ""),
                 new Change("text", "footer", "Bo", "thirty days", "forty days"));
         assertRefused(List.of());
         assertThat(TrackedFiles.shown(clean(changes()), "footer")).isEqualTo("Pay in forty days at most.¶");
@@ -99,11 +105,13 @@ class WordSigningTest extends RedlineFixture {
 
     @Test
     void deletedParagraphsNotesAndRowsAreGone() {
-        open(edited(LEASE, "<w:body>", "$0" + table(cell("", "Rent"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Deposit"))));
+        open(edited(LEASE, "<w:body>", "$0"
+                + table(cell("", "Rent"), "<w:trPr>" + tracked("del", "Bo", "") + "</w:trPr>" + cell("", "Deposit"))));
         change(find("The rent") - 1, new TextEdit.Delete(find("Pets") - find("The rent")));
         change(find("Both") - 2, new TextEdit.Delete(2), plain(" "));
         byte[] clean = clean(changes());
-        assertThat(TrackedFiles.shown(clean, "main")).isEqualTo("Rent¶Pets are welcome. Both sides sign this lease in two copies on the same day.¶");
+        assertThat(TrackedFiles.shown(clean, "main"))
+                .isEqualTo("Rent¶Pets are welcome. Both sides sign this lease in two copies on the same day.¶");
         assertThat(TrackedFiles.shown(clean, "footnotes")).isEmpty();
     }
 }

@@ -61,15 +61,18 @@ public final class AnswerCheck {
 
     /* The decisions on pending suggestions are part of the compared text, and must not explain equal words elsewhere. */
     private static Stream<String> quoted(WordFiles.Response response, FlatText merged) {
-        List<Span> pending = PlainText.read(merged, Set.of()).stream().filter(span -> span.isInserted() || span.isDeleted()).toList();
+        List<Span> pending = PlainText.read(merged, Set.of()).stream()
+                .filter(span -> span.isInserted() || span.isDeleted()).toList();
         List<WordFiles.Decision> declined = response.decisions().stream().filter(each -> !each.accepted()).toList();
-        Set<String> whole = declined.stream().map(each -> Wording.squeezed(each.before() + each.after())).collect(Collectors.toSet());
+        Set<String> whole = declined.stream().map(each -> Wording.squeezed(each.before() + each.after()))
+                .collect(Collectors.toSet());
         Stream<String> inPart = response.review().omissions().stream()
                 .filter(each -> each.kind().equals("decision") && each.content().startsWith(DECLINED))
                 .map(each -> each.content().substring(DECLINED.length()).replace(" → ", " "))
                 .filter(words -> !whole.contains(Wording.squeezed(words)));
         Stream<String> settled = declined.stream()
-                .filter(each -> each.suggestion() != null && pending.stream().noneMatch(span -> span.isOfSuggestion(id -> id.equals(each.suggestion()))))
+                .filter(each -> each.suggestion() != null
+                        && pending.stream().noneMatch(span -> span.isOfSuggestion(id -> id.equals(each.suggestion()))))
                 .map(each -> each.before() + " " + each.after());
         return Stream.concat(Stream.concat(inPart, settled),
                 response.review().conflicts().stream().map(each -> each.before() + " " + each.after()));
@@ -78,8 +81,10 @@ public final class AnswerCheck {
     /* The text computes its references, so no suggestion can have a number that they have typed into one. */
     private static void references(PlainFile sent, PlainFile returned, Omissions omissions) {
         Set<List<String>> known = sent.references.stream()
-                .flatMap(each -> Stream.of(true, false).map(accepted -> List.of(each.target(), each.shown(accepted)))).collect(Collectors.toSet());
-        returned.references.stream().filter(each -> each.misleads() && !known.contains(List.of(each.target(), each.shown(true))))
+                .flatMap(each -> Stream.of(true, false).map(accepted -> List.of(each.target(), each.shown(accepted))))
+                .collect(Collectors.toSet());
+        returned.references.stream()
+                .filter(each -> each.misleads() && !known.contains(List.of(each.target(), each.shown(true))))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe()));
     }
 }

@@ -40,15 +40,18 @@ public final class ChangeList {
         List<Change> tracked = list(redline.spans, span -> span.kind() != Kind.REFERENCE, id -> true);
         Map<String, List<Change>> byClause = list(redline.spans, span -> span.kind() == Kind.WORDS, id -> true).stream()
                 .filter(each -> each.kind().equals(TEXT)).collect(Collectors.groupingBy(Change::clause));
-        Stream<Change> untracked = list(PlainText.read(text, Set.of()), span -> span.kind() == Kind.WORDS, theirs).stream()
-                .filter(each -> each.kind().equals(TEXT) && !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
+        Stream<Change> untracked = list(PlainText.read(text, Set.of()), span -> span.kind() == Kind.WORDS, theirs)
+                .stream()
+                .filter(each -> each.kind().equals(TEXT)
+                        && !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
                 .map(each -> new Change(UNTRACKED, each.clause(), each.author(), each.before(), each.after()));
         return Stream.concat(tracked.stream(), untracked).toList();
     }
 
     private static boolean isAmong(Change change, List<Change> others) {
         return Stream.<Function<Change, String>>of(Change::before, Change::after).allMatch(side -> Wording
-                .squeezed(others.stream().map(side).collect(Collectors.joining())).contains(Wording.squeezed(side.apply(change))));
+                .squeezed(others.stream().map(side).collect(Collectors.joining()))
+                .contains(Wording.squeezed(side.apply(change))));
     }
 
     private static List<Change> list(List<Span> spans, Predicate<Span> listed, Predicate<String> ids) {

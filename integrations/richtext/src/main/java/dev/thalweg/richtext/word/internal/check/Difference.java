@@ -29,11 +29,14 @@ record Difference(Wording one, int from, int to, Wording other, int otherFrom, i
         List<List<Token>> lines = one.lines();
         List<List<Token>> otherLines = other.lines();
         List<Difference> found = new ArrayList<>();
-        for (Change block : edits(lines, otherLines, line -> line.stream().map(Token::text).collect(Collectors.joining()))) {
+        for (Change block : edits(lines, otherLines,
+                line -> line.stream().map(Token::text).collect(Collectors.joining()))) {
             List<Token> own = bounded(lines, block.startOriginal, block.endOriginal, one.length());
             List<Token> others = bounded(otherLines, block.startRevised, block.endRevised, other.length());
-            for (Change words : edits(own.subList(1, own.size() - 1), others.subList(1, others.size() - 1), Token::text)) {
-                found.add(new Difference(one, own.get(words.startOriginal).to(), own.get(words.endOriginal + 1).from(), other,
+            for (Change words : edits(own.subList(1, own.size() - 1), others.subList(1, others.size() - 1),
+                    Token::text)) {
+                found.add(new Difference(one, own.get(words.startOriginal).to(), own.get(words.endOriginal + 1).from(),
+                        other,
                         others.get(words.startRevised).to(), others.get(words.endRevised + 1).from()));
             }
         }
@@ -51,7 +54,8 @@ record Difference(Wording one, int from, int to, Wording other, int otherFrom, i
 
     private static <E> List<Change> edits(List<E> one, List<E> other, Function<E, String> key) {
         try {
-            return new MyersDiff<String>().computeDiff(one.stream().map(key).toList(), other.stream().map(key).toList(), new Bound())
+            return new MyersDiff<String>()
+                    .computeDiff(one.stream().map(key).toList(), other.stream().map(key).toList(), new Bound())
                     .stream().sorted(Comparator.comparingInt(change -> change.startOriginal)).toList();
         } catch (CancellationException e) {
             return List.of(new Change(DeltaType.CHANGE, 0, one.size(), 0, other.size()));
@@ -85,8 +89,10 @@ record Difference(Wording one, int from, int to, Wording other, int otherFrom, i
     String describe(String subject) {
         String expected = Names.shortened(one.quote(from, to), MAX_QUOTE);
         String actual = Names.shortened(other.quote(otherFrom, otherTo), MAX_QUOTE);
-        return Stream.concat(other.spans(otherFrom, otherTo), one.spans(from, to)).map(Span::clause).findFirst().orElse("")
+        return Stream.concat(other.spans(otherFrom, otherTo), one.spans(from, to)).map(Span::clause).findFirst()
+                .orElse("")
                 + ": " + subject + (actual.isEmpty() ? " lacks “" + expected
-                        : expected.isEmpty() ? " also has “" + actual : " has “" + actual + "” instead of “" + expected) + "”";
+                        : expected.isEmpty() ? " also has “" + actual : " has “" + actual + "” instead of “" + expected)
+                + "”";
     }
 }

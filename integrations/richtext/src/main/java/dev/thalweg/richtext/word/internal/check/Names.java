@@ -35,7 +35,8 @@ final class Names {
 
     /** Returns the name of the note whose mark is at a position. */
     String note(int position) {
-        return ((ComputedLabels.isEndnote(text.attributes(position)) ? "endnote " : "footnote ") + labels.at(position)).strip();
+        return ((ComputedLabels.isEndnote(text.attributes(position)) ? "endnote " : "footnote ") + labels.at(position))
+                .strip();
     }
 
     /** Returns words in one line, and ends them with "…" after at most so many characters. */

@@ -85,7 +85,8 @@ public final class PlainFile {
 
     /** @throws IllegalArgumentException if the file is damaged or exceeds a limit */
     public static PlainFile read(byte[] bytes) {
-        return new PlainFile(BodyReader.read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true)));
+        return new PlainFile(
+                BodyReader.read(new FileContent(new PackageReader(bytes), styles -> FileContent.Purpose.IMPORT, true)));
     }
 
     public PlainFile(FileContent content) {
@@ -130,7 +131,8 @@ public final class PlainFile {
             case "tr" -> children(element, context.with(edits(element.child("trPr").children()), true));
             case "tc" -> children(element, context.with(edits(element.child("tcPr").children()),
                     !element.child("tcPr").child("vMerge").exists() || position(element.first("p"), context) >= 0));
-            case "t", "delText", "tab", "ptab", "br", "cr", "noBreakHyphen" -> words(element.ownWords(), element, context);
+            case "t", "delText", "tab", "ptab", "br", "cr", "noBreakHyphen" ->
+                    words(element.ownWords(), element, context);
             case "sym" -> words(computed(element, context), element, context);
             case "instrText", "delInstrText", "softHyphen" -> add(Kind.OTHER, "", element, context);
             case "fldChar" -> field(element.get("fldCharType"), element, context);
@@ -169,7 +171,8 @@ public final class PlainFile {
     private void run(Element run, Context context) {
         Element properties = run.child("rPr");
         Element change = properties.child("rPrChange");
-        boolean hidden = properties.child("vanish").or(content.styles.character(properties.value("rStyle")).run().child("vanish"))
+        boolean hidden = properties.child("vanish")
+                .or(content.styles.character(properties.value("rStyle")).run().child("vanish"))
                 .or(content.styles.paragraph(style).run().child("vanish")).isOn();
         Tracked own = new Tracked(null, null, change.exists() ? by(change) : null);
         run.children().stream().filter(child -> !child.is("rPr"))
@@ -195,7 +198,8 @@ public final class PlainFile {
         Element note = context.part.equals(file.main) ? notes.remove(kind + mark.get("id")) : null;
         words("\n", mark, context);
         if (note != null) {
-            story(names.note(position(mark, context)), note, new Context(file.find(file.main, kind + "s"), context.tracked, context.compared));
+            story(names.note(position(mark, context)), note,
+                    new Context(file.find(file.main, kind + "s"), context.tracked, context.compared));
         }
     }
 
@@ -208,7 +212,8 @@ public final class PlainFile {
             int at = position(element, context);
             JsonObject embed = content.text.attributes(at);
             if (ComputedLabels.REFERENCE.equals(Attributes.string(embed, Schema.EMBED))) {
-                spans.add(new Span(Kind.REFERENCE, names.labels.at(at), clause, at, PlainText.tracked(embed, Set.of())));
+                spans.add(
+                        new Span(Kind.REFERENCE, names.labels.at(at), clause, at, PlainText.tracked(embed, Set.of())));
                 references.add(new Reference(spans.getLast(), names.labels.isDangling(at) ? ""
                         : Attributes.string(embed, ComputedLabels.TARGET, ""), new ArrayList<>()));
                 referenceDepth = fields.size();
@@ -225,7 +230,8 @@ public final class PlainFile {
     }
 
     private void words(String words, Element element, Context context) {
-        Kind kind = !context.compared || fields.contains(false) ? Kind.OTHER : referenceDepth < 0 ? Kind.WORDS : Kind.RESULT;
+        Kind kind = !context.compared || fields.contains(false) ? Kind.OTHER
+                : referenceDepth < 0 ? Kind.WORDS : Kind.RESULT;
         add(kind, words, element, context);
         if (kind == Kind.RESULT) {
             references.getLast().result.add(spans.getLast());

@@ -78,7 +78,8 @@ final class PlainText {
                 continue;
             }
             for (int from = 0, to = 1; to <= run.text().length(); to++) {
-                if (to == run.text().length() || !text.attributes(run.at() + to).equals(text.attributes(run.at() + from))) {
+                if (to == run.text().length()
+                        || !text.attributes(run.at() + to).equals(text.attributes(run.at() + from))) {
                     add(Kind.WORDS, run.text().substring(from, to), clause, run.at() + from, outer);
                     from = to;
                 }
@@ -93,7 +94,8 @@ final class PlainText {
             Tracked mark = tracked(text.attributes(run.at()), declined).within(outer);
             List<Block> body = block.isInNote() ? null : mark.deletion() == null ? notes.remove(id) : notes.get(id);
             // A further mark of one note is a reference in a file.
-            add(body == null ? Kind.SUBSTITUTE : Kind.WORDS, body == null ? Schema.MARKER : "\n", clause, run.at(), outer);
+            add(body == null ? Kind.SUBSTITUTE : Kind.WORDS, body == null ? Schema.MARKER : "\n", clause, run.at(),
+                    outer);
             Objects.requireNonNullElse(body, List.<Block>of()).forEach(each -> block(each, names.note(run.at()), mark));
         } else if (!run.embed().equals(ComputedLabels.REFERENCE)) {
             add(run.embed().equals("mention") ? Kind.WORDS : Kind.SUBSTITUTE,

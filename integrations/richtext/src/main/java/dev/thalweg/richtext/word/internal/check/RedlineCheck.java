@@ -35,7 +35,8 @@ public final class RedlineCheck {
      * @param theirInsertion tells whether the insertion at a position in the text of the base is one of these
      * @param theirDeletion  the same for a deletion
      */
-    public static void rejected(PlainFile redline, PlainFile base, IntPredicate theirInsertion, IntPredicate theirDeletion, Omissions omissions) {
+    public static void rejected(PlainFile redline, PlainFile base, IntPredicate theirInsertion,
+            IntPredicate theirDeletion, Omissions omissions) {
         // The result of a reference has no position. It follows the change that has renumbered its target.
         Predicate<Span> open = span -> (span.isInserted() || span.isDeleted())
                 && (span.position() < 0 || (span.isInserted() ? theirInsertion : theirDeletion).test(span.position()));

@@ -46,6 +46,7 @@ record Span(Kind kind, String words, String clause, int position, Tracked tracke
     }
 
     boolean isOfSuggestion(Predicate<String> ids) {
-        return Stream.of(tracked.insertion, tracked.deletion, tracked.format).anyMatch(by -> by != null && ids.test(by.id));
+        return Stream.of(tracked.insertion, tracked.deletion, tracked.format)
+                .anyMatch(by -> by != null && ids.test(by.id));
     }
 }

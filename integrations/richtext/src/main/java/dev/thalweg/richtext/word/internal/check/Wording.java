@@ -16,7 +16,8 @@ import java.util.stream.Stream;
 /** The characters of a text after some decisions. White space separates words, and does not count otherwise. */
 final class Wording {
     static final Pattern SPACE = Pattern.compile("[\\s\\p{Z}\\p{Cc}\\p{Cf}\\uFFFD]++");
-    private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}\\p{M}&&\\P{IsIdeographic}]++|(?!" + SPACE + ").");
+    private static final Pattern TOKEN = Pattern
+            .compile("[\\p{L}\\p{N}\\p{M}&&\\P{IsIdeographic}]++|(?!" + SPACE + ").");
 
     /** A word or a sign. */
     record Token(String text, int from) {
@@ -49,13 +50,18 @@ final class Wording {
 
     /** Accepts all changes. All references are equal, since their numbers are computed. */
     static Wording accepted(List<Span> spans) {
-        return new Wording(spans.stream().filter(span -> (!span.isDeleted() || span.words().equals("\n")) && span.kind() != Kind.OTHER && span.kind() != Kind.RESULT).toList(),
+        return new Wording(
+                spans.stream()
+                        .filter(span -> (!span.isDeleted() || span.words().equals("\n")) && span.kind() != Kind.OTHER
+                                && span.kind() != Kind.RESULT)
+                        .toList(),
                 span -> span.kind() != Kind.SUBSTITUTE, span -> span.kind() == Kind.SUBSTITUTE);
     }
 
     /** Rejects all changes of a file, but {@linkplain #permits permits} either decision for some spans. */
     static Wording rejected(List<Span> spans, Predicate<Span> open) {
-        return new Wording(spans.stream().filter(span -> span.kind() == Kind.WORDS || span.kind() == Kind.RESULT).toList(),
+        return new Wording(
+                spans.stream().filter(span -> span.kind() == Kind.WORDS || span.kind() == Kind.RESULT).toList(),
                 span -> !span.isInserted(), open);
     }
 
@@ -111,7 +117,8 @@ final class Wording {
 
     /** Returns a range as people read it. */
     String quote(int from, int to) {
-        return indexes(from, to).mapToObj(i -> part(i, from, to).replace(Schema.MARKER, spans.get(i).words())).collect(Collectors.joining());
+        return indexes(from, to).mapToObj(i -> part(i, from, to).replace(Schema.MARKER, spans.get(i).words()))
+                .collect(Collectors.joining());
     }
 
     /** Returns whether a range has some characters, for any choice among those of its optional spans. */

@@ -138,7 +138,8 @@ final class Edits {
     /** Tracks another shown text of a reference. */
     void relabel(Unit reference, String label) {
         List<Leaf> result = leaves(reference).stream().filter(
-                leaf -> leaf.run != null && (leaf.content == null || leaf.is("noBreakHyphen") || leaf.is("tab"))).toList();
+                leaf -> leaf.run != null && (leaf.content == null || leaf.is("noBreakHyphen") || leaf.is("tab")))
+                .toList();
         List<Leaf> shown = result.stream().filter(leaf -> !leaf.isIn(Tracking.DELETIONS)).toList();
         if (shown.isEmpty() || reads(shown, label)) {
             return;

@@ -90,7 +90,8 @@ public final class Tracking {
             // A second change of ours still leads back to what the other side has written.
             Node earlier = present.find(name);
             boolean again = earlier != null
-                    && (earlier.get("id").isEmpty() || ourFormats.contains(earlier.get("id")) || ours.contains(earlier.get("author")));
+                    && (earlier.get("id").isEmpty() || ourFormats.contains(earlier.get("id"))
+                            || ours.contains(earlier.get("author")));
             owner.put(changed.put(element(name, change).add(again ? present.child(name).child(wanted.name) : old)));
         }
     }

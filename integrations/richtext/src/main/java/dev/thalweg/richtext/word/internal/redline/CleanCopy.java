@@ -27,12 +27,14 @@ public final class CleanCopy {
         accept(document);
         deletedNotes.removeAll(notesOf(document));
         for (String part : file.findAll("header|footer|footnotes|endnotes|styles|numbering")) {
-            file.root(part).children().stream().filter(note -> deletedNotes.contains(note.name + note.get("id"))).forEach(CleanCopy::remove);
+            file.root(part).children().stream().filter(note -> deletedNotes.contains(note.name + note.get("id")))
+                    .forEach(CleanCopy::remove);
             accept(file.root(part));
         }
         file.removeAll("comments\\w*|people");
         file.related("settings").without("trackRevisions");
-        Stream.of("custom-properties", "customProperties").map(kind -> file.find("", kind)).filter(part -> !part.isEmpty())
+        Stream.of("custom-properties", "customProperties").map(kind -> file.find("", kind))
+                .filter(part -> !part.isEmpty())
                 .flatMap(part -> file.root(part).children().stream())
                 .filter(property -> property.get("name").startsWith("Thalweg")).forEach(CleanCopy::remove);
         file.finish();
@@ -40,7 +42,8 @@ public final class CleanCopy {
     }
 
     private static Set<String> notesOf(Node document) {
-        return Stream.of("footnote", "endnote").flatMap(kind -> document.all(kind + "Reference").stream().map(mark -> kind + mark.get("id")))
+        return Stream.of("footnote", "endnote")
+                .flatMap(kind -> document.all(kind + "Reference").stream().map(mark -> kind + mark.get("id")))
                 .collect(Collectors.toCollection(HashSet::new));
     }
 
@@ -68,7 +71,8 @@ public final class CleanCopy {
 
     /* Returns whether the element stays. */
     private static boolean acceptIn(Node node) {
-        if (REMOVED.matcher(node.name).matches() || node.child("trPr").has("del") || node.child("tcPr").has("cellDel")) {
+        if (REMOVED.matcher(node.name).matches() || node.child("trPr").has("del")
+                || node.child("tcPr").has("cellDel")) {
             return false;
         } else if (node.is("cellMerge")) {
             if (!node.get("vMerge").isEmpty()) {
@@ -94,7 +98,8 @@ public final class CleanCopy {
     /* Moves the content of some paragraphs into the last of them, and clears the list. */
     private static void join(List<Node> paragraphs, boolean markStays) {
         if (paragraphs.size() > (markStays ? 1 : 0)) {
-            List<Node> content = paragraphs.stream().flatMap(each -> each.children().stream()).filter(child -> !child.is("pPr")).toList();
+            List<Node> content = paragraphs.stream().flatMap(each -> each.children().stream())
+                    .filter(child -> !child.is("pPr")).toList();
             content.forEach(CleanCopy::remove);
             Node last = paragraphs.removeLast();
             content.forEach(last::add);

@@ -129,8 +129,10 @@ final class PatchedPackage {
 
     /** Removes these parts, with their types and relationships. */
     void removeAll(String kinds) {
-        findAll(kinds).stream().flatMap(part -> Stream.of(part, PackageReader.relationshipsOf(part))).map(Archive::key).forEach(removed::add);
-        Stream.of(TYPES, PackageReader.relationshipsOf(main)).filter(this::has).flatMap(name -> root(name).children().stream())
+        findAll(kinds).stream().flatMap(part -> Stream.of(part, PackageReader.relationshipsOf(part))).map(Archive::key)
+                .forEach(removed::add);
+        Stream.of(TYPES, PackageReader.relationshipsOf(main)).filter(this::has)
+                .flatMap(name -> root(name).children().stream())
                 .filter(each -> each.get("Type").replaceAll(".*/", "").matches(kinds)
                         || removed.contains(Archive.key(each.get("PartName").replaceFirst("^/", ""))))
                 .forEach(each -> each.replaceWith(List.of()));
@@ -208,7 +210,8 @@ final class PatchedPackage {
     void finish() {
         try {
             for (String name : file.archive.names()) {
-                if (!removed.contains(Archive.key(name)) && (!parts.containsKey(Archive.key(name)) || !writeChanged(name))) {
+                if (!removed.contains(Archive.key(name))
+                        && (!parts.containsKey(Archive.key(name)) || !writeChanged(name))) {
                     zip.putNextEntry(new ZipEntry(name));
                     try (InputStream content = file.archive.open(name)) {
                         content.transferTo(zip);

@@ -55,7 +55,8 @@ public final class Redline {
      * @param written the redline, read back
      * @param owners  the members that record its changes in its entry
      */
-    public record Result(List<Omission> omissions, Set<String> authors, FileContent base, FlatText text, FileContent written, JsonObject owners) {}
+    public record Result(List<Omission> omissions, Set<String> authors, FileContent base, FlatText text,
+            FileContent written, JsonObject owners) {}
 
     /**
      * The received file.
@@ -103,7 +104,8 @@ public final class Redline {
         RedlineContent content = new RedlineContent(read, base, present, file, tracking, attachments, omissions);
         Patcher patcher = new Patcher(tracking, content);
         patcher.write(file.root(file.main).child("body"), base.body, present.body,
-                layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, file::elements, at))).toList());
+                layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, file::elements, at)))
+                        .toList());
         content.addBookmarks(patcher);
         reportJoins(text, omissions);
         List<CommentThread> threads = Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream()).toList();

@@ -132,7 +132,8 @@ final class RedlineContent implements Content {
 
     @Override
     public @Nullable String shownText(Unit old, Unit unit) {
-        if (!is(unit, RedlineText.REFERENCE) || (value(old, LABEL).equals(value(unit, LABEL)) && !old.traits.values().has(RENUMBERED))) {
+        if (!is(unit, RedlineText.REFERENCE)
+                || (value(old, LABEL).equals(value(unit, LABEL)) && !old.traits.values().has(RENUMBERED))) {
             return null;
         } else if (!present.targets.containsKey(value(unit, "target"))) {
             omissions.add("reference", "its target is deleted: " + value(old, LABEL));

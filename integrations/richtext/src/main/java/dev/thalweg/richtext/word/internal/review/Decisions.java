@@ -124,7 +124,8 @@ public final class Decisions {
     private void add(int at, @Nullable JsonObject tag, Fate fate, String before, String after) {
         boolean boundary = comparison.sent.isBoundary(at);
         Change change = tag == null ? direct : suggestions.get(SuggestionKeys.id(tag));
-        if (tag == null && Tags.insertsOrDeletes(comparison.sent.attributes(at)) && (!comparison.direct.get(at) || isTheirs(comparison.sent.attributes(at)))) {
+        if (tag == null && Tags.insertsOrDeletes(comparison.sent.attributes(at))
+                && (!comparison.direct.get(at) || isTheirs(comparison.sent.attributes(at)))) {
             return;
         } else if (change == null) {
             change = new Change(tag == null ? null : SuggestionKeys.id(tag));

@@ -257,7 +257,8 @@ final class Differences {
         } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
             note(declined, sentAt);
         }
-        if (Tags.deletion(before) != null && deletion == null && (comparison.direct.get(sentAt) || contradictsDecisions(sentAt, true))) {
+        if (Tags.deletion(before) != null && deletion == null
+                && (comparison.direct.get(sentAt) || contradictsDecisions(sentAt, true))) {
             // The reviewer has declined a deletion, and no decision gives the text these words again.
             var unused = inserted(at);
             return;
@@ -269,7 +270,8 @@ final class Differences {
                         : markFormat(source, before, after);
         if (deletion != null && comparison.insisted.get(sentAt)) {
             add(null, new Proposal.Delete(source, source + 1));
-        } else if (deletion != null && isOwn(deletion, Tags.deletion(before)) && (!boundary || comparison.isNew(deletion))) {
+        } else if (deletion != null && isOwn(deletion, Tags.deletion(before))
+                && (!boundary || comparison.isNew(deletion))) {
             add(deletion, new Proposal.Delete(source, source + 1));
         } else if (format instanceof Proposal.Format change && deletion == null) {
             format(change, sentAt, Tags.first(after, SuggestionKeys.FORMAT));

@@ -99,17 +99,21 @@ public final class FileReview {
     public List<String> uploadedEarlier() {
         return earlier.stream().filter(proposal -> !proposal.isFormat()).map(proposal -> proposal.steps.stream()
                 .map(step -> wordsAround(file.comparison().snapshot.stored, step.from(), step.to())
-                        + (step instanceof Proposal.Insert insert ? wordsAround(file.comparison().returned, insert.returnedFrom(), insert.returnedTo()) : ""))
+                        + (step instanceof Proposal.Insert insert
+                                ? wordsAround(file.comparison().returned, insert.returnedFrom(), insert.returnedTo())
+                                : ""))
                 .collect(Collectors.joining())).toList();
     }
 
     /* A change can begin and end inside a word, which then has a form with it and one without. */
     private static String wordsAround(FlatText text, int from, int to) {
-        UnaryOperator<IntStream> unstruck = range -> range.filter(at -> at >= 0 && at < text.length() && Tags.deletion(text.attributes(at)) == null);
+        UnaryOperator<IntStream> unstruck = range -> range
+                .filter(at -> at >= 0 && at < text.length() && Tags.deletion(text.attributes(at)) == null);
         FlatText left = text.select(unstruck.apply(IntStream.range(from - MAX_WORD, from)));
         FlatText right = text.select(unstruck.apply(IntStream.range(to, to + MAX_WORD)));
         return Stream.of(text.substring(from, to), "")
-                .map(own -> left.substring(0, left.length()) + own + right.substring(0, right.length()) + " ").collect(Collectors.joining());
+                .map(own -> left.substring(0, left.length()) + own + right.substring(0, right.length()) + " ")
+                .collect(Collectors.joining());
     }
 
     private WordFiles.Review mergeWith(@Nullable InternalComments internal) {

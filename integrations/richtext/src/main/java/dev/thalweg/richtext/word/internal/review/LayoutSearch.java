@@ -134,13 +134,15 @@ final class LayoutSearch {
     private void findFormat(int at) {
         int sentAt = comparison.returnedToSent[at];
         Predicate<String> layout = Rewriting.layoutAttributes(returned, at);
-        if (layout == null || source(at) == FlatText.NONE || shown.startsBlock(source(at)) != returned.startsBlock(at)) {
+        if (layout == null || source(at) == FlatText.NONE
+                || shown.startsBlock(source(at)) != returned.startsBlock(at)) {
             return;
         }
         JsonObject own = Attributes.filter(returned.attributes(at), layout);
         JsonObject before = Attributes.filter(sent.attributes(sentAt), layout);
-        JsonObject wanted = Attributes.filter(earlier == null ? Parts.combine(Tags.without(shown.attributes(source(at))))
-                : Attributes.changed(before, earlier.formats.getOrDefault(sentAt, JsonObject.EMPTY)), layout);
+        JsonObject wanted = Attributes
+                .filter(earlier == null ? Parts.combine(Tags.without(shown.attributes(source(at))))
+                        : Attributes.changed(before, earlier.formats.getOrDefault(sentAt, JsonObject.EMPTY)), layout);
         // What they have changed here is a suggestion, or else a decision about our tracked format.
         boolean answered = changed.get(comparison.sentToStored(sentAt))
                 || (ChangeKind.FORMAT.tag(sent, sentAt) != null && ChangeKind.FORMAT.tag(returned, at) == null);

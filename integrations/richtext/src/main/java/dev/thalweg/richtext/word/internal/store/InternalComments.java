@@ -47,8 +47,9 @@ public final class InternalComments implements AutoCloseable {
         this.client = client;
         this.id = id;
         document = Internal.open(client, id, TYPE).join();
-        earlier = document.read(parts -> parts.comments.threads().stream().flatMap(thread -> Stream.concat(Stream.of(thread.id()), thread.comments().stream().map(Comment::id)))
-.collect(Collectors.toSet()));
+        earlier = document.read(parts -> parts.comments.threads().stream()
+                .flatMap(thread -> Stream.concat(Stream.of(thread.id()), thread.comments().stream().map(Comment::id)))
+                .collect(Collectors.toSet()));
     }
 
     /**
@@ -74,7 +75,8 @@ public final class InternalComments implements AutoCloseable {
      */
     public void add(NewThreads threads, Draft<Container> draft, List<TextEdit> edits) {
         if (!document.canEdit("comments") || !document.canEdit("places")) {
-            throw new ServiceException(Failure.permanent(403, "the client may not edit the internal document of " + draft.id()));
+            throw new ServiceException(
+                    Failure.permanent(403, "the client may not edit the internal document of " + draft.id()));
         }
         // Both documents have the thread of their client, so an edit of one can read the other.
         SharedString text = draft.read(settings.text());
@@ -83,7 +85,8 @@ public final class InternalComments implements AutoCloseable {
         edited = settings.contents(draft);
         added = Stream.of(threads.toArray()).filter(thread -> !earlier.contains(thread.id())).toList();
         Settings.store(document, parts -> {
-            parts.comments.addImported(text, Stream.of(threads.toArray()).map(thread -> thread.beside(handle)).toArray(ImportedThread[]::new));
+            parts.comments.addImported(text,
+                    Stream.of(threads.toArray()).map(thread -> thread.beside(handle)).toArray(ImportedThread[]::new));
             place(parts, point, at -> before(edits, at));
         });
     }
@@ -109,7 +112,8 @@ public final class InternalComments implements AutoCloseable {
             int from = positions.applyAsInt(thread.from());
             int to = positions.applyAsInt(thread.to());
             if (from < to) {
-                parts.places.set(thread.id(), JsonObject.builder().put("point", point).put("from", from).put("to", to).build());
+                parts.places.set(thread.id(),
+                        JsonObject.builder().put("point", point).put("from", from).put("to", to).build());
             }
         }
     }

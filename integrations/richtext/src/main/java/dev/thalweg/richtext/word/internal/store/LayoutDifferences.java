@@ -46,8 +46,9 @@ public final class LayoutDifferences {
         Ranges ofFormats = new Ranges();
         missing.forEach((at, count) -> ofMissing.add(at, JsonObject.of("count", JsonValue.of(count))));
         formats.forEach(ofFormats::add);
-        return JsonObject.of(MEMBER, JsonObject.builder().put("extra", Ranges.of(extra)).put("renumbered", Ranges.of(renumbered))
-                .put("missing", ofMissing.toJson()).put("formats", ofFormats.toJson()).build());
+        return JsonObject.of(MEMBER,
+                JsonObject.builder().put("extra", Ranges.of(extra)).put("renumbered", Ranges.of(renumbered))
+                        .put("missing", ofMissing.toJson()).put("formats", ofFormats.toJson()).build());
     }
 
     /** Returns the text of the file without the differences. Its sources are positions in the file. */
