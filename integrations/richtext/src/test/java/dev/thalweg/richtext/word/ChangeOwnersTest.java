@@ -221,6 +221,23 @@ class ChangeOwnersTest extends RedlineFixture {
         assertThat(next()).isEqualTo(before);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aReferenceFollowsAClauseThatTheyMove(boolean accepts) {
+        String words = "Water is free.";
+        String keys = TestFiles.clause("", run("Keys are handed over at the door."));
+        String end = line(run("See ") + field("REF _Ref1 \\r", "1.1"));
+        open(TestFiles.contract(START + TestFiles.clause("", bookmarked(words)) + keys + end));
+        assertThat(receive(TestFiles.contract(START
+                + TestFiles.clause(TestFiles.mark("moveFrom", "Bo"), tracked("moveFrom", "Bo", run(words))) + keys
+                + TestFiles.clause(TestFiles.mark("moveTo", "Bo"), tracked("moveTo", "Bo", bookmarked(words)))
+                + end.replace("1.1", "1.2"))).review().omissions()).isEmpty();
+        assertThat(suggestions()).allMatch(each -> each.startsWith("word:Bo"));
+        assertThat(next()).endsWith("See {REF _Ref1 \\r|1.2}¶");
+        decideAll(accepts);
+        assertThat(next()).endsWith(accepts ? "|1.2}¶" : "|1.1}]¶");
+    }
+
     @Test
     void theirUndatedChangesStayInARedlineWithoutOurSuggestions() {
         names = "removed";

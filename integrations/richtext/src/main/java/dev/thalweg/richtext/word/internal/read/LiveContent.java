@@ -108,6 +108,11 @@ public final class LiveContent {
         }
     }
 
+    /** Keeps new references from using the bookmark of a clause that is struck. */
+    public void forgetBookmark(String id) {
+        bookmarks.remove(id);
+    }
+
     /** Completes the text after all of it has been read. */
     void finish(Element settings) {
         List<Integer> markers = text.markers();

@@ -11,6 +11,7 @@ import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.LiveContent;
+import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -92,6 +93,9 @@ public final class SharedIds {
                 taken.add(other.id);
             }
         }
+        if (key.equals(Clause.ID)) {
+            shareMoved(own);
+        }
         for (Item item : own) {
             String id = item.id;
             while (!ids.containsKey(item.id) && !taken.add(id)) {
@@ -100,6 +104,25 @@ public final class SharedIds {
             ids.putIfAbsent(item.id, id);
         }
         return partners;
+    }
+
+    /* Both ends of a tracked move are one clause, unless a reference still needs the bookmark of the struck one. */
+    private void shareMoved(List<Item> clauses) {
+        Set<String> targets = Set.copyOf(
+                targets(file, references(file).stream().filter(at -> Tags.deletion(file.attributes(at)) == null).toList()));
+        Map<String, Item> struck = new HashMap<>();
+        clauses.stream().filter(each -> Tags.deletion(file.attributes(each.at)) != null && !each.words.isEmpty()
+                && !targets.contains(each.id)).forEach(each -> struck.put(each.words, each));
+        for (Item copy : clauses) {
+            JsonObject marker = file.attributes(copy.at);
+            if (Tags.insertion(marker) != null && Tags.deletion(marker) == null
+                    && struck.remove(copy.words) instanceof Item original
+                    && ids.getOrDefault(copy.id, ids.get(original.id)) instanceof String id) {
+                ids.putIfAbsent(copy.id, id);
+                ids.putIfAbsent(original.id, id);
+                content.live.forgetBookmark(original.id);
+            }
+        }
     }
 
     private static void matchSimilar(Diff.Gap gap, List<String> words, List<String> others, int[] matching) {
