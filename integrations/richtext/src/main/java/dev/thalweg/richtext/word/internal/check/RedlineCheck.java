@@ -2,9 +2,12 @@ package dev.thalweg.richtext.word.internal.check;
 
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Reports where a file that is about to leave does not have the words that it should have. */
 public final class RedlineCheck {
@@ -40,7 +43,18 @@ public final class RedlineCheck {
         // The result of a reference has no position. It follows the change that has renumbered its target.
         Predicate<Span> open = span -> (span.isInserted() || span.isDeleted())
                 && (span.position() < 0 || (span.isInserted() ? theirInsertion : theirDeletion).test(span.position()));
-        Difference.between(Wording.rejected(base.spans, open), Wording.rejected(redline.spans, span -> false))
+        Difference.between(Wording.rejected(base.spans.stream().flatMap(span -> divided(span, open)).toList(), open), Wording.rejected(redline.spans, span -> false))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("without a tracked change, the file")));
+    }
+
+    /* Once the names are removed, one run can have changes of both sides. */
+    private static Stream<Span> divided(Span span, Predicate<Span> open) {
+        if (span.position() < 0 || !(span.isInserted() || span.isDeleted())) {
+            return Stream.of(span);
+        }
+        List<Span> letters = IntStream.range(0, span.words().length()).mapToObj(at -> new Span(span.kind(),
+                span.words().substring(at, at + 1), span.clause(), span.position() + at, span.tracked())).toList();
+        return letters.stream().allMatch(letter -> open.test(letter) == open.test(span)) ? Stream.of(span)
+                : letters.stream();
     }
 }

@@ -4,7 +4,8 @@
  * <p>{@code Redline} opens that file as a {@code PatchedPackage}. {@code RedlineText} turns its text and ours into
  * units, with {@code RedlineRows} for tables, and the package {@code patch} writes their differences. It gets new
  * content from {@code RedlineContent}, which takes formats from {@code RedlineParagraphs} and {@code RedlineStyles}.
- * {@code RedlineComments} writes the threads. {@code CleanCopy} makes the file for signing from the result.
+ * {@code RedlineComments} writes the threads. {@code WrittenChanges} records whose each change of the result is.
+ * {@code CleanCopy} makes the file for signing from the result.
  */
 @NullMarked
 package dev.thalweg.richtext.word.internal.redline;

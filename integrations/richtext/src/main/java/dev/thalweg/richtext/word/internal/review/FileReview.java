@@ -43,11 +43,17 @@ public final class FileReview {
     /*
      * A review relates five texts. The classes of this package use these names for them:
      *
-     *   stored    the document's text at the point of the export, with all its suggestions
-     *   shown     the part of it that was exported
-     *   sent      the export, written again and read back
+     *   stored    the document's text at the point of the sent file, with all its suggestions
+     *   shown     the part of it that the file was to show
+     *   sent      the file from which the reviewer has started. It is one of these:
+     *               an export, which is written again and read back
+     *               a redline. It also has struck words that the text lacks, and tracks direct edits
+     *               a received file. Its point is the one after its merge, so it lacks our edits before that
      *   returned  the uploaded file
      *   present   the document's text now
+     *
+     * "Stored" alone always means the first. A "stored file" is a redline or a received file, whose bytes StoredFiles keeps,
+     * and the "stored form" is the flat encoding of rich text, which all five have.
      *
      * A map "aToB" has the position in b for each character of a, or Diff.NONE if b lacks it:
      *
