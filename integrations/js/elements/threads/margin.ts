@@ -4,13 +4,11 @@ import { button, h, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { Card } from "./card.js";
 import type { Places } from "./places.js";
-import { GAP, roomFor, stack, type Box } from "./stacking.js";
+import { arrange, endOf, GAP, type Box, type Overflow, type Slot } from "./stacking.js";
 import { extentOf, scrollInto, viewOf, type Extent } from "./viewport.js";
 
 /* The height of a folded card in the stylesheet. */
 const FOLDED_EM = 2.3;
-/* At the beginning of the page, the selected card leaves room for this many folded ones above it. */
-const MAX_ABOVE = 3;
 /* A long thread scrolls inside its card, so that its words stay in the window. In a low window, the card keeps this height. */
 const MIN_LIMIT = 280;
 
@@ -103,58 +101,29 @@ export class Margin {
         });
         const limit = Math.max(MIN_LIMIT, Math.round(size - this.toolbar.offsetHeight - row * 3));
         const entries = this.#entriesOf(near.map(({ card }) => card), near.map(({ top }) => top), current, folded, limit);
-        const before = entries.filter(({ wanted }) => wanted < view.top);
-        const after = entries.filter(({ wanted }) => wanted >= view.top && wanted + GAP >= view.bottom);
-        const visible = entries.slice(before.length, entries.length - after.length);
-        this.first = entries[before.length]?.card;
-
-        const tops = new Map<HTMLElement, number>();
-        let end = origin;
-        const put = (element: HTMLElement, top: number, height: number) => {
-            tops.set(element, top);
-            end = Math.max(end, top + height + GAP);
-        };
-        /* Places the first or, going up, the last cards that fit. */
-        const fill = (all: readonly Entry[], top: number, bottom: number, isUp: boolean, more?: More) => {
-            const [kept, left] = [[...all], [] as Entry[]];
-            while (kept.length > 0 && roomFor(kept) + (more && left.length > 0 ? row : 0) > bottom - top + 1) {
-                left.push(isUp ? kept.shift()! : kept.pop()!);
-            }
-            const room = more && left.length > 0 ? row : 0;
-            const slots = stack(kept, isUp ? top + room : top, isUp ? bottom : bottom - room, size / 2);
-            for (const { box, top: at, height } of slots) {
-                put(box.card.element, at, height);
-                box.card.element.classList.toggle("thalweg-folded", height < box.height);
-            }
-            if (more && room > 0) {
-                more.nearest = left.at(-1)!.card;
-                setText(more.element, (isUp ? texts.moreThreadsAbove : texts.moreThreadsBelow)(left.length));
-                put(more.element, isUp ? (slots[0]?.top ?? bottom) - row : Math.max(end, top), folded);
-            }
-        };
-        /* The selected card is level with its words, and the others make room. */
-        const fillAround = (all: readonly Entry[], top: number, bottom: number, more: readonly More[] = []) => {
-            const index = all.findIndex(({ card }) => card === current);
-            if (index < 0) {
-                fill(all, top, bottom, false, more[1]);
-                return;
-            }
-            const { card, wanted, height } = all[index]!;
-            const at = more.length === 0 ? wanted : Math.max(wanted, top + Math.min(index, top <= origin + 1 ? MAX_ABOVE : 1) * row);
-            fill(all.slice(0, index), top, at, true, more[0]);
-            put(card.element, at, height);
-            fill(all.slice(index + 1), end, bottom, false, more[1]);
-        };
-        fillAround(before, Math.max(origin, view.top - size), view.top);
-        fillAround(visible, Math.max(start, end), view.bottom, this.#more);
-        fillAround(after, Math.max(end, view.bottom), view.bottom + size * 2);
-        entries.filter(({ card: { element } }) => !tops.has(element) && element.matches(":focus-within"))
-            .forEach(({ card, wanted, height }) => put(card.element, wanted, height));
-
+        this.first = entries.find(({ wanted }) => wanted >= view.top)?.card;
+        const slots = arrange(entries, entries.find(({ card }) => card === current), { ...view, origin, start });
+        const focused = entries.find(({ card }) => card.element.matches(":focus-within"));
+        if (focused && slots.every((slot) => slot.box !== focused || "count" in slot)) {
+            slots.push({ box: focused, top: focused.wanted, height: focused.height });
+        }
         // The list reaches to the last words, so that the toolbar stays in the window.
-        const height = cards.length > 0 ? Math.max(end, this.#extentOf(cards.at(-1)!).top) - origin : 0;
+        const height = cards.length > 0 ? endOf(slots, this.#extentOf(cards.at(-1)!).top) - origin : 0;
         this.list.style.setProperty("min-height", `${Math.round(height)}px`);
-        this.#display(tops, origin);
+        this.#display(new Map(slots.map((slot) => [this.#elementFor(slot, texts), slot.top])), origin);
+    }
+
+    /* Folds or unfolds a card, or labels a button. */
+    #elementFor(slot: Slot<Entry> | Overflow<Entry>, texts: Messages): HTMLElement {
+        const { card, height } = slot.box;
+        if (!("count" in slot)) {
+            card.element.classList.toggle("thalweg-folded", slot.height < height);
+            return card.element;
+        }
+        const more = this.#more[slot.isAbove ? 0 : 1];
+        more.nearest = card;
+        setText(more.element, (slot.isAbove ? texts.moreThreadsAbove : texts.moreThreadsBelow)(slot.count));
+        return more.element;
     }
 
     #display(tops: ReadonlyMap<HTMLElement, number>, origin: number): void {
