@@ -3,11 +3,12 @@
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { announce } from "../internal/adapters.js";
+import { addStyle } from "../internal/styles.js";
 import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
-import { anchorsOf } from "./shared.js";
+import { anchorsOf, INTERNAL_NOT_PRINTED, isWithdrawn } from "./shared.js";
 
 export interface HighlightOptions {
     /** The threads of the text that the editor shows. */
@@ -64,11 +65,12 @@ function decorationsOf(state: EditorState, comments: Comments, thread: string): 
 }
 
 /** Returns the decorations with those of some threads on their words, or undefined if they already are. */
-function corrected(state: EditorState, { sources, decorations }: Highlights, threads: ReadonlySet<string>): DecorationSet | undefined {
+function corrected(state: EditorState, { sources, decorations }: Highlights, threads: ReadonlySet<string>, hidesInternal: boolean): DecorationSet | undefined {
     const wrong = new Set<string>();
     const added: Decoration[] = [];
     for (const thread of threads) {
-        const wanted = decorationsOf(state, sourceOf(sources, thread), thread);
+        const source = sourceOf(sources, thread);
+        const wanted = source.internal && hidesInternal || isWithdrawn(source) ? [] : decorationsOf(state, source, thread);
         const shown = wanted.length === 0 ? [] : decorations.find(wanted[0]!.from, wanted.at(-1)!.to, (spec) => spec.thread === thread);
         if (shown.length === 0 || shown.length !== wanted.length
             || !shown.every(({ from, to }) => wanted.some((each) => each.from === from && each.to === to))) {
@@ -85,7 +87,7 @@ function corrected(state: EditorState, { sources, decorations }: Highlights, thr
  *
  * A highlight is a `span` with the class `thalweg-comment` and the id in `data-thread`. The CSS variable `--thalweg-comment`
  * sets its colour. A picture between paragraphs gets the class and the id itself. An internal thread also has the class
- * `thalweg-internal`, and the colour `--thalweg-internal`.
+ * `thalweg-internal`, and the colour `--thalweg-internal`. It is not printed, and ends when the internal document is closed.
  */
 export function commentHighlights({ comments, internal, onSelect }: HighlightOptions): Plugin {
     const anchors = anchorsOf.get(comments);
@@ -122,12 +124,12 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
             attributes: { tabindex: "0" },
         },
         view(view: EditorView) {
-            let [open, scheduled, selected] = [true, false, ""];
+            let [open, scheduled, selected, hidesInternal] = [true, false, "", false];
             const refresh = () => {
                 scheduled = false;
                 // The editor is behind the text while an input method has a draft. Its next update repeats this.
                 if (open && toEditorPosition(view.state, 0) !== undefined) {
-                    const decorations = corrected(view.state, key.getState(view.state)!, suspect);
+                    const decorations = corrected(view.state, key.getState(view.state)!, suspect, hidesInternal);
                     suspect.clear();
                     if (decorations) {
                         view.dispatch(view.state.tr.setMeta(key, decorations).setMeta("addToHistory", false));
@@ -142,6 +144,16 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                 }
             };
             const stops: (() => void)[] = [];
+            const redraw = () => {
+                sources.forEach((source) => suspectAll(source));
+                schedule();
+            };
+            const hideInternal = (hidden: boolean) => {
+                if (hidden !== hidesInternal) {
+                    hidesInternal = hidden;
+                    redraw();
+                }
+            };
             const show = (source: Comments, ids: () => string[]) => {
                 stops.push(anchorsOf.get(source)!.listen((threads) => {
                     threads.forEach((thread) => suspect.add(thread));
@@ -149,7 +161,11 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
                 }));
                 suspectAll(source);
                 schedule();
-                stops.push(registerAdapter(view, { source, text: anchors.text, ids }));
+                stops.push(registerAdapter(view, { source, text: anchors.text, ids, hideInternal }));
+                if (source.internal && !isWithdrawn(source)) {
+                    addStyle(view, INTERNAL_NOT_PRINTED);
+                    stops.push(anchorsOf.get(source)!.container.on("closed", redraw));
+                }
             };
             show(comments, () => threadsAt(view.state));
             // The code that has made the promise reports its failure.

@@ -21,6 +21,16 @@ export const anchorsOf = new WeakMap<object, Anchors>();
 /** For each `Comments`, what its threads are attached to and who writes them, for `thalweg-threads`. */
 export const internalsOf = new WeakMap<object, { readonly anchors: Anchors | Targets; user(): Author | undefined }>();
 
+/** Returns whether threads are internal and their document is closed, as after a lost role. A page no longer shows them. */
+export function isWithdrawn(comments: object): boolean {
+    const { container } = internalsOf.get(comments)!.anchors;
+    return sharedOf.has(container) && container.disposed;
+}
+
+/** Keeps internal threads and their highlights off paper, also in a page without the stylesheet of the elements. */
+export const INTERNAL_NOT_PRINTED = "@media print { .thalweg-internal:not([data-thalweg-print-internal] *) { background: none !important; box-shadow: none !important }"
+    + " thalweg-threads [data-internal]:not([data-thalweg-print-internal] *) { display: none !important } }";
+
 /** For each `Comments`, what adds a thread whose id has a prefix. Suggestions find their threads by it. */
 export const addersOf = new WeakMap<object, (range: TextRange, body: string, prefix: string, options: CommentOptions, suggestion: JsonValue) => string>();
 

@@ -20,6 +20,8 @@ export interface EditorAdapter {
     domRange(range: TextRange): Range | undefined;
     /** @param words the caret moves to their end */
     focus(words?: TextRange): void;
+    /** Hides or shows the highlights of internal threads. */
+    hideInternal?(hidden: boolean): void;
 }
 
 /** A proposed value for a bound field, with both values as its control shows them. */
@@ -48,6 +50,9 @@ export const editorAdapters = new WeakMap<Element, Set<EditorAdapter>>();
 export const editedBy = new WeakMap<Element, Edited>();
 /** By the results of `bindForm` and `bindInput`. */
 export const formRoots = new WeakMap<object, Element>();
+
+/** Each hides the selection of an editor from other users, if that edits one of the given containers or strings. */
+export const selectionHiders = new Set<(shown: readonly unknown[]) => void>();
 
 export const adapterListeners = new Set<(element: Element) => void>();
 

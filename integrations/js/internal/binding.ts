@@ -2,6 +2,7 @@
 
 import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
+import { selectionHiders } from "./adapters.js";
 import { NULL_PREFIX, type Span } from "./blocks.js";
 import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
@@ -146,6 +147,8 @@ export class Binding {
     #endDrag: (() => void) | undefined;
     /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
+    /* Whether the user has been in a thread since the editor had the focus. */
+    #inThread = false;
 
     constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
         const { container, session, user } = options;
@@ -165,6 +168,9 @@ export class Binding {
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             editor.follow?.(edits);
             this.#cursors?.edited(edits);
+            if (suggester && local && [this, this.#undo, this.#adopted, undefined].includes(origin as object)) {
+                suggester.revertLatest = undefined;
+            }
             if (origin === this.#undo || origin === this.#adopted) {
                 this.#undone?.push(edits);
             }
@@ -190,10 +196,11 @@ export class Binding {
                 if (step) {
                     this.#recorded(step.edits, step.isDecision, () => step.write(this.#adopted));
                     this.stopCapturing();
+                    suggester.revertLatest = (again) => this.#revert(again, false);
                 }
             };
             suggester.editors.add(record);
-            this.#ends.push(() => suggester.editors.delete(record));
+            this.#ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
         }
         if (editor.focus) {
             this.#listen("pointerdown", () => (this.#interrupted = false), (editor.dom as Element).ownerDocument);
@@ -220,7 +227,18 @@ export class Binding {
         this.#listen("focusout", () => this.#caret?.forget());
         this.#listen("pointerdown", () => this.#caret?.confirmed());
         this.#listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
-        this.#listen("focusin", () => this.selectionChanged());
+        const hide = (shown: readonly unknown[]) => {
+            if (shown.includes(container) || shown.includes(options.text)) {
+                this.#inThread = true;
+                this.#cursors?.withdraw();
+            }
+        };
+        selectionHiders.add(hide);
+        this.#ends.push(() => selectionHiders.delete(hide));
+        this.#listen("focusin", () => {
+            this.#inThread = false;
+            this.selectionChanged();
+        });
         this.#listen("dragstart", (event) => (this.#endDrag = guardDrop(event, () => this.#selectedText(), editor.followsDrags ? editor.dom : undefined)));
     }
 
@@ -453,7 +471,7 @@ export class Binding {
         return this.canRedo && this.#revert(true);
     }
 
-    #revert(again: boolean): boolean {
+    #revert(again: boolean, selects = true): boolean {
         this.#composed = false;
         this.#showDelayed();
         const history = this.#suggestingUndo();
@@ -464,7 +482,7 @@ export class Binding {
         this.#undone = undefined;
         // A suggestion is written in several changes, of which the last can only remove an attribute.
         const last = changes.findLast((edits) => edits.some((edit) => !("retain" in edit))) ?? changes.at(-1);
-        if (last) {
+        if (last && selects) {
             this.#selectChange(last);
         }
         return changed;
@@ -501,7 +519,9 @@ export class Binding {
 
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */
     selectionChanged(): void {
-        this.#cursors?.moved();
+        if (!this.#inThread) {
+            this.#cursors?.moved();
+        }
         this.#caret?.moved();
     }
 

@@ -384,12 +384,18 @@ export class Cursors {
         }
     }
 
-    close(): void {
-        this.#timers.forEach((timer) => clearTimeout(timer));
+    /** Removes the selection from the presence until {@link moved} is called. */
+    withdraw(): void {
+        this.#moved = false;
         if (this.channel.sender === this) {
             this.channel.sender = undefined;
             this.channel.send(undefined);
         }
+    }
+
+    close(): void {
+        this.#timers.forEach((timer) => clearTimeout(timer));
+        this.withdraw();
         this.#unsubscribe();
     }
 }

@@ -21,7 +21,7 @@ function firstBlock(view: EditorView, test: (box: DOMRect) => boolean): number {
 }
 
 /** Makes an editor known to `thalweg-threads` until the returned function is called. The plugin must announce its updates. */
-export function registerAdapter(view: EditorView, own: Pick<EditorAdapter, "source" | "text" | "ids">): () => void {
+export function registerAdapter(view: EditorView, own: Pick<EditorAdapter, "source" | "text" | "ids" | "hideInternal">): () => void {
     const inText = (...ends: number[]) => {
         const [from, to] = ends.map((each) => toTextPosition(view.state, each));
         return from === undefined || to === undefined ? undefined : { from, to };

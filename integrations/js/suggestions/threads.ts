@@ -1,7 +1,7 @@
 // The thread of a suggestion is an ordinary one whose id begins with that of the suggestion. The rest of the id is random,
 // because two threads that are started at the same time cannot share an anchor.
 
-import type { TextRange } from "../comments/characters.js";
+import type { Characters, TextRange } from "../comments/characters.js";
 import type { CommentOptions, Comments, Thread } from "../comments/index.js";
 import { addersOf, anchorsOf } from "../comments/shared.js";
 import type { SharedString } from "../thalweg-string.js";
@@ -28,9 +28,8 @@ export function threadOf(comments: Comments, text: SharedString, id: string): Th
     return found.get(prefixOf(id));
 }
 
-/** Adds the thread of a suggestion. If that changes only blocks, the thread is on the next word, or else on the previous one. */
-export function startThread(comments: Comments, suggestion: Suggestion, range: TextRange, body: string, options: CommentOptions): string {
-    const { characters, text } = anchorsOf.get(comments)!;
+/** Returns the words for a thread on a suggestion. If that changes only blocks, they are the next word, or else the previous one. */
+export function wordsOfThread(characters: Characters, range: TextRange): TextRange {
     let words = characters.trim(range);
     if (words.from === words.to) {
         const after = characters.trim({ from: range.to, to: characters.length });
@@ -40,5 +39,12 @@ export function startThread(comments: Comments, suggestion: Suggestion, range: T
         const previous = /[^\s\p{Surrogate}]*\s*$/u.exec(characters.slice(Math.max(0, before.to - NEAR), before.to))![0];
         words = after.from < after.to ? { from: after.from, to: after.from + next.length } : { from: before.to - previous.length, to: before.to };
     }
+    return words;
+}
+
+/** Adds the thread of a suggestion. */
+export function startThread(comments: Comments, suggestion: Suggestion, range: TextRange, body: string, options: CommentOptions): string {
+    const { characters, text } = anchorsOf.get(comments)!;
+    const words = wordsOfThread(characters, range);
     return addersOf.get(comments)!(words, body, prefixOf(suggestion.id), options, outcomesOf(suggestion, text.collaborative().contents(words.from, words.to)));
 }

@@ -1,9 +1,8 @@
 // One item of the list. Its parts are kept while they are unchanged, so that the focus and selections in them stay.
 
 import type { Comment, Comments } from "../../comments/index.js";
-import { anchorsOf, internalsOf, MAX_QUOTE } from "../../comments/shared.js";
+import { anchorsOf, internalsOf, isWithdrawn, MAX_QUOTE } from "../../comments/shared.js";
 import { MARKER } from "../../internal/blocks.js";
-import { randomId } from "../../internal/hash.js";
 import { labelers } from "../../internal/labels.js";
 import { suggesters } from "../../internal/suggested.js";
 import type { Suggestion } from "../../suggestions/index.js";
@@ -13,21 +12,21 @@ import { button, h, icon, iconButton, setAttributes, setChildren, type Child } f
 import type { Messages } from "../messages/index.js";
 import { relativeTime } from "../time.js";
 import type { CommonProperties, Person } from "../types.js";
+import { audienceName, setAudience } from "./audience.js";
 import { Composer } from "./composer.js";
-import type { Draft } from "./drafts.js";
+import { apply, decide, decisionButton, resolve, summaryOf, type Decision } from "./decisions.js";
+import { hasWords, type Draft } from "./drafts.js";
 import { BIN, CHECK, PENCIL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
 import type { ShownProposal } from "./proposal.js";
-import { forAudience, type Subject } from "./subjects.js";
+import type { Subject } from "./subjects.js";
 import type { FindUsers } from "./types.js";
 import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
 
 /* A longer thread shows its first comment and its last two. */
 const MAX_UNFOLDED = 4;
 const MAX_OPTION = 60;
-
-const resolve = ({ comments, thread }: Item) => comments!.resolve(thread!.id);
 
 /** What all cards of an element share during one update. */
 export interface Context extends CommonProperties {
@@ -37,13 +36,16 @@ export interface Context extends CommonProperties {
     /** Differs from before if the user has other rights. Asking the document for each card would slow down typing. */
     readonly rights: string;
     readonly sources: readonly Comments[];
+    /** Whether the user has internal threads, or may get them. */
+    readonly hasAudiences: boolean;
     /** Returns who can be mentioned in a thread of these comments. */
     usersOf(comments: Comments): FindUsers;
     proposalOf(item: Item): ShownProposal | undefined;
+    update(): void;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
     /** Runs a change after which the item needs no more attention, and goes on to the next one. */
-    finish(card: Card, change: () => unknown): void;
+    finish(card: Card, change: () => Decision | undefined): void;
     /** Opens a draft of a reply, or of a new body for a comment. */
     write(item: Item, comment?: Comment): void;
     send(item: Item, draft: Draft): void;
@@ -57,6 +59,8 @@ export class Card {
     contents = {};
     /** Whether the user is writing in it. */
     isInUse = false;
+    /** The other suggestions that accepting its own also accepts. */
+    offers: readonly Suggestion[] = [];
     #context!: Context;
     #drafts: readonly Draft[] = [];
     #proposal: ShownProposal | undefined;
@@ -78,13 +82,15 @@ export class Card {
         const proposal = this.#proposal = context.proposalOf(item);
         const labeler = labelers.get(suggesters.get(suggestions!)?.string ?? this);
         this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) => nodes.map((node) => labeler?.node(node, side === 0)));
+        const ids = suggestions?.acceptedWith(suggestion!.id) ?? [];
+        this.offers = ids.length > 0 && suggestions!.canEdit ? suggestions!.list().filter(({ id }) => ids.includes(id)) : [];
         this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
         this.#whole.keep(this, [
             thread, suggestion, comments, context.rights, context.language, context.moderator, this.#folded, this.#deleting, decided, outcome?.decision,
             suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal), String(this.#labels), thread && this.#labelOf(thread),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
-            ...drafts.flatMap((draft) => [draft, draft.error, draft.subject]),
+            ...drafts.flatMap((draft) => [draft, draft.error, draft.subject, draft.needsAudience, draft.isFollowUp]), context.hasAudiences, ...this.offers,
         ], () => this.#render(drafts, outcome));
     }
 
@@ -105,17 +111,33 @@ export class Card {
         this.#folded = [];
     }
 
-    /** Presses the button that has a shortcut. Returns whether there is one. */
+    /** Presses the button that has a shortcut. Returns whether there is one. A card with unsent words has no shortcuts. */
     press(shortcut: string): boolean {
-        const found = this.element.querySelector<HTMLElement>(`[aria-keyshortcuts="${shortcut}"]`);
+        const found = this.#drafts.some(hasWords) ? null : this.element.querySelector<HTMLElement>(`[aria-keyshortcuts="${shortcut}"]`);
         found?.click();
         return found !== null;
     }
 
+    /** Moves the focus to its box, or else begins a reply. */
+    type(): void {
+        const draft = this.#drafts.at(-1);
+        if (draft) {
+            this.composerOf(draft).input.focus();
+        } else {
+            this.press("Enter");
+        }
+    }
+
     composerOf(draft: Draft): Composer {
-        const { usersOf, avatarOf, send, cancel } = this.#context;
+        const { usersOf, avatarOf, act, send, cancel } = this.#context;
         const users: FindUsers = (query, signal) => usersOf(draft.subject.comments)(query, signal);
-        return this.#parts.keep(draft, [], () => new Composer(draft, { users, avatarOf, send: () => send(this.item, draft), cancel: () => cancel(draft) }));
+        const choose = (internal: boolean) => act(() => setAudience(draft, internal, this.#context.sources));
+        return this.#parts.keep(draft, [], () => new Composer(draft, { users, avatarOf, choose, send: () => send(this.item, draft), cancel: () => cancel(draft) }));
+    }
+
+    #box(draft: Draft, label: string, action: string): HTMLElement {
+        const { texts, sources, hasAudiences } = this.#context;
+        return this.composerOf(draft).show(texts, label, action, hasAudiences || draft.needsAudience || draft.hasAudience ? sources : undefined);
     }
 
     #keep(key: string, dependencies: readonly unknown[], create: () => HTMLElement): HTMLElement {
@@ -137,19 +159,11 @@ export class Card {
     }
 
     /* A button that ends the work on the item. */
-    #decision(label: string, key: string, change: (item: Item) => unknown, classes = "quiet", strokes?: string, disabled = false): HTMLElement {
+    #decision(label: string, key: string | undefined, change: (item: Item) => Decision | undefined, classes = "quiet", strokes?: string, disabled = false): HTMLElement {
         return this.#keep(`button ${label}`, [key, disabled], () => {
-            const element = h("button", `button ${classes}`.trim(), {
-                "type": "button", disabled, "aria-keyshortcuts": `Control+${key}`, "title": `${label} (${this.#context.texts.controlKey}+${key})`,
-            }, strokes && icon(strokes), label);
-            element.addEventListener("click", (event) => {
-                // The click must not select this card again.
-                event.preventDefault();
-                // The second click of a double click would hit the next card.
-                if (event.detail < 2) {
-                    this.#context.finish(this, () => change(this.item));
-                }
-            });
+            const element = decisionButton(() => this.#context.finish(this, () => change(this.item)), classes);
+            setAttributes(element, { disabled, "aria-keyshortcuts": key && `Control+${key}`, "title": key && `${label} (${this.#context.texts.controlKey}+${key})` });
+            element.append(strokes ? icon(strokes) : "", label);
             return element;
         });
     }
@@ -164,7 +178,7 @@ export class Card {
         const folded = comments.filter((comment) => this.#folded!.includes(comment.id) && !edits.get(comment));
         const decision = !suggestion && (decided || !thread && isOfSuggestion(key))
             && { accepted: texts.suggestionAccepted, declined: texts.suggestionDeclined, unknown: texts.suggestionDecided }[outcome?.decision ?? "unknown"];
-        const note = suggestion || fresh ? "" : thread?.resolved ? texts.resolvedBy(thread.resolved.author.name)
+        const note = suggestion || fresh || isWithdrawn(this.item.comments!) ? "" : thread?.resolved ? texts.resolvedBy(thread.resolved.author.name)
             : decision ? "" : !thread ? texts.threadDeleted : thread.orphaned ? texts.threadOrphaned
                 : proposal?.obstacle === "stale" ? texts.proposalStale : proposal?.obstacle === "invalid" ? texts.proposalInvalid : "";
         const action = subject && !fresh ? texts.startNewThread : resolved && thread?.resolved ? texts.replyAndReopen : texts.sendComment;
@@ -177,7 +191,7 @@ export class Card {
         });
         setChildren(this.element, [
             this.#header,
-            !fresh && (isInternal || drafts.length > 0) && this.#audience(isInternal),
+            thread && isInternal && this.#keep("audience", [], () => h("div", "audience", {}, audienceName(true, texts))),
             suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author), String(this.#labels)],
                 () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts, this.#labels)))
                 : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
@@ -186,34 +200,15 @@ export class Card {
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),
             ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
                 : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()))),
-            fresh && this.#audience(isInternal, fresh),
-            ...replies.map((draft) => this.composerOf(draft).show(texts, fresh ? texts.newComment : texts.reply, action)),
-            replies.length === 0 && this.#actions(),
+            // Below the next box, "Accept" would be where "Send" has just been.
+            ...replies.every(({ isFollowUp }) => isFollowUp) && !subject ? [...this.offers.map((offer) => this.#offer(offer)), this.#actions()] : [],
+            ...replies.map((draft) => this.#box(draft, fresh ? texts.newComment : texts.reply, action)),
         ]);
     }
 
-    /* Says who sees the thread, or for a new one lets the user choose that. Users without internal threads get nothing. */
-    #audience(isInternal: boolean, draft?: Draft): HTMLElement | false {
-        const { texts, sources } = this.#context;
-        const labelOf = (internal: boolean) => (internal ? texts.internalThread : texts.sharedThread);
-        if (!draft || forAudience([draft.subject], !isInternal, sources).length === 0) {
-            return sources.some(({ internal }) => internal) && this.#keep("audience", [isInternal], () => h("div", "audience", {}, labelOf(isInternal)));
-        }
-        const group = this.#keep("audiences", [draft], () => {
-            const name = randomId();
-            return h("div", "audience", { "role": "radiogroup", "aria-label": texts.threadAudience }, ...[true, false].map((internal) => {
-                // The buttons belong to no form around the element, which would submit and reset them.
-                const input = h("input", "", { type: "radio", name, form: "" });
-                input.addEventListener("change", () => this.#context.act(() => {
-                    const choices = draft.choices!.map((each) => forAudience([each], internal, this.#context.sources)[0]);
-                    const subject = choices[draft.choices!.indexOf(draft.subject)];
-                    Object.assign(draft, subject && { subject, choices: choices.filter(Boolean), hasAudience: true });
-                }));
-                return h("label", "", {}, input, labelOf(internal));
-            }));
-        });
-        group.querySelectorAll("input")[isInternal ? 0 : 1]!.checked = true;
-        return group;
+    #offer(offer: Suggestion): HTMLElement {
+        const { texts } = this.#context;
+        return this.#keep(`offer ${offer.id}`, [offer], () => h("div", "summary muted", {}, `${texts.alsoAccepts(offer.author.name || texts.unknownUser)} `, summaryOf(offer, texts)));
     }
 
     #labelOf({ quote: stored, target }: Pick<Subject, "quote" | "target">): string {
@@ -260,7 +255,7 @@ export class Card {
             this.#keep(`byline ${id}`, [body, edited, author.name, mayEdit, mayDelete, avatarOf?.(author)], () => this.#byline(author, created, edited !== undefined,
                 mayEdit && iconButton(PENCIL, texts.editComment, () => act(() => write(this.item, comment))),
                 mayDelete && iconButton(BIN, texts.deleteComment, () => act(() => (this.#deleting = id))))),
-            draft ? this.composerOf(draft).show(texts, texts.editComment, texts.save) : this.#keep(`body ${id}`, [body, edited], () => bodyOf(comment)),
+            draft ? this.#box(draft, texts.editComment, texts.save) : this.#keep(`body ${id}`, [body, edited], () => bodyOf(comment)),
             mayDelete && this.#deleting === id && this.#keep("confirmation", [id], () => this.#confirmation(id)),
         ]);
     }
@@ -278,18 +273,19 @@ export class Card {
 
     #actions(): HTMLElement {
         const { thread, suggestion, suggestions, comments, resolved } = this.item;
-        const { texts, write, proposalOf } = this.#context;
+        const { texts, write, proposalOf, update } = this.#context;
         const may = comments?.canComment;
         const isProposal = !resolved && this.#proposal?.apply !== undefined;
         return this.#group("actions", "actions", [
             may && !resolved && this.#button(texts.reply, (item) => write(item), "quiet reply", "Enter"),
             ...suggestion ? [
-                suggestions!.canDecline(suggestion.id) && this.#decision(texts.declineSuggestion, "Backspace", (item) => item.suggestions!.decline(item.suggestion!.id)),
-                suggestions!.canEdit && this.#decision(texts.acceptSuggestion, "Enter", (item) => item.suggestions!.accept(item.suggestion!.id), "", CHECK),
+                suggestions!.canDecline(suggestion.id) && this.#decision(texts.declineSuggestion, "Backspace", (item) => decide([item], "decline", texts, update)),
+                this.offers.length > 0 && this.#decision(texts.acceptAlone, undefined, (item) => decide([item], "accept", texts, update, true)),
+                suggestions!.canEdit && this.#decision(texts.acceptSuggestion, "Enter", (item) => decide([item], "accept", texts, update), "", CHECK),
             ] : [
-                may && !resolved && this.#decision(texts.resolveThread, isProposal ? "Backspace" : "Enter", resolve, "quiet", isProposal ? undefined : CHECK),
-                // Both happen in one turn, so a rule that rejects the value also opens the thread again.
-                isProposal && this.#decision(texts.applyProposal, "Enter", (item) => proposalOf(item)?.apply?.() && resolve(item), "", CHECK, !may || this.#proposal!.obstacle !== undefined),
+                may && !resolved && this.#decision(texts.resolveThread, isProposal ? "Backspace" : "Enter",
+                    (item) => resolve(item, this.#labelOf(item.thread!), texts), "quiet", isProposal ? undefined : CHECK),
+                isProposal && this.#decision(texts.applyProposal, "Enter", (item) => apply(item, proposalOf, texts), "", CHECK, !may || this.#proposal!.obstacle !== undefined),
                 may && thread?.resolved && this.#button(texts.reopenThread, (item) => item.comments!.reopen(item.thread!.id)),
             ],
         ]);

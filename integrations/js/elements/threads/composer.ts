@@ -1,9 +1,11 @@
 // The control in which the user writes one draft. It is no form, because it can be inside one.
 
+import type { Comments } from "../../comments/index.js";
 import { atSigns } from "../../comments/mentions.js";
 import { button, h, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { CommonProperties, Person } from "../types.js";
+import { AudienceControl, audienceName } from "./audience.js";
 import { hasWords, type Draft } from "./drafts.js";
 import { isComposing, Picker } from "./picker.js";
 import type { FindUsers } from "./types.js";
@@ -12,15 +14,20 @@ import type { FindUsers } from "./types.js";
 const QUERY = /^(?:\S{1,40}(?: \S{0,40})?)?$/;
 const MAX_LOOKUPS = 10;
 
+/* The keyboard of a touch screen has no Shift+Enter. */
+const isTouch = () => globalThis.matchMedia?.("(pointer: coarse)").matches;
+
 export interface ComposerOptions extends CommonProperties {
     readonly users: FindUsers;
+    choose(internal: boolean): void;
     send(): void;
     cancel(): void;
 }
 
 export class Composer {
     readonly element = h("div", "composer");
-    readonly input = h("textarea", "input", { "rows": "2", "dir": "auto", "aria-autocomplete": "list", "enterkeyhint": "send" });
+    readonly input = h("textarea", "input", { "rows": "2", "dir": "auto", "aria-autocomplete": "list", "enterkeyhint": isTouch() ? "enter" : "send" });
+    readonly #audience = new AudienceControl((internal) => this.options.choose(internal));
     readonly #field = h("div", "", {}, this.input);
     readonly #error = h("div", "error", { role: "alert" });
     readonly #cancel = button("", () => this.options.cancel(), "quiet");
@@ -40,15 +47,21 @@ export class Composer {
         input.addEventListener("input", (event) => this.#typed(event as InputEvent));
         input.addEventListener("keydown", (event) => this.#pressed(event));
         input.addEventListener("click", () => this.#picker.close());
+        // After a click on an audience, the user goes on typing. The arrow keys also cause clicks, but without a count.
+        this.element.addEventListener("click", ({ target, detail }) => detail > 0 && (target as Element).matches("[type=radio]") && input.focus());
     }
 
-    show(texts: Messages, label: string, action: string): HTMLElement {
-        setAttributes(this.input, { "aria-label": label, "placeholder": texts.commentPlaceholder });
+    /** @param sources are missing for a user without internal threads, who needs no audience */
+    show(texts: Messages, label: string, action: string, sources: readonly Comments[] | undefined): HTMLElement {
+        const { needsAudience, isFollowUp, subject: { comments } } = this.draft;
+        const audience = sources && !needsAudience && audienceName(comments.internal, texts);
+        setAttributes(this.element, { "data-internal": comments.internal, "data-follow-up": isFollowUp });
+        setAttributes(this.input, { "aria-label": label, "aria-description": audience, "placeholder": texts.commentPlaceholder });
         setText(this.#cancel, texts.cancel);
-        setText(this.#submit, action);
+        setText(this.#submit, audience ? `${action} · ${audience}` : action);
         setText(this.#error, this.draft.error ?? "");
         this.#submit.disabled = !hasWords(this.draft);
-        setChildren(this.element, [this.#field, this.draft.error !== undefined && this.#error, this.#actions]);
+        setChildren(this.element, [sources && this.#audience.show(this.draft, sources, texts), this.#field, this.draft.error !== undefined && this.#error, this.#actions]);
         return this.element;
     }
 
@@ -104,7 +117,7 @@ export class Composer {
         if (this.#picker.handle(event) || isComposing(event)) {
             return;
         }
-        if (event.key === "Enter" && !event.shiftKey) {
+        if (event.key === "Enter" && (event.ctrlKey || event.metaKey || !event.shiftKey && !isTouch())) {
             event.preventDefault();
             this.#send();
         } else if (event.key === "Escape") {

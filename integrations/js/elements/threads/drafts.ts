@@ -24,6 +24,10 @@ export interface Draft {
     choices?: readonly Subject[];
     /** Whether the user has chosen who sees it. */
     hasAudience?: boolean;
+    /** Whether it was begun while it could not be internal, and the user has not chosen an audience since. */
+    needsAudience?: boolean;
+    /** Whether the element has opened it after a comment, so that further keys do not reach the card. */
+    isFollowUp?: boolean;
     /** The comment that it replaces. */
     readonly commentId?: string | undefined;
     body: string;
@@ -128,11 +132,14 @@ export class Drafts {
     }
 
     /** Writes a draft and returns the id of its thread, or else sets its error. */
-    send(draft: Draft, { thread, suggestion, suggestions }: Item): string | undefined {
+    send(draft: Draft, item: Item): string | undefined {
         const { texts } = this.host;
         const { subject: { comments, target, range, quote }, mentions } = draft;
+        // An internal reply to a suggestion is a new thread on its words.
+        const { thread, suggestion, suggestions }: Partial<Item> = comments.internal === item.comments?.internal ? item : {};
         const [body, place] = [draft.body.trim(), target ?? range?.()];
-        draft.error = !comments.canComment ? texts.commentNotAllowed : body.length > MAX_BODY ? texts.commentTooLong(body.length, MAX_BODY)
+        draft.error = !comments.canComment ? texts.commentNotAllowed : draft.needsAudience ? texts.chooseAudience
+            : body.length > MAX_BODY ? texts.commentTooLong(body.length, MAX_BODY)
             : thread || suggestion || place ? undefined : texts.commentSubjectGone;
         if (draft.error !== undefined) {
             return undefined;

@@ -1,17 +1,21 @@
 // The element thalweg-threads: which items it lists, which one is selected, and where the focus goes.
 
 import type { Comment, Comments } from "../../comments/index.js";
-import { internalsOf } from "../../comments/shared.js";
+import { anchorsOf, INTERNAL_NOT_PRINTED, internalsOf } from "../../comments/shared.js";
 import { activeElement, refocus } from "../../internal/focus.js";
 import { randomId } from "../../internal/hash.js";
 import { labelListeners } from "../../internal/labels.js";
+import { addStyle } from "../../internal/styles.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
+import { wordsOfThread } from "../../suggestions/threads.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { Person } from "../types.js";
+import { followAvailability } from "./audience.js";
 import { Card, type Context } from "./card.js";
+import { decide, LatestDecision, type Decision } from "./decisions.js";
 import { Drafts, hasWords, type Draft } from "./drafts.js";
 import { BUBBLE } from "./icons.js";
 import { hasId, idOf, inPageOrder, itemsOf, type Item } from "./items.js";
@@ -36,10 +40,11 @@ function knownUsers(sources: readonly Comments[], query: string): Person[] {
 }
 
 export class ThreadsElement extends BaseElement implements ThreadsProperties {
-    static override readonly properties = ["comments", "suggestions", "editor", "editors", "form", "target", "users", "moderator", "layout", "selected"];
+    static override readonly properties = ["comments", "internalDocument", "suggestions", "editor", "editors", "form", "target", "users", "moderator", "layout", "selected"];
     static override readonly observedAttributes = ["moderator", "layout", "selected"];
 
     declare comments: ThreadsProperties["comments"];
+    declare internalDocument: ThreadsProperties["internalDocument"];
     declare suggestions: ThreadsProperties["suggestions"];
     declare editor: ThreadsProperties["editor"];
     declare editors: ThreadsProperties["editors"];
@@ -50,15 +55,18 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     declare layout: ThreadsProperties["layout"];
     declare selected: ThreadsProperties["selected"];
 
-    readonly #places: Places = new Places(this);
+    readonly #places: Places = new Places(this, () => this.resubscribe());
     readonly #drafts: Drafts = new Drafts(this);
     readonly #parts = new Parts();
+    readonly #decided = new LatestDecision(() => this.#undo(), this.update);
     readonly #link: PageLink = new PageLink(this, this.#places, {
-        open: () => this.#items.filter(({ resolved }) => !resolved),
+        open: () => this.#items.filter(({ resolved, comments }) => !resolved && !(comments?.internal && this.#toolbar.filter.hidesInternal)),
         select: (item) => this.#select(item),
         start: () => this.#act(() => this.#start()),
         step: (by) => this.#step(by, true),
         edited: () => this.#layout.placeLater(),
+        // With `undoAll`, the form shares its undo steps with the text.
+        entered: () => this.#decided.take(),
         reconfigured: () => this.resubscribe(),
     });
     readonly #toolbar: Toolbar = new Toolbar({
@@ -69,10 +77,14 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
                 this.#select(undefined);
             }
         }),
+        decide: (items, kind) => this.#act(() => {
+            this.#decided.set(decide(items, kind, this.texts, this.update));
+            this.#afterRender = () => this.#layout.list.focus({ preventScroll: true });
+        }),
         start: () => this.#act(() => this.#start()),
         step: (by) => this.#step(by, false),
     });
-    readonly #layout: Layout = new Layout(this, this.#toolbar.element, this.#places, {
+    readonly #layout: Layout = new Layout(this, this.#toolbar, this.#places, {
         go: (card) => this.#go(card, true),
         step: (by) => this.#step(by, false),
         deselect: () => this.#deselect(),
@@ -91,19 +103,25 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     protected override subscribe(): Unsubscribe | undefined {
         const [places, { update }] = [this.#places, this];
+        const anchors = () => [...places.sources.map((each) => internalsOf.get(each)!.anchors), ...places.suggestions];
+        const previous = anchors();
         this.#isInvalid = !places.read();
+        if (previous.some((each) => !anchors().includes(each))) {
+            this.#decided.take();
+        }
         if (this.#isInvalid) {
             console.error("thalweg-threads: comments and suggestions must be instances of Comments and Suggestions, were", this.comments, this.suggestions);
             return undefined;
         }
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
         addEventListener("beforeprint", unfold);
+        addStyle({ dom: this, root: this.getRootNode() as Document }, INTERNAL_NOT_PRINTED);
         labelListeners.add(update);
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
         return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
             this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold),
-            () => labelListeners.delete(update));
+            () => labelListeners.delete(update), ...places.sources.map(containerOf).map((each) => (each.disposed ? undefined : each.on("closed", update))));
     }
 
     /* Typing a suggestion changes only its words, which must not update all other cards. */
@@ -115,7 +133,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             [list, state] = [suggestions.list(), stateOf()];
             const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
             const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
-            if (card && others.length === 0 && list.length === previous.length && state === previousState) {
+            if (card && others.length === 0 && list.length === previous.length && state === previousState
+                && !this.#cards.some(({ offers }) => offers.some(({ id }) => id === changed.id))) {
                 card.showSuggestion(changed);
                 this.#layout.cardChanged(card);
             } else {
@@ -127,11 +146,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     override disconnectedCallback(): void {
         super.disconnectedCallback();
         this.#drafts.follow([]);
+        this.#decided.take();
     }
 
     protected override render(): void {
         const { texts, target } = this;
-        const { sources, ofTargets, editors, form, roots } = this.#places;
+        const { sources, ofTargets, editors, form, roots, lacksInternal, internalProblem } = this.#places;
         const suggestions = target ? [] : this.#places.suggestions;
         const { list, overflow } = this.#layout;
         const active = activeElement(this.ownerDocument) ?? null;
@@ -143,7 +163,11 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#applySelected();
         this.#drafts.follow(sources);
         this.#offerTarget();
+        this.#drafts.all.forEach((draft) => followAvailability(draft, lacksInternal, sources));
+        this.#drafts.report();
+        this.#closeFollowUps(items);
         this.#showRestored(items);
+        this.#places.hideInternal(this.#toolbar.filter.hidesInternal);
         this.#parts.begin();
         const matching = this.#toolbar.filter.apply(this.#items);
         const cards = this.#cards = this.#cardsOf(items, new Set(matching), texts);
@@ -153,6 +177,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const toolbar = this.#toolbar.show({
             items: this.#items, matching, position: [cards.indexOf(current!), cards.length], hasComments: sources.length > 0, hasTarget: target !== undefined,
             canStart, hasEditor: editors.length > 0, hasForm: form !== undefined, suggestions, notice: this.#notice,
+            hasInternal: sources.some(({ internal }) => internal), warning: internalProblem && texts[internalProblem], decided: this.#decided.show(texts),
         }, texts);
         setAttributes(list, { "role": "group", "tabindex": "-1", "aria-label": suggestions.length > 0 && sources.length === 0 ? texts.suggestions : texts.comments });
         setChildren(list, cards.length > 0 ? [...cards.map(({ element }) => element), this.layout === "margin" && overflow] : [this.#placeholder(texts, canStart)]);
@@ -165,7 +190,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         afterRender?.();
         // The control with the focus is gone. A dialog takes the focus in that case.
         if (hadFocus && (activeElement(this.ownerDocument)?.contains(this) ?? true)) {
-            (cards.find((card) => card === previous) ?? cards[Math.min(focused, cards.length - 1)])?.element.focus({ preventScroll: true });
+            const kept = cards.find((card) => card === previous);
+            // Keys that were meant for a box must neither decide on a card, nor reach another audience.
+            const next = active!.matches("textarea") ? undefined : kept ?? cards[Math.min(focused, cards.length - 1)];
+            next?.element.focus({ preventScroll: true });
             // The margin may not display that card.
             refocus(list);
         }
@@ -189,10 +217,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             // A template writes the attribute with an empty value, or with that of a boolean.
             moderator: String(this.moderator ?? false) !== "false",
             sources: this.#places.sources,
-            rights: String([this.#places.sources.map(({ canComment, internal }) => [canComment, internal]), this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
+            hasAudiences: this.#places.lacksInternal || this.#places.sources.some(({ internal }) => internal),
+            update: this.update,
+            rights: String([this.#places.sources.map((each) => [each.canComment, each.internal, containerOf(each).disposed]),
+                this.#places.suggestions.map(({ canEdit, canSuggest }) => [canEdit, canSuggest])]),
             // The users of the shared document may be customers, who cannot read an internal thread.
             usersOf: ({ internal }) => (query, signal) =>
-                (this.users ? this.users(query, signal) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
+                (this.users ? this.users(query, signal, { internal }) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
             proposalOf: (item) => proposalOf(item, this.#places, texts, this.update),
             act: (change) => this.#act(change),
             finish: (card, change) => this.#act(() => this.#finish(card, change)),
@@ -234,13 +265,26 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     readonly #pressed = (event: KeyboardEvent): void => {
         const [target, { key }] = [event.target as Element, event];
         const card = this.#cards.find(({ element }) => element.contains(target)) ?? (target.closest(".thalweg-stepper") ? this.#card : undefined);
-        if (!card || event.defaultPrevented || event.altKey || event.shiftKey || target.closest("textarea, select")) {
+        const [isOnCard, isCommand] = [target === card?.element, event.ctrlKey || event.metaKey];
+        if (event.defaultPrevented || event.altKey || target.closest("textarea, select, .thalweg-audience")) {
             return;
         }
-        const isOnCard = target === card.element;
+        if (isCommand && !event.shiftKey && key.toLowerCase() === "z") {
+            // The browser would undo what was typed elsewhere.
+            event.preventDefault();
+            this.#undo();
+            return;
+        }
+        if (card && !isCommand && /^\S$/u.test(key)) {
+            // The character goes into a box, and so do the keys that are meant to send it.
+            card.type();
+        }
+        if (!card || event.shiftKey) {
+            return;
+        }
         if (key === "ArrowDown" || key === "ArrowUp") {
             this.#go(this.#cards[this.#cards.indexOf(card) + (key === "ArrowDown" ? 1 : -1)], true);
-        } else if (key === "Escape" ? !this.#return(card) : event.ctrlKey || event.metaKey
+        } else if (key === "Escape" ? !this.#return(card) : isCommand
             // A key that is held down must not decide on items that the user has not seen.
             ? event.repeat || !card.press(`Control+${key === "Delete" ? "Backspace" : key}`) : !(isOnCard && key === "Enter" && card.press(key))) {
             return;
@@ -271,14 +315,27 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#go(cards.at((index >= 0 ? index + by : this.#layout.startIndex() + Math.min(by, 0)) % cards.length), takesFocus);
     }
 
-    #finish(card: Card, change: () => unknown): void {
+    #finish(card: Card, change: () => Decision | undefined): void {
         const index = this.#cards.indexOf(card);
         const next = this.#cards[index + 1] ?? this.#cards[index - 1];
-        change();
+        this.#decided.set(change());
+        this.#drafts.all.filter((draft) => draft.isFollowUp && !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
         if (card.item.key === this.#current || this.#layout.inMargin) {
             // Safari gives no focus to a button that is clicked.
             this.#go(next, !this.#toolbar.element.contains(activeElement(this.ownerDocument) ?? null));
         }
+    }
+
+    #undo(): void {
+        this.#act(() => {
+            const decision = this.#decided.take();
+            if (decision?.undo()) {
+                this.#toolbar.showsResolved = false;
+                this.#afterRender = () => this.#go(this.#cards.find(({ item }) => item.key === decision.key), true);
+            } else if (decision) {
+                this.#notice = this.texts.undoFailed;
+            }
+        });
     }
 
     /** Moves the focus from a card back to its words, or else to where the user was before they wrote it. Returns whether it has. */
@@ -355,6 +412,17 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#drafts.all.filter((draft) => !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
     }
 
+    /* A box that the user has not asked for keeps no item in the list, and gives way to a comment that the service has returned. */
+    #closeFollowUps(items: ReadonlyMap<string, Item>): void {
+        const drafts = this.#drafts.all;
+        for (const draft of drafts.filter((each) => each.isFollowUp && !hasWords(each))) {
+            const { key, subject } = draft;
+            if (key !== this.#current || !items.has(key) || items.get(key)!.resolved || !subject.comments.canComment || drafts.some((each) => each !== draft && each.key === key)) {
+                this.#drafts.end(draft);
+            }
+        }
+    }
+
     #newThread(choices: readonly Subject[]): Draft {
         return this.#drafts.add({ key: randomId(), subject: choices[0]!, choices, body: "", mentions: [] });
     }
@@ -394,12 +462,19 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#focus(draft);
     }
 
-    #write(item: Item, comment: Comment | undefined): void {
-        const [comments, quote, target] = [item.comments!, item.thread?.quote ?? "", item.thread?.target];
-        const subject = target ? { comments, quote, target, element: this.#places.elementOf(item) } : holdWords(comments, item.range()) ?? { comments, quote };
-        this.#dropEmptyDrafts();
+    #write(item: Item, comment: Comment | undefined, isFollowUp = false): void {
+        // A reply that the user has begun keeps its words and its audience.
+        const begun = !comment && this.#drafts.all.find(({ key, commentId }) => key === item.key && commentId === undefined);
         this.#select(item);
-        this.#focus(this.#drafts.add({ key: item.key, subject, commentId: comment?.id, body: comment?.body ?? "", mentions: comment?.mentions ?? [] }));
+        if (begun) {
+            this.#focus(Object.assign(begun, { isFollowUp: false }));
+            return;
+        }
+        const [comments, quote, target] = [item.comments!, item.thread?.quote ?? "", item.thread?.target];
+        const range = item.suggestion ? wordsOfThread(anchorsOf.get(comments)!.characters, item.range()!) : item.range();
+        const subject = target ? { comments, quote, target, element: this.#places.elementOf(item) } : holdWords(comments, range) ?? { comments, quote };
+        this.#dropEmptyDrafts();
+        this.#focus(this.#drafts.add({ key: item.key, subject, isFollowUp, commentId: comment?.id, body: comment?.body ?? "", mentions: comment?.mentions ?? [] }));
     }
 
     #focus(draft: Draft): void {
@@ -412,17 +487,24 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     #send(item: Item, draft: Draft): void {
         const id = this.#drafts.send(draft, item);
-        if (id !== undefined && item.subject) {
-            this.#select(undefined, id, id);
-            this.#afterRender = () => this.#cards.find((card) => card.item.key === id)?.element.focus({ preventScroll: true });
+        if (id === undefined) {
+            return;
+        }
+        // A user who expects Enter to begin a line goes on typing, so the focus stays in a box.
+        const { sources, suggestions } = this.#places;
+        const sent = [...itemsOf(sources, this.target ? [] : suggestions, undefined).values()].find((each) => hasId(each, id))!;
+        if (this.target && draft.choices) {
+            this.#select(sent);
+            this.#offerTarget();
+            this.#focus(this.#drafts.all.findLast(({ choices }) => choices) ?? draft);
+        } else {
+            this.#write(sent, undefined, true);
         }
     }
 
     #end(draft: Draft): void {
-        const origin = this.#origin;
+        const [origin, card] = [this.#origin, this.#cards.find(({ item }) => item.key === draft.key)];
         this.#drafts.end(draft);
-        if (draft.choices) {
-            this.#afterRender = () => origin?.focus();
-        }
+        this.#afterRender = () => (draft.choices ? origin?.focus() : card?.element.focus({ preventScroll: true }));
     }
 }

@@ -1,4 +1,4 @@
-// Limits the list to comments or suggestions, to an author, and to the threads that mention the user.
+// Limits the list to comments or suggestions, to an audience, to an author, and to the threads that mention the user.
 
 import { internalsOf } from "../../comments/shared.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
@@ -14,6 +14,7 @@ export class Filter {
     /** Opens and closes the panel. */
     readonly button = button(icon(FUNNEL), () => this.changed(() => (this.isOpen = !this.isOpen)), "quiet square");
     readonly #kind = h("select", "input", {}, ...["", "comments", "suggestions"].map((value) => h("option", "", { value })));
+    readonly #audience = h("select", "input wide", {}, ...["", "shared", "internal"].map((value) => h("option", "", { value })));
     readonly #author = h("select", "input");
     readonly #mentions = h("input", "", { type: "checkbox" });
     readonly #label = h("label", "suggesting", {}, this.#mentions, h("span"));
@@ -29,34 +30,42 @@ export class Filter {
 
     /** The number of criteria that are set. */
     get size(): number {
-        return [this.#kind.value, this.#author.value, this.#mentions.checked].filter(Boolean).length;
+        return [this.#audience.value, this.#kind.value, this.#author.value, this.#mentions.checked].filter(Boolean).length;
+    }
+
+    /** Whether the user wants to see only what all users see. */
+    get hidesInternal(): boolean {
+        return this.#audience.value === "shared";
     }
 
     reset(): void {
-        [this.#kind.value, this.#author.value, this.#mentions.checked] = ["", "", false];
+        [this.#audience.value, this.#kind.value, this.#author.value, this.#mentions.checked] = ["", "", "", false];
     }
 
     apply(items: readonly Item[]): Item[] {
-        const [kind, author, mentioned] = [this.#kind.value, this.#author.value, this.#mentions.checked];
+        const [audience, kind, author, mentioned] = [this.#audience.value, this.#kind.value, this.#author.value, this.#mentions.checked];
         const mentionsUser = ({ thread, comments }: Item) =>
             thread?.comments.some(({ mentions }) => mentions?.some(({ id }) => id === internalsOf.get(comments!)!.user()?.id));
         return items.filter((item) => (!kind || isOfSuggestion(item.key) === (kind === "suggestions"))
+            && (!audience || audience === (item.comments?.internal ? "internal" : "shared"))
             && (!author || authorOf(item)?.id === author) && (!mentioned || mentionsUser(item)));
     }
 
     /** @param hasKinds whether the list can have both comments and suggestions */
-    show(items: readonly Item[], hasKinds: boolean, texts: Messages): void {
+    show(items: readonly Item[], hasKinds: boolean, hasInternal: boolean, texts: Messages): void {
         const { size, isOpen } = this;
         setText(this.#count, size > 0 ? String(size) : "");
         setAttributes(this.button, { "aria-label": `${texts.filterThreads} ${size || ""}`.trim(), "title": texts.filterThreads, "aria-expanded": String(isOpen) });
         if (isOpen) {
             [texts.allKinds, texts.comments, texts.suggestions].forEach((label, i) => setText(this.#kind.options[i]!, label));
+            [texts.allAudiences, texts.onlyShared, texts.onlyInternal].forEach((label, i) => setText(this.#audience.options[i]!, label));
+            setAttributes(this.#audience, { "aria-label": texts.filterByAudience });
             setAttributes(this.#kind, { "aria-label": texts.filterByKind });
             setAttributes(this.#author, { "aria-label": texts.filterByAuthor });
             setText(this.#label.lastElementChild!, texts.mentionsMe);
             setText(this.#reset, texts.resetFilter);
             this.#showAuthors(items, texts);
-            setChildren(this.panel, [hasKinds && this.#kind, this.#author, this.#label, size > 0 && this.#reset]);
+            setChildren(this.panel, [hasInternal && this.#audience, hasKinds && this.#kind, this.#author, this.#label, size > 0 && this.#reset]);
         }
     }
 

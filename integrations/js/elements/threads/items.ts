@@ -1,7 +1,7 @@
 // Joins threads and suggestions to the items of one list.
 
 import type { Comments, Target, TextRange, Thread } from "../../comments/index.js";
-import { anchorsOf } from "../../comments/shared.js";
+import { anchorsOf, isWithdrawn } from "../../comments/shared.js";
 import { suggesters } from "../../internal/suggested.js";
 import type { Suggestion, Suggestions } from "../../suggestions/index.js";
 import { prefixOf } from "../../suggestions/threads.js";
@@ -30,7 +30,7 @@ export const isOfSuggestion = (key: string): boolean => key.endsWith(".");
 export function itemsOf(sources: readonly Comments[], suggested: readonly Suggestions[], target: Target | undefined): Map<string, Item> {
     const items = new Map<string, Item>();
     const haveOneText = (comments: Comments, suggestions: Suggestions) => anchorsOf.get(comments)?.text === suggesters.get(suggestions)!.string;
-    for (const comments of sources) {
+    for (const comments of sources.filter((each) => !isWithdrawn(each))) {
         const isKnown = suggested.some((each) => haveOneText(comments, each));
         const threads = !target ? comments.threads() : holdTarget(comments, target, "") ? comments.threads(target) : [];
         // Of two threads that were started on a suggestion at the same time, the one with the lower id belongs to it.

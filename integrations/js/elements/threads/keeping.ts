@@ -14,8 +14,8 @@ import { containerOf, findWords, holdTarget, type Subject } from "./subjects.js"
 const inUse = new Set<KeptValues>();
 const keepers = new WeakMap<object, Keeper>();
 
-function toKept({ key, body, subject: { quote, target, from, around, range }, choices, commentId, mentions }: Draft): Kept {
-    const context = JSON.stringify({ target, from: range?.()?.from ?? from, around, isNew: choices && true, commentId, mentions });
+function toKept({ key, body, subject: { quote, target, from, around, range }, choices, commentId, mentions, needsAudience }: Draft): Kept {
+    const context = JSON.stringify({ target, from: range?.()?.from ?? from, around, isNew: choices && true, commentId, mentions, needsAudience: needsAudience || undefined });
     return { name: key, text: body, label: quote, context };
 }
 
@@ -27,10 +27,11 @@ function toDraft({ name: key, text: body, label: quote = "", context }: Kept, co
     } catch (error) {
         console.warn("Thalweg could not read where an unsent comment belongs:", error);
     }
-    const { target, from, around, isNew, commentId, mentions } = stored;
+    const { target, from, around, isNew, commentId, mentions, needsAudience } = stored;
     const subject: Subject = (target ? holdTarget(comments, target as ThreadTarget, quote)
         : typeof from === "number" ? findWords(comments, { quote, from, around: surroundingsOf({ text: "", quote, around: around as never }) }) : undefined) ?? { comments, quote };
-    return { key, body, subject, mentions: mentionsOf({ body, mentions }), ...(isNew === true && { choices: [subject] }), ...(typeof commentId === "string" && { commentId }) };
+    return { key, body, subject, mentions: mentionsOf({ body, mentions }), ...(isNew === true && { choices: [subject], needsAudience: needsAudience === true }),
+        ...(typeof commentId === "string" && { commentId }) };
 }
 
 /** The unsent comments on one text of a container, or on its targets. */

@@ -5,12 +5,14 @@ import type { Unsubscribe } from "../../stores/store.js";
 import { h } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { Card } from "./card.js";
+import { dock, isDocked, uncover } from "./dock.js";
 import { positionOf } from "./items.js";
 import { Margin } from "./margin.js";
 import { adaptersOf, type Places } from "./places.js";
 import { Sheet } from "./sheet.js";
+import type { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
-import { elementAt, isBeside } from "./viewport.js";
+import { elementAt, extentOf, isBeside } from "./viewport.js";
 
 /* Cards scroll with the page, so they need to be placed only now and then. */
 const SCROLL_MILLIS = 100;
@@ -46,8 +48,8 @@ export class Layout {
     #sizes: ResizeObserver | undefined;
     readonly #timers = new Map<number, ReturnType<typeof setTimeout>>();
 
-    constructor(private readonly host: HTMLElement & ThreadsProperties, toolbar: HTMLElement, private readonly places: Places, private readonly actions: Actions) {
-        this.#margin = new Margin(this.list, toolbar, places, actions.go);
+    constructor(private readonly host: HTMLElement & ThreadsProperties, private readonly toolbar: Toolbar, private readonly places: Places, private readonly actions: Actions) {
+        this.#margin = new Margin(this.list, toolbar.element, places, actions.go);
         this.#sheet = new Sheet(this.list, toolbar, actions.step, actions.deselect);
     }
 
@@ -69,12 +71,13 @@ export class Layout {
         const inPage = ({ target }: Event) => !host.contains(target as Node) && places.roots.some((each) => each.contains(target as Node));
         const soon = () => this.#placeAfter(SCROLL_MILLIS);
         // Scrolling does not leave a shadow tree.
-        [root, window].forEach((each) => on(each, "scroll", () => this.inMargin && soon()));
+        [root, window].forEach((each) => on(each, "scroll", () => (this.inMargin || this.#isNarrow && !this.#sheet.isOpen) && soon()));
         on(window, "resize", soon);
         on(globalThis.visualViewport, "resize", () => this.#place(true));
         on(globalThis.visualViewport, "scroll", () => this.#sheet.isOpen && this.#place());
         on(root, "beforeinput", (event) => inPage(event) && this.dismiss());
         on(root, "keydown", (event) => (event as KeyboardEvent).key === "Escape" && inPage(event) && this.dismiss());
+        on(root, "keyup", (event) => isDocked(this.toolbar.element) && inPage(event) && uncover(this.toolbar.element, event.target as HTMLElement));
         let pressed: EventTarget | null;
         on(root, "pointerdown", ({ target }) => (pressed = target));
         on(root, "click", (event) => {
@@ -165,6 +168,8 @@ export class Layout {
         this.#isNarrow = roots.length > 0 && !this.inMargin && !host.target && host.getClientRects().length > 0;
         list.classList.toggle("thalweg-margin", this.inMargin);
         const isOther = this.#sheet.show(this.#isNarrow && !this.#isTyping ? current : undefined, [cards.indexOf(current!), cards.length], this.#texts);
+        this.toolbar.element.classList.toggle("thalweg-narrow", this.#isNarrow);
+        dock(this.toolbar.element, host, this.#isNarrow && !this.#sheet.isOpen ? roots : []);
         if (this.#sheet.isOpen && (isOther || reveals)) {
             this.#sheet.reveal(places.spotOf(current!.item));
         }
@@ -184,7 +189,7 @@ export class Layout {
         const editor = places.editorAround(activeElement(this.host.ownerDocument));
         const caret = adaptersOf(editor)[0]?.selection();
         if (!caret) {
-            return Math.max(0, this.#cards.indexOf(this.#margin.first!));
+            return Math.max(0, this.#isNarrow ? this.#cards.findIndex(({ item }) => (extentOf(places.spotOf(item))?.bottom ?? 0) > 0) : this.#cards.indexOf(this.#margin.first!));
         }
         return Math.max(0, this.#cards.findIndex(({ item }) => {
             const element = places.elementOf(item);

@@ -1,7 +1,9 @@
 // Links the list to the editors and the form: selections in both directions, shortcuts, and the button at selected words.
 
-import { adapterListeners, editedBy } from "../../internal/adapters.js";
+import { sharedOf } from "../../comments/shared.js";
+import { adapterListeners, editedBy, selectionHiders } from "../../internal/adapters.js";
 import { activeElement } from "../../internal/focus.js";
+import { suggesters } from "../../internal/suggested.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
 import { h, iconButton, setAttributes } from "../dom.js";
 import type { Messages } from "../messages/index.js";
@@ -9,7 +11,7 @@ import { ADD } from "./icons.js";
 import { hasId, type Item } from "./items.js";
 import { showBelow } from "./picker.js";
 import { adaptersOf, boundAt, type Places } from "./places.js";
-import type { Subject } from "./subjects.js";
+import { containerOf, type Subject } from "./subjects.js";
 import type { ThreadsProperties } from "./types.js";
 import type { Place } from "./viewport.js";
 
@@ -24,6 +26,8 @@ interface Actions {
     step(by: number): void;
     /** Reports that an editor has changed. */
     edited(): void;
+    /** Reports that the user has changed a control of the form. */
+    entered(): void;
     /** Reports that an editor has been mounted, or has other plugins. */
     reconfigured(): void;
 }
@@ -54,6 +58,12 @@ export class PageLink {
         root.addEventListener("keydown", (event) => this.#shortcut(event as KeyboardEvent), options);
         root.addEventListener("scroll", () => this.#refreshSoon(), options);
         addEventListener("resize", () => this.#refreshSoon(), options);
+        // A selection would show what an internal thread is about. Hiding it only for those would show that there is one.
+        host.addEventListener("focusin", () => {
+            const shown = [...places.sources.map(containerOf).map((each) => sharedOf.get(each) ?? each), ...places.suggestions.map((each) => suggesters.get(each)!.string)];
+            selectionHiders.forEach((hide) => hide(shown));
+        }, options);
+        places.form?.addEventListener("input", ({ target }) => host.contains(target as Node) || actions.entered(), options);
         const controlsChanged = () => (places.forget(), host.update());
         const rows = new MutationObserver((records) => records.some(({ addedNodes }) =>
             [...addedNodes].some((node) => editedBy.has(node as Element))) && controlsChanged());
@@ -75,6 +85,7 @@ export class PageLink {
             cancelAnimationFrame(this.#frame);
             this.#frame = 0;
             this.#mark(undefined);
+            places.hideInternal(false);
         });
     }
 

@@ -1,14 +1,16 @@
 // Finds the words, controls and rows of threads in the page, and what the user can start a thread on.
 
 import type { Comments, TextRange } from "../../comments/index.js";
-import { anchorsOf, internalsOf } from "../../comments/shared.js";
+import { anchorsOf, internalsOf, isWithdrawn } from "../../comments/shared.js";
 import { originOf } from "../../forms/origin.js";
 import { editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
 import { suggesters } from "../../internal/suggested.js";
 import { same } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import type { Messages } from "../messages/index.js";
+import { InternalSource } from "./internal.js";
 import { positionOf, type Item } from "./items.js";
+import { Parts } from "./parts.js";
 import { holdTarget, holdWords, type Subject } from "./subjects.js";
 import type { ThreadsProperties } from "./types.js";
 import { extentOf, type Place } from "./viewport.js";
@@ -62,21 +64,43 @@ export class Places {
     #editors = new Map<unknown, HTMLElement>();
     /* The controls and rows by the ids of their threads, and the controls of strings by these. */
     #elements: Map<unknown, Element> | undefined;
+    #internal: readonly InternalSource[] = [];
+    readonly #parts = new Parts();
 
-    constructor(private readonly host: ThreadsProperties) {}
+    /** @param changed is called when {@link read} would have another result, although the properties are the same */
+    constructor(private readonly host: ThreadsProperties, private readonly changed: () => void) {}
 
     /** Reads the properties of the element, and the plugins of its editors. Returns whether the properties are valid. */
     read(): boolean {
-        const { comments, suggestions, editor, editors } = this.host;
+        const { comments, internalDocument, suggestions, editor, editors } = this.host;
         const [given, several] = [[comments].flat().filter((each) => each != null), [editors].flat().map(domOf)];
         const isValid = given.every((each) => internalsOf.has(each)) && (suggestions === undefined || suggesters.has(suggestions));
         const all = isValid ? [...new Set([...given, suggestions, ...several.flatMap(adaptersOf).map(({ source }) => source)])] : [];
-        this.sources = all.filter((each): each is Comments => internalsOf.has(each!));
+        const sources = all.filter((each): each is Comments => internalsOf.has(each!));
+        this.#parts.begin();
+        this.#internal = sources.filter(({ internal }) => internalDocument && !internal)
+            .map((each) => this.#parts.keep(internalsOf.get(each)!.anchors, [internalDocument], () => new InternalSource(internalDocument, each, this.changed)));
+        this.sources = [...sources, ...this.#internal.flatMap((each) => each.comments ?? [])];
         this.suggestions = all.filter((each): each is Suggestions => suggesters.has(each!));
         this.editors = [...new Set([domOf(editor), ...several])].filter((each) => each !== undefined);
         this.#editors = new Map(this.editors.toReversed().flatMap((each) => adaptersOf(each).map(({ text }) => [text, each] as const)));
         this.forget();
         return isValid;
+    }
+
+    /** Whether the user may belong to the staff, but cannot write internal threads at present. */
+    get lacksInternal(): boolean {
+        return this.#internal.some(({ state }) => state !== "settled") || this.sources.some(({ internal, canComment }) => internal && !canComment);
+    }
+
+    /** The key of the text that says why internal threads are not listed. */
+    get internalProblem(): "internalClosed" | "internalUnavailable" | undefined {
+        return this.sources.some(isWithdrawn) ? "internalClosed" : this.#internal.some(({ state }) => state === "unavailable") ? "internalUnavailable" : undefined;
+    }
+
+    /** Hides or shows the highlights of internal threads. */
+    hideInternal(hidden: boolean): void {
+        this.editors.flatMap(adaptersOf).forEach((adapter) => adapter.hideInternal?.(hidden));
     }
 
     /** Whether an element is that of one of the editors, which may have been mounted since {@link read}. */

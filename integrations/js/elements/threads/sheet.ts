@@ -5,6 +5,7 @@ import type { Messages } from "../messages/index.js";
 import type { Card } from "./card.js";
 import { CLOSE } from "./icons.js";
 import { Stepper, type Position } from "./stepper.js";
+import type { Toolbar } from "./toolbar.js";
 import { extentOf, scrollInto, windowExtent, type Place } from "./viewport.js";
 
 /* The room between the words and the edges of what remains visible. */
@@ -19,7 +20,7 @@ export class Sheet {
     readonly #bar: HTMLElement;
     #card: Card | undefined;
 
-    constructor(private readonly list: HTMLElement, private readonly toolbar: HTMLElement, step: (by: number) => void, close: () => void) {
+    constructor(private readonly list: HTMLElement, private readonly toolbar: Toolbar, step: (by: number) => void, close: () => void) {
         this.#stepper = new Stepper(step);
         this.#close = iconButton(CLOSE, "", close);
         this.#bar = h("div", "sheet-bar", {}, this.#stepper.element, this.#close);
@@ -41,6 +42,7 @@ export class Sheet {
             previous?.element.removeAttribute("popover");
             ["top", "max-height"].forEach((name) => previous?.element.style.removeProperty(name));
             this.list.style.removeProperty("padding-bottom");
+            (card ? this.#bar : this.toolbar.slot).append(this.toolbar.feedback);
             card?.setHeader(this.#bar);
             // In the top layer, no dialog or scrolling element clips it.
             card?.element.setAttribute("popover", "manual");
@@ -61,7 +63,7 @@ export class Sheet {
     /** Scrolls some words into the part of the window that the sheet leaves. */
     reveal(place: Place | undefined): void {
         const [words, { top, bottom }] = [extentOf(place), windowExtent()];
-        const header = parseFloat(getComputedStyle(this.toolbar).top) || 0;
+        const header = parseFloat(getComputedStyle(this.toolbar.element).top) || 0;
         if (words && this.#card) {
             scrollInto(place!, { top: Math.max(top, header) + PADDING, bottom: bottom - this.#card.element.offsetHeight - PADDING }, words.bottom - words.top);
         }

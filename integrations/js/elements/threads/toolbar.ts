@@ -3,12 +3,14 @@
 import type { Suggestions } from "../../suggestions/index.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
+import { decisionButton } from "./decisions.js";
+import { isDocked } from "./dock.js";
 import { Filter } from "./filter.js";
 import { ADD } from "./icons.js";
 import type { Item } from "./items.js";
 import { Stepper, type Position } from "./stepper.js";
 
-/* A shorter list needs neither a filter nor buttons to go through it. */
+/* A shorter list needs neither a filter nor buttons to go through it, unless it has internal threads or is below the text. */
 const MIN_REVIEW = 4;
 
 interface Actions {
@@ -16,6 +18,7 @@ interface Actions {
     act(change: () => unknown): void;
     /** Runs a change of what is listed. */
     relist(change: () => unknown): void;
+    decide(items: readonly Item[], kind: "accept" | "decline"): void;
     start(): void;
     step(by: number): void;
 }
@@ -26,29 +29,38 @@ interface State {
     readonly matching: readonly Item[];
     readonly position: Position;
     readonly hasComments: boolean;
+    readonly hasInternal: boolean;
     readonly hasTarget: boolean;
     readonly canStart: boolean;
     readonly hasEditor: boolean;
     readonly hasForm: boolean;
     readonly suggestions: readonly Suggestions[];
     readonly notice: string;
+    /** Why internal threads are missing. */
+    readonly warning: string | undefined;
+    readonly decided: HTMLElement | undefined;
 }
 
 export class Toolbar {
     readonly element = h("div", "thread-tools");
+    /** The result of the user's latest action. It moves from its slot to the sheet while that is open. */
+    readonly feedback = h("div", "feedback");
+    readonly slot = h("div", "feedback", {}, this.feedback);
     readonly filter = new Filter((change) => this.actions.relist(change));
     showsResolved = false;
-    readonly #tabs = [false, true].map((resolved) => button("", () => this.actions.act(() => (this.showsResolved = resolved)), "quiet"));
+    readonly #tabs = [false, true].map((resolved) => button("", () =>
+        (isDocked(this.element) && resolved === this.showsResolved ? this.actions.step(1) : this.actions.act(() => (this.showsResolved = resolved))), "quiet"));
     readonly #tabBar = h("div", "filter", {}, ...this.#tabs);
     readonly #start = button(icon(ADD), () => this.actions.start(), "primary");
     readonly #stepper = new Stepper((by) => this.actions.step(by));
     readonly #review = h("div", "review", {}, this.filter.button, this.#stepper.element);
     readonly #suggesting = h("input", "", { type: "checkbox" });
     readonly #mode = h("label", "suggesting", {}, this.#suggesting, h("span"));
-    readonly #decline = button("", () => this.#decideAll("decline"), "quiet");
-    readonly #accept = button("", () => this.#decideAll("accept"), "quiet");
+    readonly #decline = decisionButton(() => this.actions.decide(this.#decidable, "decline"));
+    readonly #accept = decisionButton(() => this.actions.decide(this.#decidable, "accept"));
     readonly #decisions = h("div", "decisions", {}, this.#decline, this.#accept);
     readonly #notice = h("div", "error", { role: "alert" });
+    readonly #warning = h("div", "warning", { role: "alert" });
     /* Those in which the user can suggest, and the listed suggestions that they can decide on. */
     #suggestable: readonly Suggestions[] = [];
     #decidable: readonly Item[] = [];
@@ -61,13 +73,7 @@ export class Toolbar {
         this.#suggesting.addEventListener("change", () => actions.act(() => this.#suggestable.forEach((each) => (each.suggesting = this.#suggesting.checked))));
     }
 
-    #decideAll(decision: "accept" | "decline"): void {
-        const items = this.#decidable;
-        this.actions.act(() => new Set(items.map(({ suggestions }) => suggestions!))
-            .forEach((each) => each[decision](items.filter(({ suggestions }) => suggestions === each).map(({ suggestion }) => suggestion!.id))));
-    }
-
-    show({ items, matching, position, hasComments, hasTarget, canStart, hasEditor, hasForm, suggestions, notice }: State, texts: Messages): HTMLElement {
+    show({ items, matching, position, hasComments, hasInternal, hasTarget, canStart, hasEditor, hasForm, suggestions, notice, warning, decided }: State, texts: Messages): HTMLElement {
         const { filter, showsResolved } = this;
         const resolved = matching.filter((item) => item.resolved).length;
         [[texts.openThreads, matching.length - resolved], [texts.resolvedThreads, resolved]].forEach(([label, count], i) => {
@@ -77,19 +83,22 @@ export class Toolbar {
         this.#suggestable = suggestions.filter(({ canSuggest }) => canSuggest);
         const editable = suggestions.filter(({ canEdit }) => canEdit);
         const { length } = this.#decidable = matching.filter((item) => editable.includes(item.suggestions!));
-        const isReview = filter.size > 0 || !hasTarget && items.length >= MIN_REVIEW;
-        filter.show(items, hasComments && suggestions.length > 0, texts);
+        const isReview = filter.size > 0 || !hasTarget && items.length > 0;
+        this.#review.classList.toggle("thalweg-short", filter.size === 0 && !filter.isOpen && !hasInternal && items.length < MIN_REVIEW);
+        filter.show(items, hasComments && suggestions.length > 0, hasInternal, texts);
         this.#stepper.show(position, texts);
         setText(this.#start.lastElementChild!, texts.addComment);
         setText(this.#mode.lastElementChild!, hasForm ? texts.suggestTextChanges : texts.suggestChanges);
         setText(this.#decline, `${texts.declineAllSuggestions} (${length})`);
         setText(this.#accept, `${texts.acceptAllSuggestions} (${length})`);
         setText(this.#notice, notice);
+        setText(this.#warning, warning ?? "");
+        setChildren(this.feedback, [decided, notice !== "" && this.#notice]);
         Object.assign(this.#suggesting, { checked: this.#suggestable.every((each) => each.suggesting), disabled: editable.length === 0 });
         setChildren(this.element, [
             (hasTarget ? resolved > 0 || showsResolved : hasComments) && this.#tabBar, canStart && this.#start,
             isReview && this.#review, hasEditor && this.#suggestable.length > 0 && this.#mode, isReview && filter.isOpen && filter.panel,
-            !showsResolved && length > (filter.size > 0 ? 0 : 1) && this.#decisions, notice !== "" && this.#notice,
+            !showsResolved && length > (filter.size > 0 ? 0 : 1) && this.#decisions, warning !== undefined && this.#warning, this.feedback.hasChildNodes() && this.slot,
         ]);
         return this.element;
     }

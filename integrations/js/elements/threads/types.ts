@@ -1,15 +1,24 @@
 import type { Comments, Target } from "../../comments/index.js";
+import type { InternalDocument } from "../../comments/internal.js";
 import type { FormBinding } from "../../forms/index.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import type { CommonProperties, Person } from "../types.js";
 
-/** Finds the users whom a text can mention, by what was typed after the `@`. The signal aborts when the query is outdated. */
-export type FindUsers = (query: string, signal: AbortSignal) => readonly Person[] | Promise<readonly Person[]>;
+/**
+ * Finds the users whom a text can mention, by what was typed after the `@`. The signal aborts when the query is outdated.
+ * `thread` is missing for a mention in an editor.
+ */
+export type FindUsers = (query: string, signal: AbortSignal, thread?: { readonly internal: boolean }) => readonly Person[] | Promise<readonly Person[]>;
 
 /** The properties of `thalweg-threads`. */
 export interface ThreadsProperties extends CommonProperties {
     /** The threads of a text, those of fields and rows, or both. The element is loading until it has these or suggestions. */
     comments?: Comments | readonly Comments[] | undefined;
+    /**
+     * The result of `openInternal`, or its promise. The element adds the internal threads for each of `comments`. While the promise is
+     * pending, and after it has failed, a new thread is for everyone only if the user chooses that.
+     */
+    internalDocument?: Pick<InternalDocument, "comments"> | PromiseLike<Pick<InternalDocument, "comments"> | undefined> | undefined;
     suggestions?: Suggestions | undefined;
     /** A Tiptap editor or a ProseMirror view that has the plugin for comments or suggestions. */
     editor?: { readonly view: object } | { readonly dom: object } | null | undefined;

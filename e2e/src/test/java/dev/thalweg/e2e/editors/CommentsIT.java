@@ -67,7 +67,8 @@ class CommentsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"comments", "comments-released", "comments-targets", "elements-package", "proposals"})
+    @ValueSource(strings = {"comments", "comments-released", "comments-targets", "elements-package", "proposals",
+        "stacking"})
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }

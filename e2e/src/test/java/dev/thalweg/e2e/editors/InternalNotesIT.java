@@ -122,7 +122,7 @@ class InternalNotesIT {
         Axe.findsNothingSerious(ada, "the composer");
         ada.keyboard().type("SECRETwords\n");
         card(ada, "SECRETwords").getByText("Reply").click();
-        assertThat(card(ada, "SECRETwords").locator(".thalweg-audience")).hasText("Internal");
+        assertThat(card(ada, "SECRETwords").locator(".thalweg-composer .thalweg-audience")).hasText("Internal");
         ada.keyboard().type("SECRETreply\n");
         ada.getByLabel("Title").press("Control+Alt+m");
         ada.keyboard().type("SECRETfield\n");

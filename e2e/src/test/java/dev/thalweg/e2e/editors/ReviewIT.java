@@ -115,6 +115,7 @@ class ReviewIT {
         assertSelected("About 22");
         press("ArrowDown", "ArrowDown", "ArrowDown", "Enter");
         page.keyboard().type("Too late\n");
+        press("Escape");
         assertSelected("Too late");
         press("Control+Backspace");
         assertSelected("About 25");
@@ -208,6 +209,7 @@ class ReviewIT {
         page.getByAltText("Chart").click();
         page.locator(".thalweg-bubble button").click();
         page.keyboard().type("Old\n");
+        press("Escape");
         assertSelected("Picture");
         for (String row : List.of("A rope", "A tent")) {
             page.locator(".tiptap").getByText(row).click();
@@ -254,7 +256,7 @@ class ReviewIT {
         assertThat(inputs().first()).hasValue("Too long for us");
         assertThat(inputs().first()).isInViewport();
         inputs().first().press("Enter");
-        press("ArrowDown");
+        press("Escape", "ArrowDown");
         assertThat(inputs()).hasValue("Or without?");
         inputs().press("Enter");
         page.waitForFunction("quotes() === 'thirty: Too long for us; with: Or without?'");

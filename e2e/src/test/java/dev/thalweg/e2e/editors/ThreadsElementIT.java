@@ -101,7 +101,7 @@ class ThreadsElementIT {
         await("highlighted()", "30 days");
         page.keyboard().type("see https://example.com/a.\n");
         await("stored()", "30 days: <b>Long</b> @Bo Lind see https://example.com/a. [bo]");
-        assertThat(cards()).isFocused();
+        assertThat(input()).isFocused();
 
         page.reload();
         open(id, Scopes.ALL);
@@ -428,6 +428,8 @@ class ThreadsElementIT {
         press("Control+Enter");
         await("bob.order.items[1].price + ' ' + stored()", "75.5 Title(tent/price) resolved: Why not?");
         assertThat(page.getByLabel("Price").last()).hasValue("75.5");
+        press("ControlOrMeta+z");
+        await("bob.order.items[1].price + ' ' + stored()", "90 Title(tent/price): Why not?");
     }
 
     @Test

@@ -252,7 +252,8 @@ class BoardSampleIT {
         assertThat(button(editor, "Edit comment")).hasCount(0);
         threadsOf(editor).reply(0, "Yes, everywhere.\n");
         button(guest, "Edit comment").click();
-        enter(threadsOf(guest).input(), "Also on phones?");
+        threadsOf(guest).input().fill("Also on phones?");
+        threadsOf(guest).button("Save").click();
         for (Page page : List.of(editor, guest)) {
             assertThat(threadsOf(page).bodies()).hasText(new String[] {"Also on phones?", "Yes, everywhere."});
         }
@@ -344,7 +345,8 @@ class BoardSampleIT {
     private void discussSuggestions() {
         threadsOf(editor).reply(0, "Why <b>sign</b>?\n");
         assertThat(threadsOf(guest).bodies().nth(1)).hasText("Why <b>sign</b>?");
-        threadsOf(guest).reply(0, "It is safer.\n");
+        threadsOf(guest).reply(0, "It is safer.");
+        button(guest, "Send").click();
         editor.reload();
         assertThat(threadsOf(editor).bodies()).containsText(new String[] {"Why <b>sign</b>?", "It is safer."});
         assertThat(threadsOf(editor).threads()).hasCount(0);
@@ -719,7 +721,8 @@ class BoardSampleIT {
 
     /** Comments on an element of the open description. */
     private static void addComment(Page page, String selector, String text) {
-        enter(select(page, selector), text);
+        select(page, selector).fill(text);
+        button(page, "Send").click();
         assertThat(threadsOf(page).bodies().filter(new Locator.FilterOptions().setHasText(text))).isVisible();
     }
 
@@ -728,7 +731,7 @@ class BoardSampleIT {
         page.waitForCondition(() -> {
             page.getByLabel("Description").locator(selector).selectText();
             button(page, "Add comment").click();
-            return threadsOf(page).input().isVisible();
+            return page.locator("textarea[aria-label='New comment']").isVisible();
         });
         return threadsOf(page).input();
     }
