@@ -53,6 +53,23 @@ export function onSubmit(form: HTMLFormElement, task: (fields: Record<string, st
 /** Reverses `Contract.idOf`. */
 export const titleOf = (id: string): string => new URLSearchParams(`title=${id.split(":")[1]?.replaceAll("~", "%") ?? ""}`).get("title")!;
 
+/** The tab keeps the unsent comments and values of all contracts, which the next user of the device must not find. */
+function logOut(event: Event): void {
+    if (sessionStorage.length > 0) {
+        if (!confirm("Log out, and delete what you have not sent?")) {
+            event.preventDefault();
+            return;
+        }
+        hasAsked = true;
+    }
+    addEventListener("pagehide", () => sessionStorage.clear());
+}
+
+let hasAsked = false;
+// Thalweg's listener comes later, and would ask again.
+addEventListener("beforeunload", (event) => hasAsked && event.stopImmediatePropagation());
+byId("logout").addEventListener("click", logOut);
+
 export const user = await api<{ name: string; staff: boolean; customers: string[] }>("user");
 byId("logout").append(` ${user.name}`);
 document.querySelectorAll<HTMLElement>("[data-staff]").forEach((element) => (element.hidden = !user.staff));

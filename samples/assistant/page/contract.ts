@@ -7,6 +7,7 @@ import { Comments } from "thalweg/comments";
 import { openInternal } from "thalweg/comments/internal";
 import { CommentHighlights } from "thalweg/comments/tiptap";
 import "thalweg/elements";
+import type { FindUsers } from "thalweg/elements";
 import "thalweg/elements.css";
 import { bindForm } from "thalweg/forms";
 import { AttachedImages } from "thalweg/images/tiptap";
@@ -14,7 +15,7 @@ import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 import { clauseControls, WordKit } from "thalweg/word/tiptap";
-import { byId, report, titleOf, user } from "./common";
+import { api, byId, report, titleOf, user } from "./common";
 import { configurations, schema } from "./schema";
 import { offerStaffActions } from "./staff";
 
@@ -30,8 +31,8 @@ const container = await client.openExisting(id, schema).catch((error: unknown) =
 const { terms, text } = container.initialObjects;
 const suggestions = new Suggestions({ container, text });
 const [onWords, onFields] = [new Comments({ container, text }), new Comments({ container })];
-const beside = openInternal(client, container); // resolves with undefined for a customer
-const internal = beside.then((opened) => opened?.comments({ text }));
+const internalDocument = user.staff ? openInternal(client, container) : undefined;
+const internal = internalDocument?.then((opened) => opened?.comments({ text }));
 
 const editor = new Editor({
     element: byId("editor"),
@@ -47,11 +48,11 @@ const editor = new Editor({
 byId("editor").prepend(clauseControls(editor));
 const form = bindForm(byId("terms"), { container, value: terms.viewWith(configurations.terms).root, comments: onFields });
 
-document.querySelector("thalweg-status")!.container = container;
+Object.assign(document.querySelector("thalweg-status")!, { container, titleOf });
 document.querySelector("thalweg-people")!.container = container;
 Object.assign(document.querySelector("thalweg-history")!, { client, container });
 offerStaffActions(id, container, suggestions);
 
-// With only the shared threads, staff would write to the customer without being told.
-const comments = [onWords, onFields, await internal, await (await beside)?.comments()].filter((each) => each !== undefined);
-Object.assign(document.querySelector("thalweg-threads")!, { comments, suggestions, editor, form });
+const users: FindUsers = async (query, _signal, thread) => [...await api<string[]>("staff/colleagues"), ...thread?.internal ? [] : id.split(":", 1)]
+    .filter((name) => name !== user.name && name.startsWith(query.toLowerCase())).map((name) => ({ id: name, name }));
+Object.assign(document.querySelector("thalweg-threads")!, { comments: [onWords, onFields], internalDocument, suggestions, editor, form }, user.staff && { users });

@@ -103,6 +103,7 @@ class AssistantSampleIT {
             assertThat(carl.getByLabel("Days for payment")).hasValue("30");
             consultAndSign(ada);
             assertThat(carl.locator("body")).not().containsText("could go");
+            logOut(ada);
             List.of(ada, carl).forEach(page -> page.navigate("about:blank"));
         }
     }
@@ -113,6 +114,18 @@ class AssistantSampleIT {
         page.getByLabel("Password").fill(PASSWORD);
         page.getByLabel("Password").press("Enter");
         return page;
+    }
+
+    private static void logOut(Page ada) {
+        ada.getByLabel("Annual fee").first().press("Control+Alt+m");
+        ada.keyboard().type("Unsent");
+        // Without a listener, the browser declines the question.
+        ada.locator("#logout").click();
+        assertThat(ada.evaluate("sessionStorage.length")).isEqualTo(1);
+        ada.onceDialog(dialog -> dialog.accept());
+        ada.locator("#logout").click();
+        ada.waitForURL("**/logout");
+        assertThat(ada.evaluate("sessionStorage.length")).isEqualTo(0);
     }
 
     private void upload(Page ada) throws IOException {
@@ -137,6 +150,12 @@ class AssistantSampleIT {
         threadsOf(ada).add("We need at least 9000");
         selectFirstWord(ada, "Payment is due");
         threadsOf(ada).add("We could go to sixty");
+        double height = ada.locator("body > header").boundingBox().height;
+        ada.keyboard().type("@");
+        assertThat(ada.locator(".thalweg-picker bdi")).hasText("grace");
+        assertThat(ada.locator("thalweg-status")).containsText("Internal · Supply & care");
+        assertThat(ada.locator("body > header").boundingBox().height).isEqualTo(height);
+        ada.keyboard().type("\n\n");
         selectFirstWord(ada, "Goods are");
         threadsOf(ada).button("Add comment").click();
         ada.getByLabel("Everyone").check();
