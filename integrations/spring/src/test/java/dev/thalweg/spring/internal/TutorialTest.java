@@ -57,9 +57,9 @@ class TutorialTest {
     private Path folder;
 
     @Test
-    void onlyTheOwnerChangesTheStatusAndNoPriceIsNegative() throws Exception {
+    void onlyTheOwnerChangesTheStatusAndPricesAreChecked() throws Exception {
         compile("tutorial.md");
-        compile("tutorial/login.md", "tutorial/roles.md", "tutorial/rules.md");
+        compile("tutorial/login.md", "tutorial/roles.md", "tutorial/rules.md", "tutorial/deploy.md");
         try (var classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
             Object rules = BeanUtils.instantiateClass(classes.loadClass("com.example.Rules"));
             EditRule<?> rule = ReflectionTestUtils.invokeMethod(rules, "offerRule");
@@ -69,12 +69,21 @@ class TutorialTest {
 
                 assertThat(rejections(service, "EDITOR", tree -> tree.root().set("status", "APPROVED")))
                         .containsExactly("Only the owner changes the status");
-                assertThat(rejections(service, "OWNER", tree -> tree.root().set("status", "APPROVED"))).isEmpty();
                 assertThat(rejections(service, "OWNER", tree -> items(tree).add(new Item(null, "Rope", "-5"))))
                         .containsExactly("A price cannot be negative");
                 assertThat(rejections(service, "EDITOR", tree -> items(tree).add(new Item(null, "Rope", "0"))))
                         .isEmpty();
                 assertThat(rejections(service, "EDITOR", tree -> items(tree).node().remove(0, 1))).isEmpty();
+
+                assertThat(rejections(service, "EDITOR", tree -> items(tree).add(new Item(null, "Oar", "7"))))
+                        .isEmpty();
+                assertThat(rejections(service, "OWNER", tree -> tree.root().set("status", "APPROVED"))).isEmpty();
+                for (var edit : List.<Consumer<TypedTree<Fields>>>of(tree -> items(tree).get(0).set("price", "8"),
+                        tree -> items(tree).add(new Item(null, "Rope", "1")),
+                        tree -> items(tree).node().remove(0, 1))) {
+                    assertThat(rejections(service, "OWNER", edit))
+                            .containsExactly("The prices of an approved offer cannot be changed");
+                }
             }
         }
     }
