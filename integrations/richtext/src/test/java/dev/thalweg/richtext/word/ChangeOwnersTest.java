@@ -39,7 +39,8 @@ class ChangeOwnersTest extends RedlineFixture {
     private WordFiles.Response receive(byte[] file) {
         Map<String, String> parts = TestFiles.parts(file);
         parts.replaceAll((part, xml) -> switch (names) {
-            case "removed" -> xml.replaceAll("w:author=.\\w+.", "w:author='Author'").replaceAll(" w:date=.[^\"']+.", "");
+            case "removed" ->
+                    xml.replaceAll("w:author=.\\w+.", "w:author='Author'").replaceAll(" w:date=.[^\"']+.", "");
             case "changed" -> xml.replaceAll("(w:author=.)", "$1X").replaceAll("(w:date=.)20", "$121");
             default -> xml;
         });

@@ -43,7 +43,9 @@ public final class RedlineCheck {
         // The result of a reference has no position. It follows the change that has renumbered its target.
         Predicate<Span> open = span -> (span.isInserted() || span.isDeleted())
                 && (span.position() < 0 || (span.isInserted() ? theirInsertion : theirDeletion).test(span.position()));
-        Difference.between(Wording.rejected(base.spans.stream().flatMap(span -> divided(span, open)).toList(), open), Wording.rejected(redline.spans, span -> false))
+        Difference
+                .between(Wording.rejected(base.spans.stream().flatMap(span -> divided(span, open)).toList(), open),
+                        Wording.rejected(redline.spans, span -> false))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("without a tracked change, the file")));
     }
 

@@ -138,6 +138,12 @@ final class LayoutSearch {
                 || shown.startsBlock(source(at)) != returned.startsBlock(at)) {
             return;
         }
+        // Most spaces only have the format of their word, and would make the record as long as the text.
+        if (!returned.startsBlock(at) && !returned.isBoundary(at - 1) && !returned.words(at - 1, at).isBlank()
+                && returned.attributes(at).equals(returned.attributes(at - 1))
+                && shown.attributes(source(at)).equals(shown.attributes(source(at - 1)))) {
+            return;
+        }
         JsonObject own = Attributes.filter(returned.attributes(at), layout);
         JsonObject before = Attributes.filter(sent.attributes(sentAt), layout);
         JsonObject wanted = Attributes

@@ -86,7 +86,8 @@ final class TrackedAlignment {
     }
 
     private void examine(Diff.Gap gap, boolean strict) {
-        if (IntStream.range(gap.from(), gap.to()).noneMatch(at -> SuggestionKeys.hasReserved(sent.attributes(at)))) {
+        if (IntStream.range(gap.from(), gap.to()).noneMatch(at -> SuggestionKeys.hasReserved(sent.attributes(at)))
+                || isUnchanged(gap)) {
             return;
         }
         if ((gap.to() - gap.from() + 1L) * (gap.otherTo() - gap.otherFrom() + 1) <= MAX_PAIRS) {
@@ -102,6 +103,12 @@ final class TrackedAlignment {
         } else if (strict) {
             divide(gap, false);
         }
+    }
+
+    private boolean isUnchanged(Diff.Gap gap) {
+        int shift = gap.otherFrom() - gap.from();
+        return gap.otherTo() - gap.to() == shift
+                && IntStream.range(gap.from(), gap.to()).allMatch(at -> matching[at] == at + shift);
     }
 
     /* One more than the range has, for the edge at its end. */

@@ -109,7 +109,8 @@ public final class SharedIds {
     /* Both ends of a tracked move are one clause, unless a reference still needs the bookmark of the struck one. */
     private void shareMoved(List<Item> clauses) {
         Set<String> targets = Set.copyOf(
-                targets(file, references(file).stream().filter(at -> Tags.deletion(file.attributes(at)) == null).toList()));
+                targets(file,
+                        references(file).stream().filter(at -> Tags.deletion(file.attributes(at)) == null).toList()));
         Map<String, Item> struck = new HashMap<>();
         clauses.stream().filter(each -> Tags.deletion(file.attributes(each.at)) != null && !each.words.isEmpty()
                 && !targets.contains(each.id)).forEach(each -> struck.put(each.words, each));
