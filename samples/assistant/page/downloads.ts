@@ -2,17 +2,17 @@
 
 import { h, leftOut, listOf, report, run, type Omission } from "./common";
 
-interface Change { kind: string; clause: string; author: string; before: string; after: string }
+interface Change { kind: string; clause: string; author: string; side: string; before: string; after: string }
 interface Preview { changes: Change[]; omissions: Omission[] }
 type Post = <Result>(path: string, fields?: Record<string, string | Blob>) => Promise<Result>;
 
 const quote = (words: string) => `“${words.replaceAll("\n", "¶")}”`;
 const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
 
-function describe({ kind, clause, author, before, after }: Change): string {
+function describe({ kind, clause, author, side, before, after }: Change): string {
     const action = kind === "format" ? `formats ${before ? quote(before) : "it"}`
         : !before ? `inserts ${quote(after)}` : !after ? `deletes ${quote(before)}` : `replaces ${quote(before)} with ${quote(after)}`;
-    return `${clause}: ${author} ${action}${kind === "untracked" ? ", without tracking" : ""}`;
+    return `${clause}: ${author} ${action}${side === "unknown" ? "" : ` (${side})`}${kind === "untracked" ? ", without tracking" : ""}`;
 }
 
 /** Lists the open changes, with buttons for the redline and for the file for signing. */

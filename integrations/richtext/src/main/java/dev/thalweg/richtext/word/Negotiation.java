@@ -26,6 +26,7 @@ import dev.thalweg.richtext.word.internal.review.LaterEdits;
 import dev.thalweg.richtext.word.internal.review.ReturnedFile;
 import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.store.InternalComments;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
@@ -76,7 +77,10 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     WordFiles.Preview preview(Author author) {
-        return withNext(author, (files, next) -> new WordFiles.Preview(changes(files, next), next.omissions.list()));
+        return withNext(author, (files, next) -> {
+            compareWithFirst(files, next);
+            return new WordFiles.Preview(changes(files, next), next.omissions.list());
+        });
     }
 
     WordFiles.Export cleanCopy(Author author, List<WordFiles.Change> confirmed) {
@@ -85,6 +89,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             if (!changes.isEmpty() && !changes.equals(confirmed)) {
                 throw new OpenChangesException(changes);
             }
+            compareWithFirst(files, next);
             byte[] file = CleanCopy.of(next.bytes);
             RedlineCheck.clean(PlainFile.read(file), next.result.text(), next.omissions);
             return new WordFiles.Export(file, next.snapshot.origin.point(),
@@ -92,9 +97,19 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         });
     }
 
+    /* An untracked change of a footer is no suggestion, so it would otherwise be reported only when it arrives. */
+    private static void compareWithFirst(StoredFiles files, Next next) {
+        List<Entry> received = files.entries().stream().filter(entry -> entry.is(StoredFiles.RECEIVED)).toList();
+        byte[] first = received.size() < 2 ? new byte[0] : files.bytes(received.getLast());
+        if (first.length > 0) {
+            RedlineCheck.outsideOfText(next.result.base(), Redline.read(first), next.omissions);
+        }
+    }
+
     private static List<WordFiles.Change> changes(StoredFiles files, Next next) {
         Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
-        return ChangeList.of(next.plain, next.result.text(), suggestion -> isTheirs(suggestion, theirs));
+        return ChangeList.of(next.isStored ? new PlainFile(next.result.written()) : next.plain, next.result.text(),
+                suggestion -> isTheirs(suggestion, theirs));
     }
 
     private <R> R withNext(Author author, BiFunction<StoredFiles, Next, R> use) {
@@ -172,6 +187,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {
             FileSearch search = new FileSearch(new Exports(settings, client, id), files, theirs(files), file);
             ReturnedFile returned = search.compare();
+            refuseAdvice(returned);
             Entry entry = upload(files, file);
             Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
             // That they have accepted a change of their own must not make an application accept it.
@@ -181,6 +197,15 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             makeBase(files, entry.with("compared", JsonValue.of(search.compared())).with(returned.members()),
                     Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
             return new WordFiles.Response(review, decisions);
+        }
+    }
+
+    private void refuseAdvice(ReturnedFile file) {
+        long internal = !settings.internalComments() || file.commentIds().isEmpty() ? 0
+                : InternalComments.count(client, id, file.commentIds());
+        if (internal > 0) {
+            throw new IllegalArgumentException("the file was reviewed as one of your own side, and " + internal
+                    + " of its comments are internal. If it is from the other side, delete these threads first");
         }
     }
 

@@ -157,17 +157,19 @@ public final class WordFiles<T> {
      *               releases can add kinds
      * @param clause its full number, such as {@code 4.1(a)}; the first words of a paragraph without one; or a place such as
      *               {@code footnote 2} or {@code footer}
-     * @param author the name in the file
+     * @param author the name in the file, which Word can have replaced
+     * @param side   {@code ours}, {@code theirs} or {@code unknown}, whatever the name is
      * @param before the words that it deletes or formats, with {@code \n} for the end of a paragraph
      * @param after  the words that it puts in their place
      */
-    public record Change(String kind, String clause, String author, String before, String after) {}
+    public record Change(String kind, String clause, String author, String side, String before, String after) {}
 
     /**
      * What the next redline will have.
      *
      * @param changes   those of both sides, in all parts of the file
-     * @param omissions as in {@link Export#omissions}
+     * @param omissions those of the redline, and the headers, footers, text boxes and hidden words that the other side
+     *                  has changed since their first file
      */
     public record Preview(List<Change> changes, List<Omission> omissions) {
         /** Copies the lists. */
@@ -246,7 +248,7 @@ public final class WordFiles<T> {
      * Returns these files with reviews that keep the comments of a file from the other side. {@code review} stores them
      * as {@linkplain dev.thalweg.jvm.comments.InternalThreads internal threads}, also the replies to shared threads. If it
      * cannot, it fails before it changes the text. The suggestions of the file stay visible to all readers, and so do the
-     * comments of {@link #create} and {@link #receive}.
+     * comments of {@link #create} and {@link #receive}. The latter refuses a file whose comments are internal.
      *
      * <p>The client needs the scope {@code doc:internal} or {@code doc:manage}, and must be a moderator if the internal
      * comments have their rule.

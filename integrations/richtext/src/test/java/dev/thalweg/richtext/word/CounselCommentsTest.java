@@ -51,6 +51,8 @@ class CounselCommentsTest extends RedlineFixture {
         WordFiles.Review review = OURS.review(client, id, advice, SENDER).join();
         assertThat(review.comments()).isEqualTo(3);
         assertThat(describe(review.omissions())).containsExactly("decision: resolved: Also snakes?");
+        assertThatThrownBy(() -> OURS.receive(client, id, advice, SENDER).join())
+                .hasMessageContaining("3 of its comments are internal");
         assertThat(threads()).containsExactly("Pets[ada Also snakes?]");
         assertThat(TestFiles.parts(redline()).toString()).contains(">net").doesNotContain("Secret");
         assertThat(OURS.review(client, id, advice, SENDER).join().comments()).isZero();

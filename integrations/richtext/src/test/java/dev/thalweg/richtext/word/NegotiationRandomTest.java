@@ -153,10 +153,15 @@ class NegotiationRandomTest extends RedlineFixture {
     /* Returns how much more often the first text has each word than the second. */
     private static Map<String, Integer> surplus(String one, String other) {
         Map<String, Integer> counts = new TreeMap<>();
-        COUNTED.matcher(one).results().forEach(word -> counts.merge(word.group(), 1, Integer::sum));
-        COUNTED.matcher(other).results().forEach(word -> counts.merge(word.group(), -1, Integer::sum));
+        COUNTED.matcher(separated(one)).results().forEach(word -> counts.merge(word.group(), 1, Integer::sum));
+        COUNTED.matcher(separated(other)).results().forEach(word -> counts.merge(word.group(), -1, Integer::sum));
         counts.values().removeIf(count -> count == 0);
         return counts;
+    }
+
+    /* Two offers for one word can stand beside each other without a space. */
+    private static String separated(String text) {
+        return text.replaceAll("(ours|their)\\d+", " $0 ");
     }
 
     private static Set<String> footers(Path file) throws IOException {
@@ -288,6 +293,9 @@ class NegotiationRandomTest extends RedlineFixture {
                         .filter(each -> IntStream.rangeClosed(each.start(), each.end())
                                 .noneMatch(at -> Tags.insertsOrDeletes(text.attributes(at))))
                         .toList();
+                if (words.isEmpty()) {
+                    return;
+                }
                 MatchResult word = words.get(random.nextInt(words.size()));
                 int action = random.nextInt(6);
                 String added = "ours" + ++count;

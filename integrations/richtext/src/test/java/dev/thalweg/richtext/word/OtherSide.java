@@ -108,6 +108,9 @@ final class OtherSide {
                         && !TrackedFiles.children(run, "t").isEmpty()
                         && INNER_WORD.matcher(run.getTextContent()).find())
                 .toList();
+        if (runs.isEmpty()) {
+            return;
+        }
         Element run = runs.get(random.nextInt(runs.size()));
         Element paragraph = (Element) run.getParentNode();
         String text = TrackedFiles.children(run, "t").getFirst().getTextContent();

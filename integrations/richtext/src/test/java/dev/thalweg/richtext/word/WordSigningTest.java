@@ -19,6 +19,7 @@ import dev.thalweg.richtext.word.WordFiles.Change;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The list of open changes, and the clean copy. */
@@ -51,10 +52,10 @@ class WordSigningTest extends RedlineFixture {
         replace("transfer", "cheque");
         replace("Pets", "Cats");
         change(find("two"), new TextEdit.Retain(3, JsonObject.of("bold", JsonValue.of(true))));
-        assertThat(changes()).containsExactly(new Change("text", "1.1", "Bo", "winter", "summer"),
-                new Change("text", "footnote 1", "Ada", "transfer", "cheque"),
-                new Change("text", "1.1(a)", "Ada", "Pets", "Cats"),
-                new Change("format", "Both sides sign this lease in two copies …", "Ada", "two", "two"));
+        assertThat(changes()).containsExactly(new Change("text", "1.1", "Bo", "theirs", "winter", "summer"),
+                new Change("text", "footnote 1", "Ada", "ours", "transfer", "cheque"),
+                new Change("text", "1.1(a)", "Ada", "ours", "Pets", "Cats"),
+                new Change("format", "Both sides sign this lease in two copies …", "Ada", "ours", "two", "two"));
         checkAccepted(clean(changes()));
         try (var files = FileDocuments.opener().open(client, id,
                 DocumentType.of(parts -> parts.object("files", SharedMap.TYPE)), FileDocuments.Mode.READ).join()) {
@@ -85,7 +86,7 @@ class WordSigningTest extends RedlineFixture {
     void theirUndecidedChangeIsOpenAlsoWithoutTracking() {
         open(LEASE);
         ORIGINALS.receive(client, id, edited(redline(), "welcome", "banned"), SENDER).join();
-        assertThat(changes()).containsExactly(new Change("untracked", "1.1(a)", "Sam", "welcome", "banned"));
+        assertThat(changes()).containsExactly(new Change("untracked", "1.1(a)", "Sam", "theirs", "welcome", "banned"));
         assertRefused(List.of());
         accept("Sam");
         assertThat(changes()).isEmpty();
@@ -96,11 +97,34 @@ class WordSigningTest extends RedlineFixture {
         open(TestFiles.file(line(run("Lease") + "<w:r><w:pict><w:txbxContent>" + line(tracked("ins", "Bo", run("Void")))
                 + "</w:txbxContent></w:pict></w:r>")
                 + "<w:sectPr>" + tracked("sectPrChange", "Bo", SECTION) + "</w:sectPr>", "footer", THEIR_REPLACEMENT));
-        assertThat(changes()).containsExactly(new Change("text", "text box", "Bo", "", "Void"),
-                new Change("format", "Lease", "Bo", "", ""),
-                new Change("text", "footer", "Bo", "thirty days", "forty days"));
+        assertThat(changes()).containsExactly(new Change("text", "text box", "Bo", "unknown", "", "Void"),
+                new Change("format", "Lease", "Bo", "unknown", "", ""),
+                new Change("text", "footer", "Bo", "unknown", "thirty days", "forty days"));
         assertRefused(List.of());
         assertThat(TrackedFiles.shown(clean(changes()), "footer")).isEqualTo("Pay in forty days at most.¶");
+    }
+
+    @Test
+    void theSidesAreKnownWithoutNames() {
+        open(LEASE);
+        replace("Pets", "Cats");
+        Map<String, String> parts = TestFiles.parts(TestFiles.replaced(redline(), "Bo", "winter", "summer"));
+        parts.replaceAll((name, xml) -> xml.replaceAll("w:author=.\\w+. w:date=.[\\w:-]+.", "w:author='Author'"));
+        ORIGINALS.receive(client, id, TestFiles.zip(parts), SENDER).join();
+        List<Change> before = changes();
+        ORIGINALS.redline(client, id, ADA).join();
+        assertThat(changes()).isEqualTo(before).containsExactly(
+                new Change("text", "1.1", "Author", "theirs", "winter", "summer"),
+                new Change("text", "1.1(a)", "Author", "ours", "Pets", "Cats"));
+    }
+
+    @Test
+    void aFooterThatTheyHaveChangedWithoutTrackingIsReportedUntilTheEnd() {
+        open(TestFiles.file(line("Lease"), "footer", line("Free of charge")));
+        ORIGINALS.receive(client, id, edited(redline(), "Free of", "Subject to a"), SENDER).join();
+        assertThat(describe(ORIGINALS.cleanCopy(client, id, ADA, List.of()).join().omissions()))
+                .isEqualTo(describe(ORIGINALS.preview(client, id, ADA).join().omissions()))
+                .containsExactly("footer: changed since their first file: Subject to a charge");
     }
 
     @Test

@@ -11,6 +11,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Element;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.read.BodyReader;
 import dev.thalweg.richtext.word.internal.read.FileContent;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,10 +20,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All words and tracked changes of a file, in the order of its XML. The body of a note stands in the place of its mark.
@@ -105,6 +108,14 @@ public final class PlainFile {
         file.relationships(file.main).values().stream().distinct()
                 .filter(part -> !part.external() && part.kind().matches("header|footer|styles|numbering"))
                 .forEach(part -> aside(part.kind(), file.read(part.target()), Tracked.NONE));
+    }
+
+    /** Returns whose change a span has, if the text of the file records that. */
+    Owner owner(Span span, Function<JsonObject, @Nullable JsonObject> change) {
+        boolean isMark = content.text.startsBlock(span.position()) && !span.words().isEmpty();
+        JsonObject tag = change
+                .apply(content.text.attributes(isMark ? content.text.lineEnd(span.position()) : span.position()));
+        return tag == null ? Owner.UNKNOWN : Owner.of(tag);
     }
 
     private void aside(String name, Element root, Tracked tracked) {

@@ -1,11 +1,15 @@
 package dev.thalweg.richtext.word.internal.check;
 
+import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -24,6 +28,15 @@ public final class RedlineCheck {
     public static void clean(PlainFile file, FlatText text, Omissions omissions) {
         accepted(file, text, omissions);
         references(file, each -> true, omissions);
+    }
+
+    /** Reports the headers, footers, text boxes and hidden words of a base that an earlier file lacks. */
+    public static void outsideOfText(FileContent base, FileContent first, Omissions omissions) {
+        Function<Omission, String> key = each -> each.kind() + Wording.squeezed(each.content());
+        Set<String> known = first.omissions.list().stream().map(key).collect(Collectors.toSet());
+        base.omissions.list().stream().filter(
+                each -> each.kind().matches("header|footer|text box|hidden text") && !known.contains(key.apply(each)))
+                .forEach(each -> omissions.add(each.kind(), "changed since their first file: " + each.content()));
     }
 
     private static void references(PlainFile file, Predicate<PlainFile.Reference> chosen, Omissions omissions) {

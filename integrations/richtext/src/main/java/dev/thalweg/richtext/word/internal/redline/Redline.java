@@ -141,7 +141,8 @@ public final class Redline {
         return new Result(omissions.list(), tracking.authors, read, text, written, owners);
     }
 
-    private static FileContent read(byte[] file) {
+    /** Reads a file as a redline reads its base. */
+    public static FileContent read(byte[] file) {
         return BodyReader.read(new FileContent(new PackageReader(file), styles -> FileContent.Purpose.IMPORT, true));
     }
 

@@ -43,6 +43,11 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         return of(SentFile.ofExport(exports, snapshot, returned, isTheirs), returned, snapshot.origin.equals(origin));
     }
 
+    /** Returns the ids of its new comments. */
+    public List<String> commentIds() {
+        return comments.stream().map(ReturnedComments.Added::id).toList();
+    }
+
     /** Returns the members for its entry: the owners of its changes, and how its layout differs from the text. */
     public JsonObject members() {
         return Attributes.changed(comparison.owners(), new LayoutSearch(comparison).find(this).write());

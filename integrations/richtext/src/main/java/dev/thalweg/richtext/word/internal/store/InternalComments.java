@@ -20,6 +20,7 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +48,26 @@ public final class InternalComments implements AutoCloseable {
         this.client = client;
         this.id = id;
         document = Internal.open(client, id, TYPE).join();
-        earlier = document.read(parts -> parts.comments.threads().stream()
+        earlier = document.read(InternalComments::ids);
+    }
+
+    private static Set<String> ids(Parts parts) {
+        return parts.comments.threads().stream()
                 .flatMap(thread -> Stream.concat(Stream.of(thread.id()), thread.comments().stream().map(Comment::id)))
-                .collect(Collectors.toSet()));
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns how many of a file's comments are stored as internal ones. It creates no internal document. */
+    public static long count(ThalwegClient client, String id, List<String> commentIds) {
+        try {
+            Set<String> stored = Internal.read(client, id, TYPE, InternalComments::ids).join();
+            return commentIds.stream().map(InternalComments::internalId).filter(stored::contains).count();
+        } catch (CompletionException e) {
+            if (Settings.code(e) != 404) {
+                throw e;
+            }
+            return 0;
+        }
     }
 
     /**
