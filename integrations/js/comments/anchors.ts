@@ -1,16 +1,13 @@
 // The anchors of the threads of one text. They are stored as intervals, and followed here too, because an interval does not
 // tell when it loses its words.
 
-import type { Span } from "../internal/blocks.js";
 import type { Edit } from "../thalweg-local.js";
 import type { IntervalCollection, SharedString } from "../thalweg-string.js";
 import type { Container } from "../thalweg.js";
-import { Characters, replacementsOf, type TextRange } from "./characters.js";
-import { Anchor, Insertions } from "./following.js";
+import type { Characters, TextRange } from "./characters.js";
+import { Follower } from "./follower.js";
+import { Anchor } from "./following.js";
 import { firstOf, type Quotation, type Store } from "./store.js";
-
-/* How many suggested insertions are remembered. */
-const MAX_SUGGESTED = 1000;
 
 /** What comments need of a service document. */
 export interface CommentedContainer {
@@ -34,9 +31,7 @@ export class Anchors {
     /* The same as an array, which is faster to pass for each keystroke. */
     #all: Anchor[] | undefined;
     /* Texts without threads cost nothing. */
-    #characters: Characters | undefined;
-    /* What has been inserted as a suggestion. The words of a suggested move are at their new place before they are deleted. */
-    readonly #suggested = new Set<string>();
+    #follower: Follower | undefined;
     /* The threads that have changed in the store. */
     readonly #stale = new Set<string>();
     /* The intervals that were changed elsewhere, and whether by another client. */
@@ -88,14 +83,12 @@ export class Anchors {
     }
 
     get characters(): Characters {
-        if (!this.#characters) {
+        if (!this.#follower) {
             const text = this.text.collaborative();
-            const contents = text.contents();
-            this.#characters = new Characters(contents);
-            this.#rememberSuggested(contents);
+            this.#follower = new Follower(text.contents());
             text.on("changed", ({ edits, local }) => this.#follow(edits, local));
         }
-        return this.#characters;
+        return this.#follower.characters;
     }
 
     /** Returns the anchor of a thread of this text. */
@@ -200,71 +193,16 @@ export class Anchors {
         return anchor;
     }
 
-    #rememberSuggested(edits: readonly Edit[]): void {
-        const isSuggested = (edit: Edit) => "insert" in edit && (edit as Span).attributes?.$insertion !== undefined;
-        for (const { inserted } of edits.some(isSuggested) ? replacementsOf(edits.map((edit) => (isSuggested(edit) ? edit : { retain: 1 }))) : []) {
-            if (inserted.trim().length > 1 && this.#suggested.add(inserted.trim()).size > MAX_SUGGESTED) {
-                this.#suggested.delete(this.#suggested.values().next().value!);
-            }
-        }
-    }
-
-    /* Returns the suggested insertions that have the words of a thread, as if they had just been made. */
-    #suggestedCopies(words: string): Insertions {
-        const copies = [...this.#suggested].flatMap((inserted) => {
-            const at = inserted.includes(words) ? this.characters.findOnce(inserted) : undefined;
-            return at === undefined ? [] : [{ from: at, to: at, at, inserted }];
-        });
-        return new Insertions(this.characters, copies.sort((one, other) => one.at - other.at));
-    }
-
     #follow(edits: readonly Edit[], local: boolean): void {
-        const { characters } = this;
-        const replacements = replacementsOf(edits);
-        const last = replacements.at(-1);
-        if (!last) {
-            return;
-        }
-        const [start, end, growth] = [replacements[0]!.from, last.to, last.at + last.inserted.length - last.to];
-        // A typed letter brings words back only at their place.
-        const isTyping = replacements.length === 1 && last.inserted.length <= 1;
-        const affected: Anchor[] = [];
-        const deleted = new Map<Anchor, string>();
-        for (const anchor of this.#all ??= [...this.#byId.values()]) {
-            const isTouched = anchor.from <= end && anchor.to >= start;
-            if (isTouched) {
-                // The thread of a suggestion, whose id has a dot, must not move to another suggestion with the same words.
-                const words = this.#suggested.size > 0 && !anchor.gone && !anchor.id.includes(".") ? characters.slice(anchor.from, anchor.to) : "";
-                const outcome = anchor.follow(characters, replacements);
-                if (words !== "" && anchor.from === anchor.to) {
-                    deleted.set(anchor, words.trim());
-                }
-                if (outcome === "moved") {
-                    this.#move(anchor, local);
-                }
-                if (outcome) {
-                    this.#sliding.add(anchor);
-                }
-            } else if (anchor.from > end) {
-                anchor.from += growth;
-                anchor.to += growth;
+        this.#follower!.follow(this.#all ??= [...this.#byId.values()], edits, (anchor, effect) => {
+            if (effect === "slid") {
+                this.#sliding.add(anchor);
+            } else if (effect === "moved") {
+                this.#move(anchor, local);
+            } else {
+                this.#report(anchor.id);
             }
-            if (isTouched || (isTyping ? anchor.gone : anchor.hasLosses)) {
-                affected.push(anchor);
-            }
-        }
-        characters.apply(replacements);
-        const insertions = new Insertions(characters, replacements);
-        for (const anchor of affected) {
-            const isNear = anchor.from <= last.at + 1 && last.at - anchor.to <= anchor.quotation.quote.length;
-            if (!isTyping || isNear || deleted.has(anchor)) {
-                if (anchor.recover(insertions) || deleted.has(anchor) && anchor.recover(this.#suggestedCopies(deleted.get(anchor)!))) {
-                    this.#move(anchor, local);
-                }
-                this.#check(anchor);
-            }
-        }
-        this.#rememberSuggested(edits);
+        });
         if (!local && this.#sliding.size > 0) {
             this.#schedule();
         }
@@ -273,13 +211,6 @@ export class Anchors {
     #move(anchor: Anchor, local: boolean): void {
         this.#moved.set(anchor, local || this.#moved.get(anchor) === true);
         this.#report(anchor.id);
-    }
-
-    #check(anchor: Anchor): void {
-        if (anchor.gone === (anchor.words(this.characters) !== undefined)) {
-            anchor.gone = !anchor.gone;
-            this.#report(anchor.id);
-        }
     }
 
     #report(id: string): void {

@@ -2,10 +2,10 @@
 
 import { MARKER } from "../internal/blocks.js";
 import type { Edit } from "../thalweg-local.js";
-import type { SharedString } from "../thalweg-string.js";
 import type { JsonValue, StoredEdit } from "../thalweg.js";
-import { Anchors, type CommentedContainer } from "./anchors.js";
 import { Characters, replacementsOf, type TextRange } from "./characters.js";
+import { Follower } from "./follower.js";
+import { Anchor } from "./following.js";
 import { firstOf, type Store } from "./store.js";
 
 /** Where the words of a thread were at a point of the shared document. */
@@ -48,49 +48,38 @@ function stepsOf({ sequenceNumber: point, changes }: StoredEdit, url: string): S
     return steps;
 }
 
-/* Returns anchors that follow the edits which they are given, so that a replay has the same results as an open page. */
-function detachedAnchors(threads: Store, url: string, characters: string): [Anchors, (edits: readonly Edit[]) => void] {
-    let listener: (event: { edits: readonly Edit[] }) => void;
-    const ignore = () => {};
-    const contents = { readOnly: true, contents: () => [{ insert: characters }], on: (_: string, given: typeof listener) => (listener = given) };
-    const text = { handle: { url }, getIntervalCollection: ignore, on: ignore, collaborative: () => contents };
-    const container = { disposed: true, resolve: ignore, on: ignore, onReadOnlyChanged: ignore };
-    const store = { threadIds: () => [], listen: ignore, thread: threads.thread.bind(threads) };
-    const anchors = new Anchors(container as unknown as CommentedContainer, "", store as unknown as Store, text as unknown as SharedString);
-    return [anchors, (edits) => listener({ edits })];
-}
-
 /**
  * Returns the ranges of some threads after all edits. A place that is not in the text has none.
  *
  * @param edits those of the shared document since the earliest place
  * @param present the characters of the text after them
  */
-export async function replay(store: Store, url: string, places: ReadonlyMap<string, Place>, edits: readonly StoredEdit[], present: string): Promise<Map<string, TextRange>> {
+export async function replay(store: Pick<Store, "thread">, url: string, places: ReadonlyMap<string, Place>, edits: readonly StoredEdit[], present: string): Promise<Map<string, TextRange>> {
     const steps = edits.flatMap((edit) => stepsOf(edit, url));
     const earlier = new Characters([{ insert: present }]);
     steps.toReversed().forEach(({ backward }) => earlier.apply(replacementsOf(backward)));
-    const [anchors, follow] = detachedAnchors(store, url, earlier.slice(0, earlier.length));
-    const { characters } = anchors;
+    const follower = new Follower([{ insert: earlier.slice(0, earlier.length) }]);
+    const { characters } = follower;
+    const anchors: Anchor[] = [];
     const waiting = [...places].sort(([, one], [, other]) => other.point - one.point);
     const startBefore = (point: number) => {
         while (waiting.length > 0 && waiting.at(-1)![1].point < point) {
             const [id, { from, to }] = waiting.pop()!;
             const thread = store.thread(url, id);
             if (thread && to <= characters.length) {
-                anchors.add(id, firstOf(thread), { from, to });
-                const anchor = anchors.get(id)!;
+                const anchor = Object.assign(new Anchor(id, firstOf(thread)), { from, to });
+                anchors.push(anchor);
                 anchor.gone = !anchor.words(characters);
             }
         }
     };
     for (const [index, { point, forward }] of steps.entries()) {
         startBefore(point);
-        follow(forward);
+        follower.follow(anchors, forward);
         if (index % CHANGES_PER_TASK === CHANGES_PER_TASK - 1) {
             await new Promise((resolve) => setTimeout(resolve));
         }
     }
     startBefore(Infinity);
-    return new Map(anchors.all().map(({ id, from, to }) => [id, { from, to }]));
+    return new Map(anchors.map(({ id, from, to }) => [id, { from, to }]));
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.jvm.comments;
 
+import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
@@ -33,7 +34,7 @@ public final class InternalThreads {
     private record Parts(Comments comments, SharedMap places) {}
 
     /** Where the words of a thread were at a point of the shared document. */
-    private record Place(int point, Range range) {
+    record Place(int point, Range range) {
         static @Nullable Place read(@Nullable JsonValue value) {
             return value instanceof JsonObject json && json.get("point") instanceof JsonNumber point
                     && json.get("from") instanceof JsonNumber from && json.get("to") instanceof JsonNumber to
@@ -85,7 +86,7 @@ public final class InternalThreads {
                 return threads.stream().map(thread -> {
                     Place place = thread.place();
                     Range range = place == null || place.point() < oldest || place.point() > now ? null
-                            : follow(place, thread.comments().getFirst().quotation(), edits);
+                            : follow(place, thread.comments().getFirst().quotation().text(), edits);
                     return Comments.read(thread.comments(), thread.resolved(), objects, rows, searches,
                             text -> range);
                 }).sorted(Comments.TEXT_ORDER).toList();
@@ -94,13 +95,13 @@ public final class InternalThreads {
     }
 
     /* Moves a range as an interval moves. */
-    private static Range follow(Place place, Quotation quotation, List<StoredEdit> edits) {
+    static Range follow(Place place, Handle text, List<StoredEdit> edits) {
         int from = place.range().from();
         int to = place.range().to();
         for (StoredEdit edit : edits) {
             for (Change change : edit.sequenceNumber() > place.point() ? edit.changes() : List.<Change>of()) {
                 int at = change.position();
-                if (!quotation.text().equals(change.structure()) || change.listsContent()) {
+                if (!text.equals(change.structure()) || change.listsContent()) {
                     continue;
                 }
                 if (change.kind() == Change.Kind.INSERT) {
