@@ -4,6 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.internal.BinaryHttp;
+import dev.thalweg.platform.internal.SlowRequests;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -78,7 +79,8 @@ final class JvmHttp implements BinaryHttp {
         BodyPublisher body = bytes != null ? BodyPublishers.ofByteArray(bytes)
                 : request.body() == null ? BodyPublishers.noBody()
                         : BodyPublishers.ofString(request.body(), StandardCharsets.UTF_8);
-        StallTimeout timeout = new StallTimeout(loop, stallMillis, body.contentLength());
+        StallTimeout timeout = new StallTimeout(loop, stallMillis + SlowRequests.extraMillis(request),
+                body.contentLength());
         HttpRequest built;
         try {
             built = build(request, body.contentLength() == 0 ? body : timeout.sending(body));

@@ -4,6 +4,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.internal.BinaryHttp;
+import dev.thalweg.platform.internal.SlowRequests;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
@@ -31,7 +32,8 @@ public final class BrowserHttp implements BinaryHttp {
         JSObject headers = headers();
         request.headers().forEach((name, value) -> append(headers, name, value));
         fetch(request.method(), request.url(), headers, request.body(), bytes, binary,
-                Timeouts.response(request.body()) + Timeouts.transfer(bytes == null ? 0 : bytes.getLength()),
+                Timeouts.response(request.body()) + Timeouts.transfer(bytes == null ? 0 : bytes.getLength())
+                        + SlowRequests.extraMillis(request),
                 Timeouts.SILENCE_MILLIS, responded,
                 message -> outcome.failed(Failure.temporary(0,
                         request.method() + " " + request.url() + ": " + message)));

@@ -100,6 +100,14 @@ final class BucketService implements AutoCloseable {
         }
     }
 
+    /** Returns a new client that may manage documents, and uses the network. */
+    ThalwegClient remoteBackend() {
+        TokenIssuer issuer = new TokenIssuer("tinylicious", KEY);
+        return ThalwegClient.at(service.address(),
+                (request, outcome) -> outcome.succeeded(issuer.sign(request.documentId(),
+                        JsonObject.of("id", JsonValue.of("backend")), List.of("doc:read", "doc:write", "doc:manage"))));
+    }
+
     ManagedStore store() {
         return (ManagedStore) service.server().replicas().store();
     }

@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.net.http.HttpClient;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A database and its copy have the same prefix, and only one of them deletes there. */
 class PrefixOwnerTest {
@@ -84,6 +87,39 @@ class PrefixOwnerTest {
             assertThat(staging.service.warnings()).isEmpty();
             erase(staging, 2);
             assertThat(own.attachments()).map(own.objects::get).containsExactly(photo(3));
+        }
+    }
+
+    /* The steps of "Move to a new server" in docs/operating/postgresql.md, also after a start that came too early. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aMovedDatabaseHasAllPhotosAndErasesAfterItsClaim(boolean overlapped) throws Exception {
+        if (overlapped) {
+            try (BucketService old = start(original, bucket); BucketService early = start(copy, bucket)) {
+                await().atMost(LIMIT).until(() -> !early.service.warnings().isEmpty());
+                assertThat(old.service.warnings()).isEmpty();
+            }
+        }
+        try (BucketService moved = start(copy, bucket)) {
+            moved.assertHas("report", 1, 2);
+            moved.service.attachments().claimPrefix();
+            assertThat(moved.service.warnings()).isEmpty();
+            erase(moved, 1);
+            assertThat(bucket.attachments()).map(bucket.objects::get).containsExactly(photo(2));
+        }
+    }
+
+    @Test
+    @Tag("deep")
+    void anErasureOverHttpOutlastsTheMinuteOfTheClaim() throws Exception {
+        BucketService.claimPeriod(20);
+        try (BucketService moved = start(copy, bucket); ThalwegClient remote = moved.remoteBackend()) {
+            try (SharedDocument<SharedMap> report = moved.open("report")) {
+                report.edit(map -> map.delete("photo1"));
+                type(report);
+            }
+            remote.eraseHistory("report").join();
+            assertThat(bucket.attachments()).map(bucket.objects::get).containsExactly(photo(2));
         }
     }
 
