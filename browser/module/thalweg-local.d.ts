@@ -225,6 +225,8 @@ export interface SessionOptions {
     readonly tenant?: string;
     /** The id of the page's user. A token of another user then counts as an expired login. */
     readonly userId?: string | undefined;
+    /** Whether one person's tokens have different user ids. By default, a session with a store requests a second token to find out. */
+    readonly changingUserIds?: boolean | undefined;
     /**
      * The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`.
      * A socket without the property `binaryType` gets only text, and edits are then sent over HTTP.

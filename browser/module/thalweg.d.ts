@@ -156,9 +156,14 @@ export interface ClientOptions {
     readonly store?: string | undefined;
     /**
      * The id of the page's user. A token of another user then counts as an expired login, also after a reload. Without this
-     * option, the client keeps the user of its earlier tokens only while it has a store or unsent work.
+     * option, a document keeps the user of its earlier tokens only while it has a store or unsent work.
      */
     readonly userId?: string | undefined;
+    /**
+     * Whether one person's tokens have different user ids, such as a pseudonym for each document. If true, only {@link userId} is
+     * compared. By default, the client requests a second token to find out whether each one has a new id.
+     */
+    readonly changingUserIds?: boolean | undefined;
 }
 
 /** The class of a data structure, as used in a {@link ContainerSchema}. */

@@ -1,70 +1,82 @@
 package dev.thalweg.web.module;
 
 import dev.thalweg.driver.TokenProvider;
-import dev.thalweg.driver.Tokens;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
+import dev.thalweg.json.JsonBoolean;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 
-/** Refuses the tokens of another user while a client has a store or unsent work, as if the login had expired. */
+/** Refuses the tokens of another user while a document has a store or unsent work, as if the login had expired. */
 /*
  * The tabs of a browser share their cookies, so a login in one tab changes the tokens of all. Only this object's own tokens
  * are compared: an id from the store can differ for the same person, for example after `replaceUser`.
  */
 final class ClientUser {
     private static final int UNAUTHORIZED = 401;
+    private static final String CHANGING = "changingUserIds";
 
     private final TokenProvider provider;
-    /* The open documents that have unsent work. */
-    private final Set<Object> working = new HashSet<>();
-    /* The ids of the users by tenant, and by the keys of stores. */
-    private final Map<String, String> users = new HashMap<>();
+    private final GuestIds guests;
+    /* The option changingUserIds: whether it is missing, and whether it is true. */
+    private final boolean detects;
+    private final boolean changing;
+    /* The ids of the open documents that have unsent work, by an object for each opening. */
+    private final Map<Object, String> working = new HashMap<>();
+    /* The ids of the users by the keys of stores. */
+    private final Map<String, String> storeUsers = new HashMap<>();
     private @Nullable String required;
+    /* The arguments of continueAs. */
+    private final List<String> successors = new ArrayList<>();
 
-    /** @param options with the optional {@code userId} */
+    /** @param options with the optional {@code userId} and {@code changingUserIds} */
     ClientUser(TokenProvider provider, JSObject options) {
         this.provider = provider;
+        guests = new GuestIds(provider);
         JSObject userId = Js.member(options, "userId");
         required = Js.missing(userId) ? null : checked(userId);
+        JSObject given = Js.member(options, CHANGING);
+        detects = Js.missing(given);
+        JsonValue value = detects ? JsonValue.of(false) : Js.value(given, CHANGING);
+        if (!(value instanceof JsonBoolean flag)) {
+            throw new IllegalArgumentException(CHANGING + " must be a boolean, was " + value.toJson());
+        }
+        changing = flag.value();
     }
 
-    /** Returns the tokens for the documents of a store, or of none. */
+    /** Returns the tokens for one opening of a document, with a store or without. */
     TokenProvider tokens(@Nullable String store) {
-        return (request, outcome) -> {
-            // A response that arrives after a logout must not bind the cleared store.
-            String key = key(request.tenantId(), store);
-            provider.token(request, Outcome.then(outcome, token -> {
-                if (accepts(request.tenantId(), key, userIdOf(token))) {
-                    outcome.succeeded(token);
-                } else {
-                    outcome.failed(Failure.permanent(UNAUTHORIZED, Reasons.otherUser()));
-                }
-            }));
-        };
+        return new Opening(store);
     }
 
-    /** Returns the id of the only user whose tokens are accepted for a store, or null if there is none yet. */
+    /** Returns the id of the only user whose tokens are accepted for a store, or null if there is none. */
     @Nullable
     String owner(String tenant, String store) {
-        return required == null ? users.get(key(tenant, store)) : required;
+        return owner(storeUsers.get(key(tenant, store)));
     }
 
-    /** Sets whether a document has unsent work. */
-    void setWorking(Object document, boolean unsent) {
+    /** Returns the id that must follow the id of an earlier token, or null if any may. */
+    @Nullable
+    String owner(@Nullable String earlier) {
+        if (required != null) {
+            return required;
+        }
+        return earlier == null || changing || guests.contains(earlier) ? null : earlier;
+    }
+
+    /** Sets whether an opening of a document has unsent work. */
+    void setWorking(Object opening, String documentId, boolean unsent) {
         if (unsent) {
-            working.add(document);
+            working.put(opening, documentId);
         } else {
-            working.remove(document);
+            working.remove(opening);
         }
     }
 
@@ -72,38 +84,74 @@ final class ClientUser {
     void continueAs(JSObject userId) {
         String id = checked(userId);
         required = required == null ? null : id;
+        guests.exclude(id);
+        successors.add(id);
+        replaceAll(storeUsers, id);
+    }
+
+    private static void replaceAll(Map<String, String> users, String id) {
         for (String key : new ArrayList<>(users.keySet())) {
             users.put(key, id);
         }
     }
 
-    private boolean accepts(String tenant, @Nullable String storeKey, @Nullable String id) {
-        if (id == null) {
+    private final class Opening implements TokenProvider {
+        private final @Nullable String store;
+        /* The users of its last tokens by document. Creating or copying one needs the tokens of two ids. */
+        private final Map<String, String> users = new HashMap<>();
+        private int knownSuccessors;
+
+        Opening(@Nullable String store) {
+            this.store = store;
+        }
+
+        @Override
+        public void token(Request request, Outcome<String> outcome) {
+            // A response that arrives after a logout must not bind the cleared store.
+            String key = key(request.tenantId(), store);
+            provider.token(request, Outcome.then(outcome, token -> {
+                if (accepts(request, key, token)) {
+                    outcome.succeeded(token);
+                    return;
+                }
+                guests.whenKnown(() -> {
+                    if (accepts(request, key, token)) {
+                        outcome.succeeded(token);
+                    } else {
+                        outcome.failed(Failure.permanent(UNAUTHORIZED, Reasons.otherUser()));
+                    }
+                });
+            }));
+        }
+
+        private boolean accepts(Request request, @Nullable String storeKey, String token) {
+            String id = GuestIds.userIdOf(token);
+            if (id == null) {
+                return true;
+            }
+            while (knownSuccessors < successors.size()) {
+                replaceAll(users, successors.get(knownSuccessors++));
+            }
+            String document = request.documentId();
+            String worker = working.containsValue(document) ? users.get(document) : null;
+            String stored = storeKey == null ? null : storeUsers.get(storeKey);
+            String owner = owner(stored == null ? worker : stored);
+            if (owner != null && !owner.equals(id)) {
+                return false;
+            }
+            users.put(document, id);
+            if (storeKey != null) {
+                storeUsers.put(storeKey, id);
+            }
+            if (detects && required == null) {
+                guests.accepted(request, token, id);
+            }
             return true;
         }
-        String worker = working.isEmpty() ? null : users.get(tenant);
-        String stored = storeKey == null ? null : users.get(storeKey);
-        String owner = required != null ? required : stored != null ? stored : worker;
-        if (owner != null && !owner.equals(id)) {
-            return false;
-        }
-        if (worker == null) {
-            users.put(tenant, id);
-        }
-        if (storeKey != null) {
-            users.put(storeKey, id);
-        }
-        return true;
     }
 
     private static @Nullable String key(String tenant, @Nullable String store) {
         return store == null ? null : tenant + "\n" + clearings(store, 0) + "\n" + store;
-    }
-
-    private static @Nullable String userIdOf(String token) {
-        JsonObject claims = Tokens.claims(token);
-        return claims != null && claims.get("user") instanceof JsonObject user
-                && user.get("id") instanceof JsonString id ? id.value() : null;
     }
 
     private static String checked(JSObject userId) {

@@ -26,8 +26,10 @@ final class JsTokens implements TokenProvider {
     /** Returns the tokens for a local-first document, whose tenant the service takes from its token. */
     static TokenProvider ofLocalFirst(JSObject options, String tenant) {
         boolean unnamed = Js.missing(Js.member(options, "tenant")) && tenant.equals(ServiceEndpoint.DEVELOPMENT_TENANT);
-        return new ClientUser(new JsTokens(Js.member(options, "tokenProvider"), unnamed), options)
-                .tokens(Js.optionalText(Js.member(options, "store"), "store"));
+        JsTokens tokens = new JsTokens(Js.member(options, "tokenProvider"), unnamed);
+        String store = Js.optionalText(Js.member(options, "store"), "store");
+        return store == null && Js.missing(Js.member(options, "userId")) ? tokens
+                : new ClientUser(tokens, options).tokens(store);
     }
 
     @JSFunctor

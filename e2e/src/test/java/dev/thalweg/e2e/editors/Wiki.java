@@ -76,7 +76,7 @@ final class Wiki implements AutoCloseable {
     Wiki() throws IOException, ServerException {
         prepare();
         service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0)
-                .rule(EditRule.of(TYPE, id -> true, this::check)).start();
+                .rule(EditRule.of(TYPE, id -> id.startsWith("page-"), this::check)).start();
         backend = service.client("backend");
         network = new ResettingProxy(service.port());
         web = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
@@ -97,6 +97,15 @@ final class Wiki implements AutoCloseable {
         browser.expect("WebSocket|net::ERR_|status of (40[134]|502)|beforeunload|was not added");
         return browser.visit("http://127.0.0.1:" + web.getAddress().getPort() + "/" + framework + ".html?url="
                 + network.url() + "&" + options + "#" + id, new Browser.NewContextOptions());
+    }
+
+    /** Runs {@code e2e/editors/NAME.test.mjs} with this service. Throws if it fails. */
+    void runInNode(String name) throws IOException {
+        Path project = Samples.install("e2e/editors");
+        ProcessCommand.of(project.resolve("prepare").toAbsolutePath().toString()).run();
+        ProcessCommand.of("node", "--preserve-symlinks", "--experimental-websocket", name + ".test.mjs")
+                .folder(project).environment(Map.of("SERVICE_URL", service.address(), "SERVICE_KEY", KEY))
+                .limit(Duration.ofMinutes(5)).run();
     }
 
     void setOnline(boolean online) throws IOException {
