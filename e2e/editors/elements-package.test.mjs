@@ -10,6 +10,7 @@ import { formText } from "./node_modules/thalweg/elements/forms.js";
 import { bareReason, isAboutComments, reasonKeyOf } from "./node_modules/thalweg/elements/reasons.js";
 import { formProblem, problemOf } from "./node_modules/thalweg/forms/problems.js";
 import { colorOf, ownColorOf, setUsers } from "./node_modules/thalweg/internal/colors.js";
+import { CLEARED } from "./node_modules/thalweg/stores/work.js";
 
 const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
@@ -51,7 +52,7 @@ test("each reason of the service and the client has a translation", async () => 
     const { messages } = await import("thalweg/elements");
     const isKnown = ({ method, reason, code }) =>
         (method === "commentsNotRestored" ? isAboutComments(reason) : messages.de[reasonKeyOf({ reason: bareReason(reason), code })]);
-    assert.deepEqual(reasons.filter((each) => !isKnown(each)), []);
+    assert.deepEqual(reasons.filter((each) => !isKnown(each)), [{ constant: "DeviceStore.CLEARED", reason: CLEARED }], "only a logout needs no text");
     assert.deepEqual(reasons.filter((each) => each.code && problemOf(each).reason === each.reason), [], "forms replace those with a code");
     assert.deepEqual(reasons.flatMap(({ reason }) => fullQuota({ status: 429, message: reason }) ?? []), ["storage", "storage", "documents", "connections"]);
 });

@@ -47,3 +47,19 @@ window.addPhoto = async (name) => {
 
 window.asks = () => !dispatchEvent(new Event("beforeunload", { cancelable: true }));
 Object.assign(window, { clearStore, sendUnsent, unsavedDocumentsStore });
+
+/** Whether writes fail as with a full disk. Chromium would notice a lowered quota only after up to 30 seconds. */
+window.storageFull = false;
+for (const [{ prototype }, name] of [[IDBObjectStore, "add"], [IDBObjectStore, "put"], [Storage, "setItem"]]) {
+    const write = prototype[name];
+    prototype[name] = function (...values) {
+        if (window.storageFull && this === localStorage) {
+            throw new DOMException("The storage is full", "QuotaExceededError");
+        }
+        const request = write.apply(this, values);
+        if (window.storageFull) {
+            request?.addEventListener("success", () => this.transaction.abort());
+        }
+        return request;
+    };
+}

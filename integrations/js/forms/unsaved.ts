@@ -35,8 +35,8 @@ export class Unsaved {
     readonly #device: KeptValues | undefined;
     #loaded = false;
     #hidden = false;
-    /* Whether the store has the returned values. The storage of a tab ends with it. */
-    #returnedStored = false;
+    /* Whether the store has the values that were last written to it. The storage of a tab ends with it. */
+    #stored = false;
 
     /** @param fields the bound ones */
     constructor(private readonly container: Container, private readonly fields: ReadonlySet<Field>) {
@@ -117,8 +117,8 @@ export class Unsaved {
     }
 
     #atRisk(): boolean {
-        return this.#exist() && (this.#returned.size > 0 && !this.#returnedStored || this.#waiting.size > 0
-            || [...this.#typed].some((field) => !hasStore(this.container) || !field.ready));
+        return this.#exist() && (this.#returned.size > 0 && !this.#stored || this.#waiting.size > 0
+            || [...this.#typed].some((field) => !hasStore(this.container) || !field.ready || (this.#keepsTyped && !this.#stored)));
     }
 
     #load(): void {
@@ -139,7 +139,7 @@ export class Unsaved {
 
     #keep(): void {
         const typed = this.#keepsTyped ? [...Array.from(this.#typed, (field) => field.kept()), ...this.#waiting].filter(({ secret }) => !secret) : [];
-        this.#returnedStored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
+        this.#stored = this.#device?.write([...typed, ...this.#returned.keys()]) === true && hasStore(this.container);
     }
 
     #publish(): void {

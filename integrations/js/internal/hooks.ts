@@ -58,7 +58,23 @@ export interface WorkHooks {
     setUnsaved(unsaved: boolean): void;
     /** Sets the listener for the edits in the store that cannot be sent, while the application has no listener for them. */
     watchUnsendable(listener: (work: ReturnedWork | undefined) => void): void;
+    /** Returns whether the person with a user id may have another one in the next token. */
+    isChangingId?(userId: string): boolean;
 }
+
+export interface StoreHealth {
+    /** Whether the last write has failed. */
+    readonly failing: boolean;
+    /** A container calls it when that has changed. */
+    changed?: () => void;
+}
+
+/** A session has none until its store has failed. */
+export const storeHealthOf = (document: object) => hookOf<StoreHealth>(document, "thalweg.storeHealth");
+
+/** Sets the listener for the connections of a client's documents. `again` is false if one has succeeded at the first attempt. */
+export const onConnected = (client: object, listener: (container: { readonly id: string | undefined }, again: boolean) => void): void =>
+    void Reflect.set(client, Symbol.for("thalweg.connected"), listener);
 
 export const workHooksOf = (container: object) => hookOf<WorkHooks>(container, "thalweg.work");
 

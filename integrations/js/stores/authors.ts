@@ -17,7 +17,7 @@ let last: Author | undefined;
 
 function isSame(work: Author, viewer: Author): boolean {
     const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
-    // While a document has unsent work, its client changes the user only with `continueAs`.
+    // One person can have another id in each document of a client. A document with work closes when it gets another user's token.
     if (one !== undefined && one === other && !work.closed) {
         return true;
     }

@@ -1,3 +1,4 @@
+import { storeHealthOf } from "../internal/hooks.js";
 import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
 import { fullQuotaOf, waitingUploadsOf, type FullQuota } from "./quota.js";
@@ -99,8 +100,8 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
                     update();
                 }, () => (syncing = false));
             }
-            // With a connection, waiting for the store would cause a write for each keystroke.
-            if (link.dirty && storing !== edits && state !== "connected") {
+            // With a connection, waiting for the store would cause a write for each keystroke. A closed document has had its last attempt.
+            if (link.dirty && storing !== edits && state !== "connected" && (state !== "closed" || work.storeWorks)) {
                 const covered = storing = edits;
                 link.stored(waits).then(() => {
                     storedEdits = Math.max(storedEdits, covered);
@@ -131,13 +132,15 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
             changed();
         }) : undefined;
         const stopUploads = "onUploadingChanged" in link ? link.onUploadingChanged(changed) : undefined;
-        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, watchPage(changed),
+        // A store that has space again takes the edits for which the wait has failed.
+        const stopPage = watchPage(() => (work.storeWorks ? update() : changed()));
+        return all(recordClosing(link), stopRejections, stopDeferrals, stopRefusals, stopUploads, stopPage,
             waitingUploadsOf(link).subscribe(changed), typed.subscribe(changed), emitter.on("changed", edited), watch(link, update), () => waits.abort());
     }, () => ({
         connectionState: link.connectionState,
         dirty: link.dirty,
         unsaved: link.dirty || lacksInput(),
-        stored: !lacksInput() && (!link.dirty || storedEdits === edits),
+        stored: !lacksInput() && (!link.dirty || (storedEdits === edits && !storeHealthOf(link)?.failing)),
         readOnly: link.readOnly,
         locked: "locked" in link && link.locked,
         rejected: rejections.get(link),

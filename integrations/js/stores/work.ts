@@ -1,12 +1,15 @@
 // Knows all unsaved work of a page, in the documents that it shows and in those that it has left. The hooks, the status and the
 // question before leaving all ask here.
 
-import { storagePrefixOf, storesOf, workHooksOf } from "../internal/hooks.js";
+import { storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
 import type { Session } from "../thalweg-local.js";
 import type { Container, ReturnedWork } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
+import type { Backlog } from "./backlog.js";
+import { piecesOf, type Piece } from "./pieces.js";
 import type { LocalFirst, Status } from "./status.js";
 import { all, type Unsubscribe } from "./store.js";
+import { typedValuesOf } from "./typed.js";
 
 export type Link = Container | Session<unknown>;
 
@@ -25,6 +28,8 @@ export type Item =
 
 /** The reason with which `clearStore` closes containers. */
 export const CLEARED = "the store was cleared";
+/** The channel on which an ending page announces the work that it leaves in a store, with the document's prefix. */
+export const ENDED_PAGES = "thalweg/ended";
 const GONE = 410;
 
 const works = new WeakMap<Link, DocumentWork>();
@@ -43,6 +48,8 @@ export const page = {
     hasHooks: false,
     /** Whether it has left a document of the hooks. */
     hasNavigated: false,
+    /** The stores for which it has called `sendUnsent`. */
+    backlogs: new Set<Backlog>(),
 };
 
 export const closingOf = (link: Link): Status["closed"] => (link.connectionState === "closed" ? closings.get(link) : undefined);
@@ -60,7 +67,7 @@ export class DocumentWork implements Author {
     readonly container: Container | undefined;
     id: string | undefined;
     client: object | undefined;
-    /** Whether a store keeps its edits. A session does not tell. */
+    /** Whether it was opened with a store. A session does not tell. */
     hasStore: boolean;
     readonly #items = new Map<object, Item>();
     #tokenProvider: object | undefined;
@@ -84,7 +91,8 @@ export class DocumentWork implements Author {
     }
 
     get userId(): unknown {
-        return this.container?.user?.["id"];
+        const id = this.container?.user?.["id"];
+        return typeof id === "string" && workHooksOf(this.link)?.isChangingId?.(id) ? undefined : id;
     }
 
     get tokenProvider(): object | undefined {
@@ -112,47 +120,54 @@ export class DocumentWork implements Author {
         return this.container?.uploading === true || this.items("images").length > 0;
     }
 
-    /** Whether it has work that can still be saved. */
-    get sending(): boolean {
-        return !this.closed && (this.link.dirty || this.uploading);
+    /** Whether its edits survive a reload: it has a store, and the last write has succeeded. */
+    get storeWorks(): boolean {
+        return this.hasStore && storeHealthOf(this.link)?.failing !== true;
     }
 
-    /** Whether it must stay open: to save work, or to show returned work that the page would otherwise lose sight of. */
-    get needsDocument(): boolean {
-        return this.sending || !this.closed && (page.hasStatus || !this.hasStore)
-            && (this.#hasReturnedEdits || this.items("values").some(({ exist }) => exist()));
-    }
-
-    /** Whether an error has closed it with edits. */
-    get stranded(): boolean {
-        return this.#failed && this.link.dirty && !this.#dismissed;
-    }
-
-    /* Whether an error has closed it, and no other container has its work. One that closes with 410 has a replacement. */
-    get #failed(): boolean {
+    /** Its work that the service lacks. */
+    get pieces(): Piece[] {
         const status = closingOf(this.link)?.status ?? 0;
-        return status >= 400 && !(status === GONE && this.container) && !this.#superseded;
+        const isReplaced = status === GONE && this.container !== undefined;
+        return piecesOf({
+            hasStatus: page.hasStatus,
+            storeWorks: this.storeWorks,
+            closed: this.closed,
+            error: status < 400 || isReplaced ? undefined : status,
+            superseded: this.#superseded,
+            cleared: this.#cleared,
+            dirty: this.link.dirty && !this.#dismissed,
+            uploading: this.uploading,
+            returned: (this.#returned?.length ?? 0) > 0,
+            unsendable: this.#unsendable !== undefined,
+            replaced: this.items("replaced").length > 0,
+            failedFiles: this.items("file").length > 0,
+            typing: typedValuesOf(this.link).unsaved,
+            comments: this.items("comment").map(({ stored }) => stored),
+            values: this.items("values").filter(({ exist }) => exist()).map(({ atRisk }) => !atRisk()),
+        });
+    }
+
+    has(...kinds: Piece["kind"][]): boolean {
+        return this.pieces.some(({ kind }) => kinds.includes(kind));
+    }
+
+    get unsaved(): boolean {
+        return this.pieces.length > 0;
+    }
+
+    /** Whether it has work that is saved without the user. */
+    get sending(): boolean {
+        return this.pieces.some(({ needsUser }) => !needsUser);
+    }
+
+    get needsDocument(): boolean {
+        return this.pieces.some(({ needsDocument }) => needsDocument);
     }
 
     /** The edits that wait in the store because they cannot be sent, while the application has no listener for them. */
     get unsendable(): ReturnedWork | undefined {
-        return !this.closed || this.#failed ? this.#unsendable : undefined;
-    }
-
-    /** Whether it has work that will not be saved, and that the user has yet to dismiss. */
-    get returned(): boolean {
-        return this.#hasReturnedEdits || page.hasStatus && this.items("file").length > 0;
-    }
-
-    get #hasReturnedEdits(): boolean {
-        return (this.#returned?.length ?? 0) > 0 && (!this.closed || this.#failed) || this.unsendable !== undefined
-            || page.hasStatus && this.items("replaced").length > 0;
-    }
-
-    /** Whether it has any work that the service lacks. */
-    get unsaved(): boolean {
-        return !this.#cleared && (this.sending || this.stranded || this.returned || this.items("comment").length > 0
-            || this.items("values").some(({ exist }) => exist()));
+        return this.has("unsendable") ? this.#unsendable : undefined;
     }
 
     /**
@@ -162,9 +177,7 @@ export class DocumentWork implements Author {
      */
     atRisk(submitted = false): boolean {
         const arrives = submitted && !this.isDraft && this.link.connectionState === "connected";
-        return !this.#cleared && (!this.closed && this.uploading || page.hasStatus && this.items("file").length > 0
-            || !this.hasStore && (this.sending && !arrives || this.stranded || this.#hasReturnedEdits)
-            || this.items("comment").some(({ stored }) => !stored) || this.items("values").some(({ atRisk }) => atRisk()));
+        return this.pieces.some(({ kind, stored }) => !stored && !(arrives && kind === "edits"));
     }
 
     items<Kind extends Item["kind"]>(kind: Kind): Extract<Item, { kind: Kind }>[] {
@@ -260,14 +273,16 @@ export class DocumentWork implements Author {
 
     #track(): Unsubscribe {
         const { container, link, changed } = this;
+        const [session, later] = [link as Session<unknown>, () => queueMicrotask(changed)];
         takeOver(link);
+        Object.assign(storeHealthOf(link) ?? {}, { changed });
         tracked.add(this);
         endWarning ??= warnBeforeLeaving();
         return all(
             recordClosing(link),
             ...container ? (["dirty", "saved", "connected", "closed"] as const).map((event) => container.on(event, changed))
                 // The reason of its closing follows the change of its state.
-                : [(link as Session<unknown>).on("connectionStateChanged", () => queueMicrotask(changed))],
+                : [session.on("connectionStateChanged", later), session.on("failed", later)],
             container?.onUploadingChanged(changed),
             () => {
                 tracked.delete(this);
@@ -335,6 +350,17 @@ export function pageChanged(): void {
     }
 }
 
+function announceEnd(): void {
+    for (const { link, unsaved } of tracked) {
+        const prefix = storagePrefixOf(link);
+        if (unsaved && prefix !== undefined) {
+            const channel = new BroadcastChannel(ENDED_PAGES);
+            channel.postMessage(prefix);
+            channel.close();
+        }
+    }
+}
+
 function warnBeforeLeaving(): Unsubscribe {
     const view = (globalThis.document as Document | undefined)?.defaultView;
     let submit: Event | undefined;
@@ -347,8 +373,10 @@ function warnBeforeLeaving(): Unsubscribe {
     };
     view?.addEventListener("submit", record);
     view?.addEventListener("beforeunload", warn);
+    view?.addEventListener("pagehide", announceEnd);
     return () => {
         view?.removeEventListener("submit", record);
         view?.removeEventListener("beforeunload", warn);
+        view?.removeEventListener("pagehide", announceEnd);
     };
 }

@@ -1,6 +1,7 @@
 // Decides which documents a thalweg-status covers, and follows them.
 
 import { belongsTo } from "../../stores/authors.js";
+import type { WaitingDocument } from "../../stores/backlog.js";
 import { wantedDocuments, type Wanted } from "../../stores/cache.js";
 import { statusStore, type Status } from "../../stores/status.js";
 import { all, type Store, type Unsubscribe } from "../../stores/store.js";
@@ -15,6 +16,8 @@ export interface Covered {
     readonly key: number;
 }
 
+export type Waiting = WaitingDocument & { readonly retry: () => void };
+
 const active = new Set<Documents>();
 let keys = 0;
 
@@ -25,6 +28,9 @@ export class Documents {
     others: readonly Covered[] = [];
     /** Without a container: the opening for which the page waits. */
     opening: Wanted | undefined;
+    /** What closed pages have left in the stores of its user, and whether these are being read. */
+    waiting: readonly Waiting[] = [];
+    checking = false;
     readonly #followed = new Map<DocumentWork, { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }>();
     #own: DocumentWork | undefined;
 
@@ -49,6 +55,9 @@ export class Documents {
         // A draft is unsaved on purpose.
         const covered = trackedWork().filter((work) => !work.isDraft && !elements.some((each) => each.#own === work)
             && elements.find((each) => belongsTo(work, each.#own)) === this);
+        const backlogs = [...page.backlogs].filter((backlog) => elements.find((each) => belongsTo(backlog, each.#own)) === this);
+        this.waiting = backlogs.flatMap(({ documents, retry }) => documents.map((each) => ({ ...each, retry })));
+        this.checking = backlogs.some(({ checking }) => checking);
         const wanted = this.#own ? [] : wantedDocuments();
         this.opening = wanted.findLast(({ state }) => "error" in state) ?? wanted.findLast(({ work }) => !work);
         const main = this.#own ?? (this.opening ? undefined : wanted.findLast(({ work }) => covered.includes(work!))?.work);

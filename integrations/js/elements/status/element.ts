@@ -8,8 +8,8 @@ import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { Documents, type Covered } from "./documents.js";
-import { noticesOf, openingNotice } from "./left.js";
-import { Notices, WARNING } from "./notices.js";
+import { noticesOf, openingNotice, waitingNotice } from "./left.js";
+import { Notices, WARNING, type Notice } from "./notices.js";
 import type { StatusProperties } from "./types.js";
 
 /* A client reconnects within this time after a new token or its first edit, which is not worth a message. */
@@ -72,12 +72,10 @@ function limitOf(container: Container, texts: Messages): string {
 }
 
 /* Whether a document has work that can still be saved. */
-function waits({ work, status }: Covered): boolean {
-    return !work.closed && status.unsaved === true || work.stranded && work.hasStore && status.closed?.status === 401
-        || work.items("comment").length > 0;
-}
+const waits = ({ work }: Covered) => work.pieces.some(({ sendable }) => sendable);
 
-const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.items("comment").every(({ stored }) => stored);
+/* The status also knows whether the write of the last edit has ended. */
+const isStored = ({ work, status }: Covered) => (status.stored || work.closed) && work.pieces.every(({ sendable, stored }) => stored || !sendable);
 
 /** The element `thalweg-status`. */
 export class StatusElement extends BaseElement implements StatusProperties {
@@ -112,13 +110,15 @@ export class StatusElement extends BaseElement implements StatusProperties {
 
     protected render(): void {
         const { texts } = this;
-        const { main, others, opening } = this.#documents;
-        const notices = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...others].flatMap((each) =>
+        const { main, others, opening, waiting } = this.#documents;
+        const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...others].flatMap((each) =>
             noticesOf(each, each === main, texts, this.describe).map((notice) =>
-                ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each) })))];
+                ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each.work) })))];
         const [state, text] = this.#stateOf(texts, notices.some(({ dismiss }) => dismiss));
+        // Without a connection, the state explains why they wait.
+        notices.push(...waiting.filter(({ due }) => !due && state !== "offline").map((each) => ({ ...waitingNotice(each, texts), document: this.#nameOf(each) })));
         const limit = main?.work.container ? limitOf(main.work.container, texts) : "";
-        const names = [...new Set(others.filter((each) => waits(each) || each.work.unsaved).flatMap((each) => this.#nameOf(each) ?? []))];
+        const names = [...new Set([...others.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting].flatMap((each) => this.#nameOf(each) ?? []))];
         const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
@@ -131,7 +131,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         this.#notices.show(notices, texts);
     }
 
-    #nameOf({ work: { id } }: Covered): string | undefined {
+    #nameOf({ id }: { readonly id: string | undefined }): string | undefined {
         const titleOf = (each: string) => this.titleOf?.(each) || each;
         return id?.startsWith(INTERNAL) ? `${this.texts.internalThread} · ${titleOf(id.slice(INTERNAL.length))}` : id && titleOf(id);
     }
@@ -143,7 +143,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         const failure = opening && "error" in opening.state ? opening.state : undefined;
         const { connectionState, readOnly, locked, deferred, full }: Partial<Status> = main?.status
             ?? { connectionState: failure ? "disconnected" : waiting.find(({ work }) => !work.closed)?.status.connectionState ?? "connected" };
-        const unsaved = waiting.length > 0;
+        const unsaved = waiting.length + this.#documents.waiting.length > 0;
         const stored = waiting.every(isStored);
         const sending = waiting.filter((each) => each === main || each.status.connectionState === "connected" && !each.status.readOnly && !each.status.full);
         const dirty = sending.some(({ status }) => status.dirty);
@@ -182,6 +182,6 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (failed) {
             return ["failed", texts.statusIncomplete];
         }
-        return connectionState === "connected" ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
+        return connectionState === "connected" && !this.#documents.checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
     }
 }

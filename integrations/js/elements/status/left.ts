@@ -3,16 +3,17 @@
 import { isTemporary, type Wanted } from "../../stores/cache.js";
 import { fullQuota } from "../../stores/quota.js";
 import type { Messages } from "../messages/index.js";
-import type { Covered } from "./documents.js";
+import type { Covered, Waiting } from "./documents.js";
 import type { Notice } from "./notices.js";
 import { closedNotice, closingText, problemsOf, quotaNotice } from "./problems.js";
 import type { StatusProperties } from "./types.js";
+import { wordsOf } from "./words.js";
 
 /** Returns the notices of a document. That of the element also explains why it is closed when no work is affected. */
 export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Messages, describe: StatusProperties["describe"]): Notice[] {
     const { container } = work;
-    const closed = (isMain || work.stranded) && closedNotice(status, texts, container);
-    const hasProblems = isMain || !work.closed || work.returned || work.items("values").some(({ exist }) => exist());
+    const closed = (isMain || work.has("stranded")) && closedNotice(status, texts, container);
+    const hasProblems = isMain || !work.closed || work.has("returned", "unsendable", "replaced", "file", "values");
     const files = work.items("file").map(({ file }) => ({ text: "", file }));
     const comments = work.shown ? [] : work.items("comment");
     return [
@@ -30,14 +31,25 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     ].filter((notice) => notice !== false);
 }
 
+function errorText(error: unknown, texts: Messages): string | undefined {
+    const { status = 0, message } = Object(error) as { status?: number; message?: unknown };
+    return closingText({ status, reason: String(message) }, texts);
+}
+
+/** Returns the notice for work that a closed page has left in the store, and that could not be sent. */
+export function waitingNotice({ id, error, refused, hide, discard, retry }: Waiting, texts: Messages): Notice {
+    const words = refused ? wordsOf([refused]) : [];
+    const action = refused?.edits.length ? { discard } : error && !refused ? { retry } : { dismiss: hide };
+    return { key: `stored ${id}`, title: texts.noticeWaiting, text: errorText(error, texts) ?? texts.noticeOpenAgain, words, ...action };
+}
+
 /** Returns the notice for an opening that the hooks do not repeat by themselves, or that a quota keeps from succeeding. */
 export function openingNotice({ state, retry }: Wanted, texts: Messages): Notice[] {
     const quota = "error" in state ? fullQuota(state.error) : undefined;
     if (!("error" in state) || isTemporary(state.error) && !quota) {
         return [];
     }
-    const { status, message } = Object(state.error) as { status?: number; message?: unknown };
     const text = quota ? { storage: texts.reasonStorageFull, documents: texts.reasonDocumentsFull, connections: texts.reasonConnectionsFull }[quota]
-        : closingText({ status: status ?? 0, reason: String(message) }, texts) ?? texts.reasonFailed;
+        : errorText(state.error, texts) ?? texts.reasonFailed;
     return [{ key: "opening", title: texts.noticeNotOpened, text, words: [], retry }];
 }

@@ -38,7 +38,7 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
     if (connectionState !== "closed" || status < 400 && !dirty) {
         return false;
     }
-    const kept = dirty && status === 401 && container !== undefined && hasStore(container);
+    const kept = dirty && status === 401 && container !== undefined && workOf(container).storeWorks;
     return {
         key: "closed",
         title: texts.noticeClosed,

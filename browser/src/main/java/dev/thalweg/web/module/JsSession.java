@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
+import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.JSProperty;
 import org.teavm.jso.core.JSPromise;
@@ -218,8 +219,19 @@ public final class JsSession {
     private void reportStore(Failure failure) {
         warn(failure.message());
         storeFailures.add(failure);
+        offerHealth(this, () -> storedText().loss() != null);
         reportStoreSoon();
     }
+
+    @JSFunctor
+    private interface Condition extends JSObject {
+        boolean holds();
+    }
+
+    /* For stores/work.ts. */
+    @JSBody(params = {"session", "failing"}, script = """
+            session[Symbol.for('thalweg.storeHealth')] = Object.defineProperty({}, 'failing', { get: failing });""")
+    private static native void offerHealth(Object session, Condition failing);
 
     private void reportStoreSoon() {
         timers.schedule(0, () -> {

@@ -162,6 +162,9 @@ final class JsStore {
                 store.stored.discardRefusedBlobs();
             }
         });
+        if (store != null) {
+            store.stored.watchWrites(failed -> tellWritten(container, failed));
+        }
         if (store != null && store.typed != null) {
             tellForms(container, store.typed);
         }
@@ -180,6 +183,13 @@ final class JsStore {
               }
             });""")
     private static native void lockDuringUploads(Object container, String name);
+
+    /* For stores/work.ts. */
+    @JSBody(params = {"container", "failed"}, script = """
+            var name = Symbol.for('thalweg.storeHealth'), health = container[name] = container[name] || {};
+            if (health.failing !== failed && health.changed) queueMicrotask(health.changed);
+            health.failing = failed;""")
+    private static native void tellWritten(Object container, boolean failed);
 
     @JSBody(params = {"container", "prefix"}, script = "container[Symbol.for('thalweg.typed')] = prefix;")
     private static native void tellForms(Object container, String prefix);

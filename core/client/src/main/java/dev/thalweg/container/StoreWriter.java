@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.StoreObserver;
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -25,6 +26,7 @@ final class StoreWriter {
     private static final int MAX_UNWRITTEN_MESSAGES = 10_000;
 
     final ReturnedSlot returned;
+    StoreObserver observer = failed -> {};
     private final StoredContainer owner;
     private final StoredOpening opening;
     private final StoredCopy copy;
@@ -243,6 +245,7 @@ final class StoreWriter {
             owner.blobs.retain(List.of(), () -> {});
         }
         failing = failure != null;
+        observer.written(failing);
         boolean again = changed || !waiting.isEmpty();
         boolean closed = owner.container().disposed();
         changed |= failing;

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.container.internal.StoreObserver;
 import dev.thalweg.container.internal.UnsendableWork;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.driver.DocumentUrl;
@@ -141,6 +142,12 @@ public final class StoredContainer {
     /** Sets the observer of the edits that wait for the listener of {@link #onUnsentEdit} or {@link #onUnsentWork}. */
     public void watchUnsendable(UnsendableWork observer) {
         handover.watch(observer);
+    }
+
+    /** Sets the observer of the writes, and gives it the result of the last one. */
+    public void watchWrites(StoreObserver observer) {
+        writer.observer = observer;
+        observer.written(writer.isFailing());
     }
 
     /** Sets the listener for damaged records, failed writes and refused blobs. It also receives the earlier ones. */

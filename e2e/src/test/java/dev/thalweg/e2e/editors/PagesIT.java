@@ -199,6 +199,80 @@ class PagesIT {
         assertThat(page.locator(".tiptap")).hasText("m1z");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"clients", "unsaved-work"})
+    void inNode(String name) throws IOException {
+        wiki.runInNode(name);
+    }
+
+    @Test
+    void workThatAFullStoreLacksIsNotCalledKept() throws IOException {
+        open("vue", "store=ada");
+        page.evaluate("container.stored().then(() => { storageFull = true; })");
+        typeOffline("m1z");
+        assertThat(status).containsText("Offline, keep this page open");
+        page.waitForFunction("asks()");
+        page.evaluate("storageFull = false");
+        assertThat(status).containsText("Offline, saved on this device");
+        assertEquals(false, page.evaluate("asks()"));
+
+        page.evaluate("storageFull = true");
+        page.locator(".tiptap").pressSequentially("m2z");
+        page.evaluate("addPhoto('m3z')");
+        wiki.logIn("");
+        wiki.setOnline(true);
+        assertThat(status).containsText("m2z");
+        assertThat(status).not().containsText("kept on this device");
+        // The last attempt to write has ended.
+        assertEquals("lost", page.evaluate("container.close().catch(() => 'lost')"));
+
+        page.evaluate("storageFull = false");
+        wiki.logIn("Ada");
+        page.evaluate("retry()");
+        awaitAuthors(Map.of("m1z", "Ada"));
+        assertThat(status).containsText("m2z");
+        assertThat(status).containsText("m3z.png");
+        assertEquals(true, page.evaluate("asks()"));
+    }
+
+    /* Types in a second tab that has no connection. */
+    private Page typeInTab(String id, String mark) {
+        Page tab = page.context().newPage();
+        tab.navigate(page.url().replace("#page-1", "#" + id));
+        tab.waitForFunction("window.container?.connectionState === 'connected'");
+        tab.evaluate("mark => (container.disconnect(), editor.commands.insertContent(mark), container.stored())", mark);
+        return tab;
+    }
+
+    @Test
+    void theWorkOfAClosedTabIsSentOrReported() throws IOException {
+        open("vue", "store=ada&userId=Ada");
+        List<Page> tabs = List.of(typeInTab("page-2", "m2z"), typeInTab("page-3", "m3z"), typeInTab("page-4", "x4z"));
+        page.evaluate("sendUnsent(client).then(() => {})");
+        // Open tabs report their own work.
+        assertThat(status).hasText("Saved");
+        tabs.getFirst().navigate("about:blank");
+        awaitAuthors(Map.of("m2z", "Ada"));
+        assertThat(status).hasText("Saved");
+
+        wiki.setOnline(false);
+        tabs.forEach(Page::close);
+        wiki.withdrawn.add("page-3");
+        wiki.setOnline(true);
+
+        assertThat(status).containsText("In “Page 3”It was deleted, or you no longer have access to it.m3z");
+        assertThat(status).containsText("In “Page 4”They are kept on this device.");
+        assertThat(status).hasAttribute("data-thalweg-state", "unsaved");
+        button("Discard").click();
+        button("Discard").click();
+        assertThat(status).not().containsText("Page 3");
+        go("page-4");
+        assertThat(status).containsText("This word is not allowedx4z");
+        button("Dismiss").click();
+        assertThat(status).hasText("Saved");
+        assertEquals(List.of(), page.evaluate("sendUnsent(client)"));
+    }
+
     @Test
     void aGuestSignsInAndKeepsTheirWork() throws IOException {
         wiki.logIn("Guest");

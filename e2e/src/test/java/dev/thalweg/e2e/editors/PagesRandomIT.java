@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Ada navigates between ten documents while she types, fills in fields, comments and adds photos. Meanwhile the
  * network fails, her login expires, Bob logs in, and documents are withdrawn and deleted. Whenever the page says
  * "Saved", the service has all her work. In the end, each piece is stored under her name or shown to her, and Bob sees
- * none of it.
+ * none of it. The browser's storage also fills up at times, and the page must then ask before it closes with new work.
  *
  * <p>{@code -Dthalweg.pages.first} and {@code -Dthalweg.pages.cases} choose the seeds, which alternate between React
  * and Vue, and between clients with and without a store. A seed does not fix the timing.
@@ -46,6 +46,8 @@ class PagesRandomIT {
     private String shown = "page-0";
     private String previous = shown;
     private boolean disturbed;
+    /* How much work had been made when the storage became full, or -1 while it has space. */
+    private int fullSince = -1;
 
     static IntStream seeds() {
         int first = Integer.getInteger("thalweg.pages.first", 1);
@@ -57,6 +59,7 @@ class PagesRandomIT {
     void eachPieceOfWorkIsStoredOrShownToItsAuthor(int seed) throws Exception {
         // Neighbouring seeds would begin alike.
         random = new Random(new Random(seed).nextLong());
+        Random storage = new Random(new Random(-seed).nextLong());
         try (Wiki started = new Wiki()) {
             wiki = started;
             IntStream.range(0, DOCUMENTS).forEach(index -> wiki.create("page-" + index));
@@ -65,14 +68,30 @@ class PagesRandomIT {
                     shown);
             page.waitForFunction("window.container?.connectionState === 'connected'");
             for (int step = 0; step < STEPS; step++) {
+                if (storage.nextInt(8) == 0) {
+                    setFull(fullSince < 0);
+                }
                 play(step);
                 if ("saved".equals(page.getAttribute("thalweg-status", "data-thalweg-state"))) {
                     assertThat(wiki.authors().keySet()).as("saved after %s", steps).containsAll(made);
                 }
             }
+            setFull(false);
             finish(seed);
             page.close();
         }
+    }
+
+    private void setFull(boolean full) {
+        if (fullSince >= 0) {
+            List<String> unstored = made.subList(fullSince, made.size());
+            await("a question about " + unstored + " after " + steps).atMost(Duration.ofMinutes(1)).pollInSameThread()
+                    .until(() -> Boolean.TRUE.equals(page.evaluate("asks()"))
+                            || wiki.authors().keySet().containsAll(unstored));
+        }
+        steps.add(full ? "fill the storage" : "free the storage");
+        fullSince = full ? made.size() : -1;
+        page.evaluate("full => { storageFull = full; }", full);
     }
 
     private void play(int step) throws IOException {
