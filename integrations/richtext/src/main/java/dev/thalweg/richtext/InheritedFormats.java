@@ -44,7 +44,8 @@ final class InheritedFormats {
     }
 
     private static void offer(PlannedBlock planned, Map<List<?>, Block> models) {
-        if (planned.source instanceof Block stored && !stored.runs.isEmpty() && stored.type.equals(type(planned))) {
+        Block stored = planned.source;
+        if (stored != null && !stored.runs.isEmpty() && stored.type.equals(type(planned))) {
             kinds(planned).forEach(kind -> models.put(kind, stored));
         }
     }

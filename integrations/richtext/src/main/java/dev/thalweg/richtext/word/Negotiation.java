@@ -65,6 +65,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     /** The next redline. Its omissions include those of the check. */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     private record Next(Entry entry, Snapshot snapshot, Redline.Result result, byte[] bytes, boolean isStored,
             PlainFile plain, Omissions omissions) {}
 
