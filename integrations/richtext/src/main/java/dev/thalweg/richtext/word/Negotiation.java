@@ -134,7 +134,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
                     : new Entry(StoredFiles.REDLINE, hash).with("time", JsonValue.of(System.currentTimeMillis()));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
             Redline.Result result = Redline.write(
-                    new Redline.Base(original, base, files.members(StoredFiles.OUR_NAMES), theirs(files)),
+                    original, new Redline.Base(base, files.members(StoredFiles.OUR_NAMES), theirs(files)),
                     snapshot.withHash(hash), author, Tags.time(entry.values()),
                     path -> Settings.attachment(document, path), out);
             byte[] stored = files.bytes(entry);
@@ -195,6 +195,9 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             List<Decision> decisions = Decisions.find(returned.comparison()).stream()
                     .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
             WordFiles.Review review = mergeAndCheck(returned, sender, decisions);
+            if (entry.values().has("point") && files.base() instanceof Entry base && !base.hash().equals(entry.hash())) {
+                review = withOlderBase(review);
+            }
             makeBase(files, entry.with("compared", JsonValue.of(search.compared())).with(returned.members()),
                     Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
             return new WordFiles.Response(review, decisions);
@@ -208,6 +211,14 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             throw new IllegalArgumentException("the file was reviewed as one of your own side, and " + internal
                     + " of its comments are internal. If it is from the other side, delete these threads first");
         }
+    }
+
+    /* A user can mean to take a wrong upload back, but can also have picked last round's file. */
+    private static WordFiles.Review withOlderBase(WordFiles.Review review) {
+        Omissions omissions = new Omissions(review.omissions());
+        omissions.add("base", "this file was received before, and now replaces a later one as the base of redlines."
+                + " If that is a mistake, upload the later file again");
+        return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }
 
     private WordFiles.Review mergeAndCheck(ReturnedFile file, Author sender, List<Decision> decisions) {

@@ -219,6 +219,19 @@ class WordNegotiationTest extends WordFixture {
     }
 
     @Test
+    void anOlderAnswerThatBecomesTheBaseAgainIsReported() {
+        begin(PAPER);
+        byte[] first = replaced(redline(), "Bo", "water", "gas");
+        receive(first);
+        byte[] second = replaced(redline(), "Bo", "winter", "autumn");
+        receive(second);
+        assertThat(receive(second).review()).isEqualTo(NOTHING);
+        assertThat(describe(receive(first).review().omissions())).singleElement().asString().startsWith("base: ");
+        receive(second);
+        assertThat(body(redline())).isEqualTo(body(second));
+    }
+
+    @Test
     void aFileThatMatchesNothingChangesNothing() {
         begin(PAPER);
         byte[] sent = redline();

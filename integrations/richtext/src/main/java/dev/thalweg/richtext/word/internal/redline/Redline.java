@@ -59,12 +59,12 @@ public final class Redline {
             FileContent written, JsonObject owners) {}
 
     /**
-     * The received file.
+     * What is known about the received file.
      *
      * @param ourNames the {@link Result#authors} of earlier redlines
      * @param isTheirs tells whether the suggestion with an id has come from the other side
      */
-    public record Base(byte[] bytes, Entry entry, Set<String> ourNames, Predicate<String> isTheirs) {}
+    public record Base(Entry entry, Set<String> ourNames, Predicate<String> isTheirs) {}
 
     private Redline() {}
 
@@ -74,9 +74,9 @@ public final class Redline {
      * @param attachments returns the bytes for a path; none if they are missing
      * @throws IllegalArgumentException if the base is damaged or exceeds a limit
      */
-    public static Result write(Base received, Snapshot snapshot, Author author, long time,
+    public static Result write(byte[] bytes, Base received, Snapshot snapshot, Author author, long time,
             Function<String, byte[]> attachments, ByteArrayOutputStream out) {
-        FileContent read = read(received.bytes);
+        FileContent read = read(bytes);
         Unit.Change direct = new Unit.Change(Tags.shownName(author.name()), time, Owner.UNKNOWN);
         Set<String> ours = new HashSet<>(received.ourNames);
         ours.add(direct.author());
@@ -84,7 +84,7 @@ public final class Redline {
         FlatText text = snapshot.origin.suggestions() ? snapshot.shown
                 : withSuggestionsOf(read.text, snapshot.stored, received.isTheirs);
         SharedIds.adopt(read, text);
-        PatchedPackage file = new PatchedPackage(received.bytes, out);
+        PatchedPackage file = new PatchedPackage(bytes, out);
         Omissions omissions = new Omissions();
         LayoutDifferences layout = LayoutDifferences.read(received.entry, read.text);
         FlatText compared = layout.removeFrom(read.text);

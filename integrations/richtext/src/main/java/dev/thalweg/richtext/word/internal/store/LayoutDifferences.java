@@ -11,7 +11,7 @@ import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import java.util.BitSet;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
@@ -24,9 +24,9 @@ public final class LayoutDifferences {
     /** The characters of the empty paragraphs and cells that only the file has. */
     public final BitSet extra = new BitSet();
     /** The number of empty paragraphs that only the text has: before the start of a paragraph, or after its end. */
-    public final SortedMap<Integer, Integer> missing = new TreeMap<>();
+    public final NavigableMap<Integer, Integer> missing = new TreeMap<>();
     /** The attributes in which the text differs. Null stands for one that it lacks. */
-    public final SortedMap<Integer, JsonObject> formats = new TreeMap<>();
+    public final NavigableMap<Integer, JsonObject> formats = new TreeMap<>();
     /** The references that still show the label which a redline has tracked for them. It follows their target. */
     public final BitSet renumbered = new BitSet();
 
