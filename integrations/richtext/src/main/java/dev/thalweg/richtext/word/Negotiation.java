@@ -195,7 +195,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             List<Decision> decisions = Decisions.find(returned.comparison()).stream()
                     .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
             WordFiles.Review review = mergeAndCheck(returned, sender, decisions);
-            if (entry.values().has("point") && files.base() instanceof Entry base && !base.hash().equals(entry.hash())) {
+            if (entry.values().has("point") && !Objects.equals(files.base(), files.find(entry.hash()))) {
                 review = withOlderBase(review);
             }
             makeBase(files, entry.with("compared", JsonValue.of(search.compared())).with(returned.members()),

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -14,7 +15,7 @@ import java.util.stream.IntStream;
  * the rest would give words that neither side has proposed. A passage consists of the adjacent changes in a paragraph.
  */
 final class Settlement {
-    /* The units whose changes we have accepted, but which depend on an open change. */
+    /* The units whose changes stay tracked, because they depend on an open one. */
     private final Set<Unit> held = new HashSet<>();
     /* The struck units that an accepted answer has replaced. */
     private final Set<Unit> replaced = new HashSet<>();
@@ -43,6 +44,7 @@ final class Settlement {
             }
             if (!passage.isEmpty() && (unit.state() == 0 || unit.endsLine())) {
                 examine(passage);
+                holdDeclined(passage);
                 passage.clear();
             }
         }
@@ -66,6 +68,15 @@ final class Settlement {
         if (accepted && ((countered && open) || inside || replaces)) {
             passage.stream().filter(unit -> unit.isInsertedBy(Owner.THEIRS) || isCountered(unit)).forEach(held::add);
         }
+    }
+
+    /* Editing the words that a declined deletion has given back accepts no part of it. */
+    private void holdDeclined(List<Unit> passage) {
+        List<Unit> struck = passage.stream().filter(unit -> unit.isDeletedBy(Owner.THEIRS) && !unit.isInserted()).toList();
+        Set<Unit.Changes> declined = struck.stream()
+                .filter(unit -> !unit.endsLine() && unit.partner != null && !unit.partner.isDeleted())
+                .map(unit -> unit.traits.changes()).collect(Collectors.toSet());
+        struck.stream().filter(unit -> declined.contains(unit.traits.changes())).forEach(held::add);
     }
 
     /* They have struck our insertion. */

@@ -3,6 +3,7 @@ package dev.thalweg.richtext.word.internal.read;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +27,8 @@ public enum ChangeKind {
         for (int at = 0; at < text.length(); at++) {
             if (SuggestionKeys.hasReserved(text.attributes(at))) {
                 for (ChangeKind kind : values()) {
-                    if (kind.tag(text, at) instanceof JsonObject tag) {
+                    JsonObject tag = kind.tag(text, at);
+                    if (tag != null) {
                         visitor.visit(at, kind, tag);
                     }
                 }
@@ -37,6 +39,12 @@ public enum ChangeKind {
     /** Returns null without such a change, and outside of the text. */
     public @Nullable JsonObject tag(FlatText text, int at) {
         return this == INSERTION ? Tags.insertion(text.attributes(at)) : Tags.first(text.attributes(at), prefix);
+    }
+
+    /** Returns whether a character has such a change, and that passes a test. */
+    public boolean has(FlatText text, int at, Predicate<JsonObject> test) {
+        JsonObject tag = tag(text, at);
+        return tag != null && test.test(tag);
     }
 
     /** Alters the tags of a character's change. That of a format has one for each attribute. */

@@ -91,7 +91,8 @@ final class RedlineText {
 
     /** See {@link Content#RENUMBERED}. */
     void markRenumbered(int position) {
-        if (positions[position] instanceof Unit unit) {
+        Unit unit = positions[position];
+        if (unit != null) {
             Traits own = unit.traits;
             unit.traits = new Traits(own.kind(), own.key(), own.link(), own.format(),
                     own.values().with(Content.RENUMBERED, Attributes.TRUE), own.changes());

@@ -35,7 +35,8 @@ final class WrittenChanges {
         this.text = text;
         written = redline.text;
         ChangeKind.visit(text, (at, kind, tag) -> {
-            if (present.at(at) instanceof Unit unit) {
+            Unit unit = present.at(at);
+            if (unit != null) {
                 suggested.put(unit, at);
             }
         });
@@ -50,7 +51,8 @@ final class WrittenChanges {
             Node node = SuggestionKeys.hasReserved(written.attributes(at)) ? Redline.node(redline, elements, at) : null;
             offset = node != null && node.equals(previous) && node.name.matches("t|delText") ? offset + 1 : 0;
             previous = node;
-            if (node != null && places.get(new Patcher.Place(node, offset)) instanceof Unit unit) {
+            Unit unit = node == null ? null : places.get(new Patcher.Place(node, offset));
+            if (unit != null) {
                 units.put(at, unit);
             }
         }
@@ -95,13 +97,15 @@ final class WrittenChanges {
                 && (!change.author().equals(Tags.name(tag)) || change.time() != Tags.time(tag)))) {
             return Owner.OURS;
         }
-        boolean declined = kind == ChangeKind.DELETION && unit.partner != null && !unit.partner.isDeleted();
+        boolean declined = kind == ChangeKind.DELETION 
+                && (unit.partner == null ? !unit.isInserted() : !unit.partner.isDeleted());
         return declined && change.owner() == Owner.THEIRS ? Owner.DISPUTED : change.owner();
     }
 
     private @Nullable String suggestion(int at, ChangeKind kind) {
         Unit unit = units.get(at);
         Integer position = unit == null ? null : suggested.getOrDefault(unit, suggested.get(unit.partner));
-        return position != null && kind.tag(text, position) instanceof JsonObject tag ? SuggestionKeys.id(tag) : null;
+        JsonObject tag = position == null ? null : kind.tag(text, position);
+        return tag == null ? null : SuggestionKeys.id(tag);
     }
 }

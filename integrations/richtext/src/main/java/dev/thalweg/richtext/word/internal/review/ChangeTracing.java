@@ -78,8 +78,7 @@ final class ChangeTracing {
     private boolean isSpread(int at, int sentAt, ChangeKind kind, JsonObject tag) {
         return sentAt != Diff.NONE && returned.isBoundary(at) && sentSignatures.contains(Tags.signature(tag))
                 && Tags.time(tag) != 0 && IntStream.of(sentAt - 2, sentAt - 1, sentAt + 1, sentAt + 2).anyMatch(
-                        near -> kind.tag(sent, near) instanceof JsonObject old
-                                && Tags.signature(old).equals(Tags.signature(tag)));
+                        near -> kind.has(sent, near, old -> Tags.signature(old).equals(Tags.signature(tag))));
     }
 
     /*
@@ -105,8 +104,9 @@ final class ChangeTracing {
     }
 
     private boolean hasOtherAuthor(int sentAt, ChangeKind kind) {
-        return kind.tag(sent, sentAt) instanceof JsonObject old
-                && kind.tag(returned, sentToReturned[sentAt]) instanceof JsonObject tag && Differences.isOwn(tag, old)
+        JsonObject old = kind.tag(sent, sentAt);
+        JsonObject tag = kind.tag(returned, sentToReturned[sentAt]);
+        return old != null && tag != null && Differences.isOwn(tag, old)
                 && !Tags.signature(old.with("name", JsonValue.of(Tags.name(tag)))).equals(Tags.signature(tag));
     }
 

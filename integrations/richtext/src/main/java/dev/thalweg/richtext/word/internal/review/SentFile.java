@@ -57,8 +57,8 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         shareIds(snapshot, content, returned);
         if (content.live.enabled) {
             ChangeKind.visit(content.text, (at, kind, tag) -> {
-                boolean theirs = kind.tag(snapshot.shown, content.text.source(at)) instanceof JsonObject suggestion
-                        && isTheirs.test(SuggestionKeys.id(suggestion));
+                boolean theirs = kind.has(snapshot.shown, content.text.source(at),
+                        suggestion -> isTheirs.test(SuggestionKeys.id(suggestion)));
                 kind.update(content.text, at, (theirs ? Owner.THEIRS : Owner.OURS)::mark);
             });
         }

@@ -130,6 +130,6 @@ public final class ChangeOwners {
 
     private static FlatText owned(FlatText text, int from, int to, ChangeKind kind, Owner owner) {
         return text.select(IntStream.range(from, to)
-                .filter(at -> kind.tag(text, at) instanceof JsonObject tag && Owner.of(tag) == owner));
+                .filter(at -> kind.has(text, at, tag -> Owner.of(tag) == owner)));
     }
 }

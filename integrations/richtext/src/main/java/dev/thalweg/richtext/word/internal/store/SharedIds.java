@@ -116,9 +116,10 @@ public final class SharedIds {
                 && !targets.contains(each.id)).forEach(each -> struck.put(each.words, each));
         for (Item copy : clauses) {
             JsonObject marker = file.attributes(copy.at);
-            if (Tags.insertion(marker) != null && Tags.deletion(marker) == null
-                    && struck.remove(copy.words) instanceof Item original
-                    && ids.getOrDefault(copy.id, ids.get(original.id)) instanceof String id) {
+            Item original = Tags.insertion(marker) != null && Tags.deletion(marker) == null ? struck.remove(copy.words)
+                    : null;
+            String id = original == null ? null : ids.getOrDefault(copy.id, ids.get(original.id));
+            if (original != null && id != null) {
                 ids.putIfAbsent(copy.id, id);
                 ids.putIfAbsent(original.id, id);
                 content.live.forgetBookmark(original.id);
