@@ -47,6 +47,8 @@ export class Composer {
         input.addEventListener("input", (event) => this.#typed(event as InputEvent));
         input.addEventListener("keydown", (event) => this.#pressed(event));
         input.addEventListener("click", () => this.#picker.close());
+        // The click must not select this card if the comment has started another thread.
+        this.#submit.addEventListener("click", (event) => event.preventDefault());
         // After a click on an audience, the user goes on typing. The arrow keys also cause clicks, but without a count.
         this.element.addEventListener("click", ({ target, detail }) => detail > 0 && (target as Element).matches("[type=radio]") && input.focus());
     }

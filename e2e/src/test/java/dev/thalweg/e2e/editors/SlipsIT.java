@@ -78,8 +78,8 @@ class SlipsIT {
         page.onDialog(Dialog::accept);
         page.reload();
         open("");
-        threadsOf(page).input().press("End");
-        page.keyboard().type("\n700\n");
+        button("Send · Internal").click();
+        page.keyboard().type("700\n");
         await("stored(internal)", "900500: Maybe,700");
 
         // The box goes while Ada is about to type.

@@ -147,7 +147,9 @@ class AssistantSampleIT {
     private static void discuss(Page ada) {
         threadsOf(ada).button("Add comment").waitFor();
         ada.getByLabel("Annual fee").click();
-        threadsOf(ada).add("We need at least 9000");
+        threadsOf(ada).button("Add comment").click();
+        threadsOf(ada).input().fill("We need at least 9000");
+        threadsOf(ada).button("Send · Internal").click();
         selectFirstWord(ada, "Payment is due");
         threadsOf(ada).add("We could go to sixty");
         double height = ada.locator("body > header").boundingBox().height;

@@ -82,7 +82,8 @@ class ReleasedAssistantIT {
     private static void sendUnsentComments(Page page) {
         for (int unsent = 3; unsent > 0; unsent--) {
             assertThat(threadsOf(page).input()).hasCount(unsent);
-            threadsOf(page).button("Send").first().click();
+            threadsOf(page).element().getByText("Send ·").first().click();
+            page.keyboard().press("Escape");
         }
         assertThat(threadsOf(page).input()).hasCount(0);
         assertThat(card(page, "Not before May")).containsText("InternalStart");
