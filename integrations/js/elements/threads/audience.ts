@@ -6,7 +6,6 @@ import { randomId } from "../../internal/hash.js";
 import { h, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { hasWords, type Draft } from "./drafts.js";
-import { isOfSuggestion } from "./items.js";
 import { forAudience } from "./subjects.js";
 
 export const audienceName = (internal: boolean, texts: Messages): string => (internal ? texts.internalThread : texts.sharedThread);
@@ -43,14 +42,15 @@ export class AudienceControl {
 
     constructor(private readonly choose: (internal: boolean) => void) {}
 
-    show({ key, subject, choices, commentId, needsAudience }: Draft, sources: readonly Comments[], texts: Messages): HTMLElement {
+    /** @param isInShared whether the box is in a card that everyone sees */
+    show({ subject, choices, commentId, needsAudience }: Draft, sources: readonly Comments[], isInShared: boolean, texts: Messages): HTMLElement {
         const { comments } = subject;
         for (const { internal, input, label } of this.#options) {
             Object.assign(input, { checked: !needsAudience && internal === comments.internal, disabled: forAudience([subject], internal, sources).length === 0 });
             setText(label.lastElementChild!, audienceName(internal, texts));
         }
         // The buttons stay after a choice, because one of them has the focus.
-        const isChoice = (choices !== undefined || isOfSuggestion(key) && !commentId) && !isWithdrawn(comments)
+        const isChoice = (choices !== undefined || isInShared && !commentId) && !isWithdrawn(comments)
             && this.#options.some(({ input }) => input.isConnected || !input.checked && !input.disabled);
         setText(this.#fixed, needsAudience ? "" : audienceName(comments.internal, texts));
         setAttributes(this.#element, { "role": isChoice && "radiogroup", "aria-label": isChoice && texts.threadAudience });

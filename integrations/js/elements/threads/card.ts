@@ -137,7 +137,7 @@ export class Card {
 
     #box(draft: Draft, label: string, action: string): HTMLElement {
         const { texts, sources, hasAudiences } = this.#context;
-        return this.composerOf(draft).show(texts, label, action, hasAudiences || draft.needsAudience || draft.hasAudience ? sources : undefined);
+        return this.composerOf(draft).show(texts, label, action, hasAudiences || draft.needsAudience || draft.hasAudience ? sources : undefined, !this.item.comments?.internal);
     }
 
     #keep(key: string, dependencies: readonly unknown[], create: () => HTMLElement): HTMLElement {

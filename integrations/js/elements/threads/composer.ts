@@ -54,7 +54,7 @@ export class Composer {
     }
 
     /** @param sources are missing for a user without internal threads, who needs no audience */
-    show(texts: Messages, label: string, action: string, sources: readonly Comments[] | undefined): HTMLElement {
+    show(texts: Messages, label: string, action: string, sources: readonly Comments[] | undefined, isInShared: boolean): HTMLElement {
         const { needsAudience, isFollowUp, subject: { comments } } = this.draft;
         const audience = sources && !needsAudience && audienceName(comments.internal, texts);
         setAttributes(this.element, { "data-internal": comments.internal, "data-follow-up": isFollowUp });
@@ -63,7 +63,7 @@ export class Composer {
         setText(this.#submit, audience ? `${action} · ${audience}` : action);
         setText(this.#error, this.draft.error ?? "");
         this.#submit.disabled = !hasWords(this.draft);
-        setChildren(this.element, [sources && this.#audience.show(this.draft, sources, texts), this.#field, this.draft.error !== undefined && this.#error, this.#actions]);
+        setChildren(this.element, [sources && this.#audience.show(this.draft, sources, isInShared, texts), this.#field, this.draft.error !== undefined && this.#error, this.#actions]);
         return this.element;
     }
 

@@ -135,7 +135,7 @@ export class Drafts {
     send(draft: Draft, item: Item): string | undefined {
         const { texts } = this.host;
         const { subject: { comments, target, range, quote }, mentions } = draft;
-        // An internal reply to a suggestion is a new thread on its words.
+        // An internal reply to a suggestion or a shared thread is a new thread on the same subject.
         const { thread, suggestion, suggestions }: Partial<Item> = comments.internal === item.comments?.internal ? item : {};
         const [body, place] = [draft.body.trim(), target ?? range?.()];
         draft.error = !comments.canComment ? texts.commentNotAllowed : draft.needsAudience ? texts.chooseAudience

@@ -142,7 +142,7 @@ class InternalNotesIT {
         bob.keyboard().type("PUBLICwords\n");
         card(ada, "PUBLICwords").click();
         card(ada, "PUBLICwords").getByText("Reply").click();
-        assertThat(card(ada, "PUBLICwords").locator(".thalweg-audience")).hasText("Everyone");
+        assertThat(radio(ada, "Everyone")).isChecked();
         ada.keyboard().type("PUBLICreply\n");
 
         // Going to an internal thread and back leaves the caret, which Bob sees, where it was.

@@ -230,6 +230,11 @@ class SlipsIT {
         page.evaluate("proceed()");
         button("Send · Internal").click();
         assertThat(page.locator(".thalweg-internal")).hasText("900");
+        page.getByText("Short").click();
+        page.keyboard().type("Agreed");
+        page.getByLabel("Internal").click();
+        press("Enter");
+        assertThat(page.locator(".thalweg-internal")).hasText(new String[] {"900", "30 days"});
         await("stored(ada.words)", "price: Net; 30 days: Short");
     }
 
