@@ -1,0 +1,155 @@
+package dev.thalweg.spring;
+
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.internal.rows.LinkDefinition;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes documents the shared forms of rows that other code also writes. Each edit is written to the tables before the
+ * service stores it, and open documents receive what other code writes. Declare the link as a bean:
+ *
+ * <pre>
+ * record OwnerForm(String city, List&lt;PetRow&gt; pets) {}
+ * record PetRow(&#64;Identifier String id, String name) {}
+ *
+ * &#64;Bean
+ * RowLink owners() {
+ *     return RowLink.of("owner-", TYPE, OwnerForm.class, Owner.class).allowDeleting("pets");
+ * }
+ * </pre>
+ *
+ * <p>Options return a copy. They name components by paths without indexes, such as {@code pets.name}. An unknown path, or
+ * a component that cannot be mapped, stops the start of the application. Thread-safe.
+ */
+public final class RowLink {
+    private final LinkDefinition definition;
+    private final @Nullable String tenantId;
+
+    private RowLink(LinkDefinition definition, @Nullable String tenantId) {
+        this.definition = definition;
+        this.tenantId = tenantId;
+    }
+
+    /**
+     * Links a record to a JPA entity. Each component stands for the attribute with its name: a list for a one-to-many
+     * association, a nested record for an embeddable, and a key for a reference to another entity.
+     *
+     * @param prefix the id of a document is this text followed by the key of its row. No other document may begin with it
+     * @param type   has one tree whose root is the record, and may have further parts, such as comments
+     */
+    public static RowLink of(String prefix, DocumentType<?> type, Class<?> record, Class<?> entity) {
+        return new RowLink(new LinkDefinition(prefix, type, record, new LinkDefinition.Entity(entity)), null);
+    }
+
+    /**
+     * Links a record to rows that the application loads and writes itself.
+     *
+     * @param keys the class of the root's key: a whole number, {@code UUID} or {@code String}
+     * @see #of(String, DocumentType, Class, Class)
+     */
+    public static <K, R> RowLink of(String prefix, DocumentType<?> type, Class<R> record, Class<K> keys,
+            Rows<K, R> rows) {
+        return new RowLink(new LinkDefinition(prefix, type, record, new LinkDefinition.Custom<>(keys, record, rows)),
+                null);
+    }
+
+    /** Rejects edits of some components. For a list or a nested record, that includes everything in it. */
+    public RowLink readOnly(String... paths) {
+        return with(copy -> copy.readOnly.addAll(List.of(paths)));
+    }
+
+    /** Lets edits delete the rows of some lists. To delete a row that has children, their list must allow it, too. */
+    public RowLink allowDeleting(String... paths) {
+        return with(copy -> copy.deletable.addAll(List.of(paths)));
+    }
+
+    /** Lets edits reorder lists whose order {@link Rows} stores. With JPA, an {@code OrderColumn} has this effect. */
+    public RowLink allowReordering(String... paths) {
+        return with(copy -> copy.ordered.addAll(List.of(paths)));
+    }
+
+    /**
+     * Lets edits change a reference to another JPA entity, which is otherwise read-only.
+     *
+     * @param check returns whether the author may choose an entity. It runs in the transaction of the edit, with the
+     *              author's {@code Authentication}. Users can send any key, also that of another customer's row
+     */
+    public <E> RowLink allowReference(String path, Class<E> entity, BiPredicate<? super E, Rows.Write<?>> check) {
+        return with(copy -> copy.references.put(path, new LinkDefinition.Reference<>(entity, check)));
+    }
+
+    /**
+     * Limits each tenant to the JPA entities that have its id in an attribute. An application with a
+     * {@link TenantResolver} needs this option or {@link #tenantScope}.
+     *
+     * @param attribute of the root entity, such as {@code tenant} or {@code organization.id}
+     */
+    public RowLink tenantAttribute(String attribute) {
+        return with(copy -> copy.tenantAttribute = Objects.requireNonNull(attribute, "attribute"));
+    }
+
+    /**
+     * Lets the application limit each transaction to a tenant, for example with a thread-local variable that selects a
+     * schema.
+     *
+     * @param scope gets the id of the tenant and the transaction, which it must run on the calling thread
+     */
+    public RowLink tenantScope(BiConsumer<String, Runnable> scope) {
+        return with(copy -> copy.tenantScope = Objects.requireNonNull(scope, "scope"));
+    }
+
+    /**
+     * Returns a view of this bean whose {@link #prepare}, {@link #refresh} and {@link #deleteDocument} work in a tenant.
+     * With a {@link TenantResolver}, these methods otherwise throw an {@link IllegalStateException}.
+     */
+    public RowLink forTenant(String id) {
+        return new RowLink(definition, Objects.requireNonNull(id, "id"));
+    }
+
+    /**
+     * Creates or refreshes the document of a committed row, and waits for that. Call it before the backend opens the
+     * document. For pages, the token endpoint does so.
+     *
+     * @return the id of the document, or empty if there is no such row
+     * @throws dev.thalweg.jvm.ServiceException if the rows cannot be read, or the document cannot be written
+     */
+    public Optional<String> prepare(Object key) {
+        String id = definition.prefix + key;
+        return definition.running().prepare(tenantId, id) ? Optional.of(id) : Optional.empty();
+    }
+
+    /**
+     * Brings the document of a row up to date, if it has one, without waiting for the next poll. This never blocks. In a
+     * transaction, the refresh begins after the commit.
+     */
+    public void refresh(Object key) {
+        definition.running().refresh(tenantId, definition.prefix + key);
+    }
+
+    /**
+     * Deletes the document of a row with its comments and history, and waits for that. The row is not changed. Call it
+     * after a row was deleted for good: another row with the same key would otherwise get this document.
+     *
+     * @throws dev.thalweg.jvm.ServiceException if the document may still exist; call it again then
+     */
+    public void deleteDocument(Object key) {
+        definition.running().delete(tenantId, definition.prefix + key);
+    }
+
+    /** For the starter only; not part of the API. */
+    public LinkDefinition definition() {
+        return definition;
+    }
+
+    private RowLink with(Consumer<LinkDefinition> change) {
+        LinkDefinition copy = definition.copy();
+        change.accept(copy);
+        return new RowLink(copy, tenantId);
+    }
+}

@@ -1,0 +1,69 @@
+package dev.thalweg.spring;
+
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Loads and writes the rows of a {@link RowLink} without JPA, for example with {@code JdbcClient} or jOOQ. Both methods run
+ * in a transaction of the application's transaction manager, and are called concurrently for different documents.
+ *
+ * <p>In the records of both methods, the {@code Identifier} of a child row is its key as a text.
+ *
+ * @param <K> the key of a root row
+ * @param <R> the record
+ */
+public interface Rows<K, R> {
+    /** Returns the records of those keys that have a row. Their lists must have the same order in each call. */
+    Map<K, R> load(Load<K> load);
+
+    /**
+     * Writes what differs between two records. The link has already checked its options and looked for conflicts. An
+     * exception rolls the transaction back, and rejects the edit unless it is a transient failure of the database.
+     *
+     * @param before what {@link #load} has returned in this transaction
+     * @param after  the same with the edit. A row is new if {@code before} lacks its identifier; do not insert its
+     *               read-only components. A row that has another parent was moved
+     */
+    void write(R before, R after, Write<K> write);
+
+    /**
+     * What to load. Applications do not implement this interface, which may get more methods.
+     *
+     * @param <K> the key of a root row
+     */
+    interface Load<K> {
+        /** Returns the tenant of the documents. */
+        String tenantId();
+
+        /** Returns from 1 to 500 keys. */
+        Set<K> keys();
+
+        /** Returns whether a write follows. The queries must then lock their rows, the root first: {@code for update}. */
+        boolean forUpdate();
+    }
+
+    /**
+     * An edit that is being written. Applications do not implement this interface, which may get more methods.
+     *
+     * @param <K> the key of a root row
+     */
+    interface Write<K> {
+        /** Returns the tenant of the document. */
+        String tenantId();
+
+        /** Returns the key of the root row. */
+        K key();
+
+        /** Reports the key that a new row has received. {@link Rows#write} must call this for each new row. */
+        void inserted(String identifier, Object key);
+
+        /**
+         * Returns an exception that rejects the edit when it is thrown.
+         *
+         * @param field  where the form shows the reason, such as {@code city}; null for the edited field
+         * @param reason the text for the author
+         */
+        RuntimeException rejection(@Nullable String field, String reason);
+    }
+}

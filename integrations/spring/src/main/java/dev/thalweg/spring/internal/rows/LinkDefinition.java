@@ -1,0 +1,92 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.Rows;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
+import org.jspecify.annotations.Nullable;
+
+/** What an application has declared about a link. Options are set only in a new {@link #copy}. */
+public final class LinkDefinition {
+    /** Where the rows come from. */
+    public sealed interface Source {}
+
+    /** A JPA entity. */
+    public record Entity(Class<?> type) implements Source {}
+
+    /** The application's own queries. */
+    public record Custom<K, R>(Class<K> keys, Class<R> record, Rows<K, R> rows) implements Source {}
+
+    /** The check of a writable reference. */
+    public record Reference<E>(Class<E> entity, BiPredicate<? super E, Rows.Write<?>> check) {
+        boolean permits(Object target, Rows.Write<?> write) {
+            return check.test(entity.cast(target), write);
+        }
+    }
+
+    /** The operations of a link whose application has started. The tenant is null if the caller has named none. */
+    public interface Running {
+        /** Creates or refreshes a document, and returns whether its row exists. */
+        boolean prepare(@Nullable String tenantId, String documentId);
+
+        /** Refreshes a document in the background, after the caller's transaction. */
+        void refresh(@Nullable String tenantId, String documentId);
+
+        /** Deletes a document. */
+        void delete(@Nullable String tenantId, String documentId);
+    }
+
+    public final String prefix;
+    public final DocumentType<?> type;
+    public final Set<String> readOnly = new HashSet<>();
+    public final Set<String> deletable = new HashSet<>();
+    public final Set<String> ordered = new HashSet<>();
+    public final Map<String, Reference<?>> references = new HashMap<>();
+    public @Nullable String tenantAttribute;
+    public @Nullable BiConsumer<String, Runnable> tenantScope;
+    final Class<?> record;
+    final Source source;
+    private volatile @Nullable Running running;
+
+    /** Creates a definition without options. */
+    public LinkDefinition(String prefix, DocumentType<?> type, Class<?> record, Source source) {
+        if (prefix.isEmpty()) {
+            throw new IllegalArgumentException("the prefix of a link must not be empty");
+        }
+        this.prefix = prefix;
+        this.type = Objects.requireNonNull(type, "type");
+        this.record = Objects.requireNonNull(record, "record");
+        this.source = source;
+    }
+
+    /** Returns a definition with the same options that is not running. */
+    public LinkDefinition copy() {
+        LinkDefinition copy = new LinkDefinition(prefix, type, record, source);
+        copy.readOnly.addAll(readOnly);
+        copy.deletable.addAll(deletable);
+        copy.ordered.addAll(ordered);
+        copy.references.putAll(references);
+        copy.tenantAttribute = tenantAttribute;
+        copy.tenantScope = tenantScope;
+        return copy;
+    }
+
+    /** Returns the operations, or throws an {@link IllegalStateException} before the start. */
+    public Running running() {
+        Running started = running;
+        if (started == null) {
+            throw new IllegalStateException(
+                    "the link '" + prefix + "' is not a bean, or its application has not started yet");
+        }
+        return started;
+    }
+
+    void started(Running operations) {
+        running = operations;
+    }
+}
