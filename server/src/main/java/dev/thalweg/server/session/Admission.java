@@ -17,6 +17,7 @@ import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import dev.thalweg.server.session.internal.RejectionLog;
+import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StoreException;
@@ -26,6 +27,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
@@ -117,7 +119,8 @@ final class Admission {
             } else {
                 Submission submission = new Submission(key, member.clientId(), member.client(), claims, messages, edit,
                         unreadable);
-                decision = quota.decide(edit, messages, unwritten, () -> judge(submission, user));
+                decision = writeThrough(submission, user,
+                        quota.decide(edit, messages, unwritten, () -> judge(submission, user)));
             }
         } catch (GivenUp e) {
             throw e;
@@ -224,13 +227,18 @@ final class Admission {
         return !Scopes.contain(client.scopes(), Scopes.WRITE);
     }
 
+    private Decision writeThrough(Submission submission, String user, Decision checked) throws Exception {
+        WriteThrough step = context.replicas().writeThroughOf(key);
+        return step != null && submission.edit() != null && checked instanceof Decision.Accept
+                ? timed(submission, user, () -> step.check(submission)) : checked;
+    }
+
     private Decision ask(Submission submission, String user) throws Exception {
-        Call call = new Call(Thread.currentThread(), user, System.nanoTime(),
-                TimeUnit.MILLISECONDS.toNanos(checkMillis * (1 + size(submission))));
-        synchronized (this) {
-            running = call;
-        }
-        try {
+        return timed(submission, user, () -> {
+            WriteThrough step = context.replicas().writeThroughOf(key);
+            if (step != null && submission.edit() != null) {
+                step.prepare(submission);
+            }
             context.replicas().checks().forEach(check -> check.prepare(submission));
             for (BatchCheck check : context.replicas().checks()) {
                 Decision decision = check.check(submission);
@@ -239,6 +247,17 @@ final class Admission {
                 }
             }
             return Decision.ACCEPT;
+        });
+    }
+
+    private Decision timed(Submission submission, String user, Callable<Decision> checks) throws Exception {
+        Call call = new Call(Thread.currentThread(), user, System.nanoTime(),
+                TimeUnit.MILLISECONDS.toNanos(checkMillis * (1 + size(submission))));
+        synchronized (this) {
+            running = call;
+        }
+        try {
+            return checks.call();
         } finally {
             returned(call);
         }

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedMetrics;
 import dev.thalweg.embedded.internal.ProjectionMeters;
+import dev.thalweg.spring.internal.rows.RowLinks;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.concurrent.TimeUnit;
@@ -47,9 +48,9 @@ public final class ActuatorBeans {
         @Bean
         @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
         HealthIndicator thalwegHealthIndicator(Service service,
-                Projections projections) {
+                Projections projections, RowLinks links) {
             return () -> {
-                Service.Status status = service.status().with(projections.problems());
+                Service.Status status = service.status().with(projections.problems()).with(links.problems());
                 return Health.status(status.code()).withDetails(status.details()).build();
             };
         }
@@ -62,9 +63,9 @@ public final class ActuatorBeans {
         @Bean
         @ConditionalOnMissingBean(name = "thalwegHealthIndicator")
         org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service,
-                Projections projections) {
+                Projections projections, RowLinks links) {
             return () -> {
-                Service.Status status = service.status().with(projections.problems());
+                Service.Status status = service.status().with(projections.problems()).with(links.problems());
                 return org.springframework.boot.actuate.health.Health.status(status.code())
                         .withDetails(status.details()).build();
             };

@@ -42,11 +42,13 @@ public final class DocumentTokens {
     private final InstantSource clock;
     /* Only rules use the authorities of a user, so other tokens leave them out. */
     private final BooleanSupplier hasRules;
+    private final Preparation preparation;
     final LongAdder issued = new LongAdder();
     final LongAdder refused = new LongAdder();
 
     DocumentTokens(TokenIssuer issuer, @Nullable DocumentAuthorizer authorizer, String backend, Duration lifetime,
-            InstantSource clock, BooleanSupplier hasRules, @Nullable UserTenants tenants) {
+            InstantSource clock, BooleanSupplier hasRules, @Nullable UserTenants tenants, Preparation preparation) {
+        this.preparation = preparation;
         this.tenants = tenants;
         this.hasRules = hasRules;
         this.lifetime = lifetime;
@@ -54,6 +56,13 @@ public final class DocumentTokens {
         authorizers = authorizer;
         this.backend = backend;
         this.clock = clock;
+    }
+
+    /** What a document needs before an authorized user opens it. */
+    interface Preparation {
+        /** Returns why it cannot be opened, or null. */
+        @Nullable
+        Failure prepare(@Nullable String tenantId, String documentId);
     }
 
     /** Returns whether a user has logged in. */
@@ -147,6 +156,10 @@ public final class DocumentTokens {
         if (id.value().equals(backend)) {
             throw new Refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
         }
+        Failure obstacle = preparation.prepare(tenant == null ? null : tenant.id(), documentId);
+        if (obstacle != null) {
+            throw new Refusal(obstacle.code(), obstacle.message());
+        }
         TokenIssuer limited = signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
         List<String> scopes = new ArrayList<>(switch (role) {
             case VIEWER -> internal ? List.of(Scopes.READ) : viewerScopes(authorizer, user, documentId);
@@ -186,7 +199,7 @@ public final class DocumentTokens {
             this.status = status;
         }
 
-        /** Returns it with the code 401 or 403, or with 503 if the client should try again. */
+        /** Returns it with the code 401, 403 or 422, or with 503 if the client should try again. */
         public Failure failure() {
             return new Failure(status, String.valueOf(getMessage()), status == 503, 0);
         }

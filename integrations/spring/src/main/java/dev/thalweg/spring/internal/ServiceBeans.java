@@ -9,10 +9,13 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
+import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.TenantResolver;
+import dev.thalweg.spring.internal.rows.RowLinks;
 import io.micrometer.observation.ObservationRegistry;
 import java.time.InstantSource;
 import java.util.IdentityHashMap;
+import java.util.stream.Stream;
 import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -96,10 +99,10 @@ public final class ServiceBeans {
     /* Closed as a bean only if the application fails to start, and otherwise by ServiceLifecycle. */
     @Bean
     Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events, Environment environment,
-            ObjectProvider<EmbeddedServiceCustomizer> customizers) {
+            ObjectProvider<EmbeddedServiceCustomizer> customizers, RowLinks links) {
         if (properties.url().isEmpty()) {
             return new LocalService(properties, environment, key, events,
-                    customizers.orderedStream().toList());
+                    Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize)).toList());
         }
         if (customizers.orderedStream().anyMatch(ServiceBeans::addsRule)) {
             throw ignoredRules("from an EmbeddedServiceCustomizer");
@@ -123,6 +126,18 @@ public final class ServiceBeans {
                 + "), but thalweg.url selects a remote service, which would ignore them.",
                 "Use the embedded service, or remove these rules. Tokens that are limited to parts, and locks, also"
                         + " work with a remote service.");
+    }
+
+    @Bean
+    @Lazy(false)
+    RowLinks thalwegLinks(ConfigurableApplicationContext context, ThalwegProperties properties) {
+        String[] names = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, RowLink.class);
+        if (names.length > 0 && !properties.url().isEmpty()) {
+            throw new SetupException("The application has RowLink beans (" + String.join(", ", names)
+                    + "), but thalweg.url selects a remote service, which would not write to their tables.",
+                    "Use the embedded service, or remove these links.");
+        }
+        return new RowLinks(context, ServiceLifecycle.PHASE + 1);
     }
 
     @Bean
@@ -204,7 +219,7 @@ public final class ServiceBeans {
     @Bean
     DocumentTokens thalwegTokens(ThalwegProperties properties, TenantKey key,
             ObjectProvider<DocumentAuthorizer> authorizers, ObjectProvider<TenantResolver> resolvers,
-            ObjectProvider<Service> service) {
+            ObjectProvider<Service> service, ObjectProvider<RowLinks> links) {
         TenantResolver resolver = resolvers.getIfAvailable();
         DocumentAuthorizer authorizer = authorizers.getIfAvailable();
         if (authorizer == null) {
@@ -213,6 +228,7 @@ public final class ServiceBeans {
         }
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
                 InstantSource.system(), () -> service.getObject().hasRules(),
-                resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())));
+                resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())),
+                (tenantId, documentId) -> links.getObject().prepare(tenantId, documentId));
     }
 }

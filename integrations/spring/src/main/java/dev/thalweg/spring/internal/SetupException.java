@@ -5,7 +5,7 @@ import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
 
 /** Prevents the start of an application, and says what to set. Its texts never contain secrets. */
-final class SetupException extends RuntimeException {
+public final class SetupException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final String problem;
@@ -15,7 +15,8 @@ final class SetupException extends RuntimeException {
         this(problem, action, null);
     }
 
-    SetupException(String problem, String action, @Nullable Throwable cause) {
+    /** Creates an exception with what is wrong and what to do about it. */
+    public SetupException(String problem, String action, @Nullable Throwable cause) {
         super(problem + " " + action, cause);
         this.problem = problem;
         this.action = action;

@@ -41,6 +41,7 @@ public final class Replicas {
     private final Loads loads;
     private final List<BatchCheck> checks = new CopyOnWriteArrayList<>(List.of(batch -> PartLimits
             .check(batch.client(), batch.messages(), batch.edit(), batch.unreadable())));
+    private volatile @Nullable WriteThrough writeThrough;
     private final SummaryControl summaries = new SummaryControl();
     private final CollectionControl collection;
     private final AtomicLong incomplete = new AtomicLong();
@@ -64,6 +65,17 @@ public final class Replicas {
     /** Adds a check for the batches of all documents, after the existing ones. */
     public void addCheck(BatchCheck check) {
         checks.add(check);
+    }
+
+    /** Sets what writes accepted edits to another store. Its documents need a rule, so that no edit is unreadable. */
+    public void writeThrough(WriteThrough step) {
+        writeThrough = step;
+    }
+
+    /** Returns what writes the accepted edits of a document to another store, or null. */
+    public @Nullable WriteThrough writeThroughOf(DocumentKey document) {
+        WriteThrough step = writeThrough;
+        return step != null && step.applies(document) ? step : null;
     }
 
     /** Returns the checks in the order of their calls. */

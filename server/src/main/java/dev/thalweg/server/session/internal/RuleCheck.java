@@ -8,6 +8,7 @@ import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.HashMap;
 import java.util.concurrent.ExecutionException;
@@ -73,11 +74,19 @@ public final class RuleCheck implements BatchCheck {
         if (own.isEmpty() || edit == null) {
             return own.isEmpty() || unreadable == null ? Decision.ACCEPT : unreadable;
         }
-        return own.check(edit, new EditAuthor(submission.client().user(), submission.claims().scopes()));
+        EditAuthor author = new EditAuthor(submission.client().user(), submission.claims().scopes());
+        return isRefresh(submission.document(), author) ? Decision.ACCEPT : own.check(edit, author);
+    }
+
+    private boolean isRefresh(DocumentKey document, EditAuthor author) {
+        return replicas.writeThroughOf(document) != null && WriteThrough.isRefresh(author.scopes());
     }
 
     /** Decides on the first summary of a document. Blocks for a limited time. */
     public Decision checkNew(DocumentKey document, StoredSummary summary, EditAuthor author) {
+        if (isRefresh(document, author)) {
+            return Decision.ACCEPT;
+        }
         if (!creating.tryAcquire()) {
             return defer(document, "More than " + MAX_CREATING + " new documents are being checked");
         }

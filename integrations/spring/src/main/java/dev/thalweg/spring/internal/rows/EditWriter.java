@@ -1,0 +1,101 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.protocol.internal.Authorities;
+import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.rules.Change;
+import dev.thalweg.rules.internal.ChangeRecorder;
+import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+
+/** Writes the edits of one link's documents to its tables, after all checks. */
+final class EditWriter {
+    private static final int UPDATE_RETRY_SECONDS = 5;
+
+    /** The rows that a replica shows. A replica is discarded if it has applied a batch that is refused. */
+    private static final class Shown {
+        @Nullable
+        Row rows;
+
+        Shown(@Nullable Row rows) {
+            this.rows = rows;
+        }
+    }
+
+    private final LinkedTree tree;
+    private final LinkedTables tables;
+    private final Polls polls;
+
+    EditWriter(LinkedTree tree, LinkedTables tables, Polls polls) {
+        this.tree = tree;
+        this.tables = tables;
+        this.polls = polls;
+    }
+
+    /** Called before a batch is applied. */
+    void prepare(Replica.Batch batch) {
+        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container())));
+    }
+
+    Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
+        List<Change> changes = isRefresh ? List.of()
+                : ChangeRecorder.apply(batch).changes().stream().filter(each -> each.part().equals(tree.part)).toList();
+        if (!isRefresh && changes.isEmpty()) {
+            return Decision.ACCEPT;
+        }
+        int release = tree.documents.schema().release();
+        if (!isRefresh && batch.release() > release) {
+            // It may have components that this instance would not write.
+            return new Decision.Defer(Reasons.laterRelease(batch.release(), release), UPDATE_RETRY_SECONDS);
+        }
+        Shown shown = batch.replica().companion(Shown.class, replica -> {
+            throw new IllegalStateException("the link has started during the checks of this edit");
+        });
+        Row after = tree.read(batch.replica().container());
+        Decision decision = isRefresh ? Decision.ACCEPT : write(submission, changes, shown.rows, after);
+        if (decision instanceof Decision.Accept) {
+            shown.rows = after;
+            polls.shows(submission.document(), after);
+        }
+        return decision;
+    }
+
+    private Decision write(Submission submission, List<Change> changes, @Nullable Row before, @Nullable Row after) {
+        try {
+            if (before == null || after == null || !tables.hasKey(submission.document())) {
+                throw new Rejected(null, Rejected.UNREADABLE, "This form does not fit its record");
+            }
+            for (Change change : changes) {
+                if (change.path().isEmpty() && change.kind() == Change.Kind.SET) {
+                    throw new Rejected(null, Rejected.READ_ONLY, "This record cannot be replaced as a whole");
+                } else if (!tables.root.declares(change.path())) {
+                    throw new Rejected(String.join(".", change.path()), Rejected.READ_ONLY,
+                            "This field has no column in the database");
+                }
+            }
+            Difference edit = new Difference(before, after, RestoreClient.is(submission.client()));
+            return edit.isEmpty() ? Decision.ACCEPT : tables.write(submission.document(), author(submission), edit);
+        } catch (Rejected e) {
+            return e.decision("");
+        }
+    }
+
+    private static Authentication author(Submission submission) {
+        Set<String> authorities;
+        try {
+            authorities = Authorities.in(submission.claims().scopes());
+        } catch (IllegalStateException tooManyForToken) {
+            authorities = Set.of();
+        }
+        return UsernamePasswordAuthenticationToken.authenticated(Credential.user(submission.claims()), "",
+                AuthorityUtils.createAuthorityList(authorities));
+    }
+}

@@ -1,0 +1,179 @@
+package dev.thalweg.spring.internal.rows;
+
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.OrderBy;
+import jakarta.persistence.OrderColumn;
+import jakarta.persistence.metamodel.Attribute;
+import jakarta.persistence.metamodel.EntityType;
+import jakarta.persistence.metamodel.ManagedType;
+import jakarta.persistence.metamodel.PluralAttribute;
+import jakarta.persistence.metamodel.SingularAttribute;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Field;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/** How one table of a link corresponds to a JPA entity. */
+final class EntityMapping {
+    /** An entity with a key of one attribute. */
+    record Keyed(EntityType<?> type, SingularAttribute<?, ?> id, Class<?> keyType) {
+        static Keyed of(EntityType<?> type, String path) {
+            for (SingularAttribute<?, ?> each : type.getSingularAttributes()) {
+                if (type.hasSingleIdAttribute() && each.isId() && RowStore.isKey(javaType(type, each))) {
+                    return new Keyed(type, each, javaType(type, each));
+                }
+            }
+            throw new IllegalArgumentException("'" + path + "' needs a whole number, a UUID or a String as the key of "
+                    + type.getName());
+        }
+    }
+
+    /* Hibernate or Spring Data sets such an attribute, or ignores its changes. Not all are on the class path. */
+    private static final Set<String> MANAGED = Set.of("Formula", "ValueGenerationType", "IdGeneratorType",
+            "GeneratedValue", "TenantId", "Immutable", "CreatedBy", "CreatedDate", "LastModifiedBy", "LastModifiedDate");
+
+    final Table table;
+    final Keyed entity;
+    /** The attribute of the parent that has these entities; empty for the root. */
+    final String collection;
+    /** The attribute that refers to the parent; empty if the parent owns the association. */
+    final String mappedBy;
+    final Map<Table.Column, Keyed> references = new HashMap<>();
+    /** Selects the key, then the parent's key or the root's tenant, and then the columns, for the roots in {@code :keys}. */
+    final String query;
+    private final String alias;
+    private final String from;
+    private final String where;
+
+    /** Maps a table, and makes those columns read-only that are not safe to write. */
+    EntityMapping(LinkDefinition link, Table table, EntityType<?> root, @Nullable EntityMapping parent) {
+        this.table = table;
+        List<String> order = new ArrayList<>();
+        String second;
+        if (parent == null) {
+            entity = Keyed.of(root, link.record.getSimpleName());
+            collection = "";
+            mappedBy = "";
+            alias = "e";
+            from = " from " + root.getName() + " e";
+            where = " where e." + entity.id.getName() + " in :keys";
+            second = "e." + Objects.requireNonNullElse(link.tenantAttribute, entity.id.getName());
+        } else {
+            collection = StringUtils.unqualify(table.path);
+            Attribute<?, ?> list = attribute(parent.entity.type, collection, table.path);
+            MergedAnnotations annotations = annotations(list);
+            Table.require(annotations.isPresent(OneToMany.class) && Collection.class.isAssignableFrom(list.getJavaType()),
+                    table.path, "must be a list or set with @OneToMany");
+            entity = Keyed.of((EntityType<?>) ((PluralAttribute<?, ?, ?>) list).getElementType(), table.path);
+            mappedBy = annotations.get(OneToMany.class).getString("mappedBy");
+            alias = parent.alias + "e";
+            from = parent.from + " join " + parent.alias + "." + collection + " " + alias;
+            where = parent.where;
+            second = parent.key();
+            Table.require(!table.ordered || annotations.isPresent(OrderColumn.class), table.path, "has no @OrderColumn");
+            table.ordered = annotations.isPresent(OrderColumn.class);
+            order.addAll(table.ordered ? List.of("index(" + alias + ")") : sortedBy(annotations));
+        }
+        order.add(key());
+        List<String> selected = new ArrayList<>(List.of(key(), second));
+        StringBuilder joins = new StringBuilder();
+        for (Table.Column column : table.columns) {
+            map(link, column);
+            Keyed target = references.get(column);
+            String value = alias + "." + column.name;
+            if (target != null) {
+                String joined = "r" + selected.size();
+                joins.append(" left join ").append(value).append(' ').append(joined);
+                value = joined + "." + target.id.getName();
+            }
+            selected.add(value);
+        }
+        query = "select " + String.join(", ", selected) + from + joins + where + " order by " + String.join(", ", order);
+    }
+
+    private String key() {
+        return alias + "." + entity.id.getName();
+    }
+
+    /* Hibernate also accepts the names of columns there, which a query cannot use. */
+    private List<String> sortedBy(MergedAnnotations annotations) {
+        String terms = annotations.get(OrderBy.class).getValue("value", String.class).orElse("");
+        return Stream.of(terms.split(",", -1)).map(String::strip).filter(term -> has(term.split("[ .]", -1)[0]))
+                .map(term -> alias + "." + term).toList();
+    }
+
+    boolean has(String attribute) {
+        return entity.type.getAttributes().stream().anyMatch(each -> each.getName().equals(attribute));
+    }
+
+    private void map(LinkDefinition link, Table.Column column) {
+        String path = table.pathOf(column);
+        ManagedType<?> owner = entity.type;
+        List<String> names = List.of(column.name.split("\\.", -1));
+        for (String name : names.subList(0, names.size() - 1)) {
+            Attribute<?, ?> outer = attribute(owner, name, path);
+            Table.require(outer.getPersistentAttributeType() == Attribute.PersistentAttributeType.EMBEDDED, path,
+                    "is in a nested record, which needs an embeddable");
+            owner = (ManagedType<?>) ((SingularAttribute<?, ?>) outer).getType();
+        }
+        if (!(attribute(owner, names.getLast(), path) instanceof SingularAttribute<?, ?> attribute)) {
+            throw new IllegalArgumentException("'" + path + "' must be a list");
+        }
+        MergedAnnotations annotations = annotations(attribute);
+        LinkDefinition.Reference<?> check = link.references.get(path);
+        boolean writable = !attribute.isVersion() && !column.name.equals(mappedBy)
+                && !(link.tenantAttribute != null && Table.isWithin(link.tenantAttribute, column.name))
+                && annotations.stream().noneMatch(each -> MANAGED.contains(each.getType().getSimpleName())
+                        || !each.getValue("mappedBy", String.class).orElse("").isEmpty());
+        if (attribute.getType() instanceof EntityType<?> type) {
+            Keyed target = Keyed.of(type, path);
+            references.put(column, target);
+            Table.require(column.type == target.keyType || column.type == String.class, path,
+                    "must be the key of " + type.getName() + ", as " + target.keyType.getSimpleName() + " or String");
+            Table.require(check == null || check.entity().isAssignableFrom(type.getJavaType()), path,
+                    "refers to " + type.getName());
+            writable &= check != null;
+        } else {
+            Table.require(check == null, path, "is no reference to an entity");
+            Table.require(column.type == javaType(owner, attribute), path,
+                    "is a " + column.type.getName() + ", but its attribute is a " + javaType(owner, attribute).getName());
+        }
+        column.insertable &= writable && permits(annotations, "insertable");
+        column.updatable &= writable && permits(annotations, "updatable") && !attribute.isId()
+                && !entity.type.getJavaType().isAnnotationPresent(org.hibernate.annotations.Immutable.class);
+    }
+
+    private static boolean permits(MergedAnnotations annotations, String flag) {
+        return annotations.stream().allMatch(each -> each.getValue(flag, Boolean.class).orElse(true));
+    }
+
+    private static Attribute<?, ?> attribute(ManagedType<?> owner, String name, String path) {
+        for (Attribute<?, ?> each : owner.getAttributes()) {
+            if (each.getName().equals(name)) {
+                return each;
+            }
+        }
+        throw new IllegalArgumentException("'" + path + "' is no attribute of " + owner.getJavaType().getName());
+    }
+
+    private static MergedAnnotations annotations(Attribute<?, ?> attribute) {
+        return MergedAnnotations.from((AnnotatedElement) attribute.getJavaMember());
+    }
+
+    /* The metamodel does not resolve the type variables of a mapped superclass. */
+    private static Class<?> javaType(ManagedType<?> owner, Attribute<?, ?> attribute) {
+        return ClassUtils.resolvePrimitiveIfNecessary(attribute.getJavaMember() instanceof Field field
+                ? ResolvableType.forField(field, owner.getJavaType()).toClass() : attribute.getJavaType());
+    }
+}

@@ -1,0 +1,92 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.sql.SQLException;
+import java.sql.SQLRecoverableException;
+import java.sql.SQLTransientException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.transaction.CannotCreateTransactionException;
+import org.springframework.transaction.TransactionTimedOutException;
+
+/** Interprets the exceptions of a transaction. */
+final class Failures {
+    private static final int MAX_CAUSES = 20;
+    /* Connections, rollbacks, resources, shutdowns and cancelled statements, locks, and a standby during a failover. */
+    private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT", "25006");
+    /* MariaDB has no states for a changed row, a full disk or table, a lock timeout and a read-only server. */
+    private static final Set<Integer> TRANSIENT_CODES = Set.of(1020, 1021, 1114, 1205, 1290);
+    /* By name, because JPA is optional. */
+    private static final Set<String> TRANSIENT_CLASSES = Set.of("jakarta.persistence.OptimisticLockException",
+            "jakarta.persistence.PessimisticLockException", "jakarta.persistence.LockTimeoutException",
+            "jakarta.persistence.QueryTimeoutException");
+
+    private Failures() {}
+
+    private static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
+    }
+
+    static <T> Optional<T> cause(Throwable failure, Class<T> type) {
+        return causes(failure).filter(type::isInstance).map(type::cast).findFirst();
+    }
+
+    /** Returns whether the same transaction may succeed later. */
+    static boolean isTransient(Throwable failure) {
+        return causes(failure).anyMatch(cause -> switch (cause) {
+            // MariaDB's driver calls every unknown state transient, also that of a trigger.
+            case SQLException sql when sql.getSQLState() != null ->
+                    TRANSIENT_STATES.stream().anyMatch(sql.getSQLState()::startsWith)
+                            || (sql.getSQLState().equals("HY000") && TRANSIENT_CODES.contains(sql.getErrorCode()));
+            default -> cause instanceof SQLTransientException || cause instanceof SQLRecoverableException
+                    || cause instanceof ConcurrencyFailureException || cause instanceof QueryTimeoutException
+                    || cause instanceof CannotCreateTransactionException || cause instanceof TransactionTimedOutException
+                    || cause instanceof CannotGetJdbcConnectionException
+                    || TRANSIENT_CLASSES.contains(cause.getClass().getName())
+                    || (cause.getClass().getName().equals("org.hibernate.TransactionException")
+                            && cause.getCause() == null);
+        });
+    }
+
+    /** Returns whether a concurrent transaction has won, so that another attempt need not wait. */
+    static boolean isRace(Throwable failure) {
+        return cause(failure, SQLException.class).map(sql -> String.valueOf(sql.getSQLState()).startsWith("40"))
+                .orElse(failure instanceof ConcurrencyFailureException);
+    }
+
+    /** Returns the rejection for a violated constraint of the database. Its own message can contain SQL and other rows. */
+    static Optional<Rejected> ofConstraint(Throwable failure, Difference edit) {
+        return cause(failure, SQLException.class).filter(sql -> String.valueOf(sql.getSQLState()).matches("2[23].*"))
+                .map(sql -> new Rejected(namedField(sql, edit), Rejected.INVALID, reason(sql, edit)));
+    }
+
+    private static String reason(SQLException failure, Difference edit) {
+        if (edit.entered().isEmpty()) {
+            return "The database does not permit this change, perhaps because other data refers to the row";
+        }
+        int duplicateOfMariaDb = 1062;
+        return switch (failure.getErrorCode() == duplicateOfMariaDb ? "23505" : failure.getSQLState()) {
+            case "22001" -> "This value is too long";
+            case "22003" -> "This number is out of range";
+            case "23502" -> "A required value is missing";
+            case "23505" -> "This value is already in use";
+            default -> "The database does not accept this value";
+        };
+    }
+
+    /* Most messages name the column, or a constraint that is named after it. */
+    private static @Nullable String namedField(SQLException failure, Difference edit) {
+        String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("").replace("_", "")
+                .toLowerCase(Locale.ROOT);
+        List<Difference.Cell> named = edit.entered().stream()
+                .filter(cell -> message.contains(cell.column().component.name().toLowerCase(Locale.ROOT))).toList();
+        return named.size() == 1 ? named.getFirst().field() : null;
+    }
+}

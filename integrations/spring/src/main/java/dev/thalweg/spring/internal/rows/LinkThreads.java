@@ -1,0 +1,45 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.util.List;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+
+/** The threads of all links. Those that work in the background are few, because each takes a connection of the application. */
+final class LinkThreads {
+    private final ThreadFactory factory = Thread.ofPlatform().name("thalweg-rows-", 1).daemon()
+            .inheritInheritableThreadLocals(false).factory();
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
+    final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(this::thread);
+    final ExecutorService calls = Executors.newCachedThreadPool(this::thread);
+    final ExecutorService polls = pool(2);
+    final ExecutorService refreshes = pool(3);
+    /** For the refreshes that the application asks for. A job's thousands must not delay those of open forms. */
+    final ExecutorService requests = pool(1);
+
+    private Thread thread(Runnable work) {
+        Thread thread = factory.newThread(work);
+        thread.setContextClassLoader(loader);
+        return thread;
+    }
+
+    private ExecutorService pool(int size) {
+        return new ThreadPoolExecutor(size, size, 0, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), this::thread,
+                new ThreadPoolExecutor.DiscardPolicy());
+    }
+
+    /** Drops the waiting work, and interrupts none that has begun. */
+    void close() {
+        calls.shutdown();
+        timer.shutdown();
+        for (ExecutorService pool : List.of(polls, refreshes, requests)) {
+            pool.shutdown();
+            ((ThreadPoolExecutor) pool).getQueue().clear();
+        }
+    }
+}

@@ -1,0 +1,167 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.spring.RowLink;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.security.core.Authentication;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.util.ClassUtils;
+
+/** The side of a link that is in the application's database. Thread-safe. */
+final class LinkedTables {
+    static final String UNAVAILABLE = "The database is busy or cannot be reached";
+
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
+
+    final Table root;
+    private final String prefix;
+    private final RowStore store;
+    private final Transactions transactions;
+    private final @Nullable BeanValidation validation;
+
+    /**
+     * @param millis the time limit of each call
+     * @throws IllegalArgumentException if the link does not fit the application
+     */
+    LinkedTables(LinkDefinition link, ApplicationContext context, Executor threads, long millis) {
+        prefix = link.prefix;
+        root = Table.of(link);
+        boolean jpa = isPresent("org.springframework.orm.jpa.JpaTransactionManager") && isPresent("org.hibernate.Hibernate");
+        PlatformTransactionManager manager;
+        switch (link.source) {
+            case LinkDefinition.Entity entity -> {
+                Table.require(jpa, entity.type().getName(), "needs spring-boot-starter-data-jpa");
+                manager = JpaStore.managerOf(context, entity.type());
+                store = new JpaStore(link, root, entity.type(), manager);
+            }
+            case LinkDefinition.Custom<?, ?> custom -> {
+                Table.require(link.tenantAttribute == null, "tenantAttribute", "needs JPA; use tenantScope");
+                Table.require(link.references.isEmpty(), "allowReference", "needs JPA; check it in Rows.write");
+                Table.require(RowStore.isKey(custom.keys()), custom.keys().getName(),
+                        "cannot be a key; use Long, Integer, UUID or String");
+                manager = context.getBean(PlatformTransactionManager.class);
+                store = new CustomStore<>(root, custom);
+            }
+        }
+        DataSource source = manager instanceof DataSourceTransactionManager jdbc ? jdbc.getDataSource()
+                : jpa ? JpaStore.dataSource(manager) : null;
+        if (source == null) {
+            throw new IllegalArgumentException(manager.getClass().getName() + " has no DataSource");
+        }
+        transactions = new Transactions(manager, source, link.tenantScope, threads, millis, hasLists());
+        validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
+    }
+
+    private static boolean isPresent(String name) {
+        return ClassUtils.isPresent(name, LinkedTables.class.getClassLoader());
+    }
+
+    private boolean hasLists() {
+        return !root.children.isEmpty();
+    }
+
+    private String key(DocumentKey document) {
+        return document.documentId().substring(prefix.length());
+    }
+
+    /** Returns whether the id of a document ends with a key in its one valid spelling. */
+    boolean hasKey(DocumentKey document) {
+        return RowStore.parse(store.keyType(), key(document)) != null;
+    }
+
+    /** Creates the table of keys if it is missing. If the database is unavailable, the first use does so. */
+    void setUp(String tenantId) {
+        try {
+            boolean unused = transactions.read(tenantId, () -> true);
+        } catch (RuntimeException e) {
+            if (!Failures.isTransient(e)) {
+                throw e;
+            }
+        }
+    }
+
+    /** Returns the rows of those documents of one tenant whose roots exist. */
+    Map<DocumentKey, Row> load(List<DocumentKey> documents) {
+        String tenantId = documents.getFirst().tenantId();
+        return transactions.read(tenantId, () -> {
+            Map<String, Row> roots = store.load(tenantId, documents.stream().map(this::key).toList());
+            Map<DocumentKey, Row> found = new HashMap<>();
+            keys(documents).forEach((document, keys) -> {
+                Row row = roots.get(key(document));
+                if (row != null) {
+                    found.put(document, keys.identify(row));
+                }
+            });
+            return found;
+        });
+    }
+
+    private Map<DocumentKey, RowKeys> keys(List<DocumentKey> documents) {
+        Map<DocumentKey, RowKeys> keys = documents.stream().collect(Collectors.toMap(each -> each, RowKeys::new));
+        if (hasLists()) {
+            RowKeys.load(transactions.sql, documents.getFirst().tenantId(), keys.values());
+        }
+        return keys;
+    }
+
+    void deleteKeys(DocumentKey document) {
+        if (hasLists()) {
+            int unused = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
+        }
+    }
+
+    /** Writes an edit, and accepts it if the tables have it afterwards. */
+    Decision write(DocumentKey document, Authentication author, Difference edit) {
+        try {
+            return transactions.write(document.tenantId(), author, () -> write(document, edit));
+        } catch (RuntimeException e) {
+            Optional<Rejected> known = Failures.cause(e, Rejected.class)
+                    .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit))
+                    .or(() -> Failures.ofConstraint(e, edit));
+            if (known.isEmpty() && Failures.isTransient(e)) {
+                LOG.log(Level.DEBUG, "An edit of " + document + " waits for the database", e);
+                return new Decision.Defer(UNAVAILABLE, 1);
+            }
+            LOG.log(known.isEmpty() ? Level.WARNING : Level.DEBUG, "An edit of " + document + " was not written", e);
+            return known.orElse(new Rejected(null, Rejected.NOT_STORED, "This change could not be saved"))
+                    .decision(edit.field());
+        }
+    }
+
+    private Decision write(DocumentKey document, Difference edit) {
+        if (validation != null) {
+            validation.check(edit);
+        }
+        String key = key(document);
+        RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
+        Merge merge = store.lock(document.tenantId(), key, rows -> new Merge(edit, keys.identify(existing(rows)), keys));
+        if (!merge.isEmpty()) {
+            store.write(document.tenantId(), merge);
+            if (edit.changesLists()) {
+                keys.store(transactions.sql, merge);
+                merge.verify(keys.identify(existing(store.load(document.tenantId(), List.of(key)).get(key))));
+            }
+        }
+        return Decision.ACCEPT;
+    }
+
+    private static Row existing(@Nullable Row stored) {
+        if (stored == null) {
+            throw new Rejected(null, Rejected.MISSING, "This record has been deleted");
+        }
+        return stored;
+    }
+}

@@ -1,0 +1,78 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.TreeType;
+import dev.thalweg.schema.TypedTree;
+import dev.thalweg.schema.internal.Declarations;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The part of a link's documents that has the record. */
+final class LinkedTree {
+    /** The whole document, so that the link creates all its parts. */
+    final DocumentType<Container> documents;
+    final String part;
+    private final TreeType<Object> type;
+    private final Table table;
+
+    @SuppressWarnings("unchecked") // The table creates only records of this type.
+    LinkedTree(LinkDefinition link, Table table) {
+        this.table = table;
+        List<Declarations.Part> trees = Stream.ofNullable(Declarations.get().parts(link.type)).flatMap(List::stream)
+                .filter(each -> each.root() != null && Declarations.get().values(each.root()) == link.record).toList();
+        Table.require(trees.size() == 1 && trees.getFirst().initial() == null, link.record.getName(),
+                "must be the root of exactly one tree of the document's type, without an initial value");
+        part = trees.getFirst().key();
+        type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
+        documents = DocumentType.of(link.type.schema());
+    }
+
+    private TypedTree<Object> in(Container container) {
+        return TypedTree.over(container.object(part, SharedTree.TYPE), type);
+    }
+
+    /** Returns the rows that a document shows, or null if the record cannot represent its tree. */
+    @Nullable
+    Row read(Container container) {
+        try {
+            return table.read(in(container).root().value());
+        } catch (RuntimeException e) {
+            return null;
+        }
+    }
+
+    /** Returns the record that a document needs for stored rows, or throws if they are unreadable. */
+    Object record(Row stored) {
+        return table.record(stored, row -> row.isRoot() ? row.key() : row.id);
+    }
+
+    void initialize(Container container, Object record) {
+        in(container).initialize(record);
+    }
+
+    /** Makes a document show stored rows. Values keep their spelling, such as 12.5 for 12.50. */
+    void update(Container container, Row stored) {
+        TypedTree<Object> tree = in(container);
+        try {
+            tree.upgradeSchema();
+        } catch (IllegalArgumentException e) {
+            // The schema is that of a later release, or has a component that was removed. It may still allow the rows.
+        }
+        Map<String, Row> rows = stored.byId();
+        tree.root().update(old -> {
+            table.read(old).all().forEach(shown -> {
+                Row row = rows.get(shown.id);
+                if (row != null) {
+                    row.table.columns.stream().filter(column -> Row.same(row.get(column), shown.get(column)))
+                            .forEach(column -> row.set(column, shown.get(column)));
+                }
+            });
+            return record(stored);
+        });
+    }
+}

@@ -1,0 +1,215 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Applies an edit to the rows that the database has now, and lists what must be written for that. */
+/*
+ * This is a three-way merge of the document before the edit, the document after it, and the stored rows. What the rows
+ * already have is skipped, because a client repeats an edit that was written but not stored in the document.
+ */
+final class Merge {
+    /** A row with the parent that it has left. */
+    record Move(Row row, Row from) {}
+
+    /** The stored rows with the edit. All lists refer to these. */
+    final Row root;
+    /** The record of the stored rows without the edit, with keys as identifiers. */
+    final Object original;
+    final List<Difference.Cell> updates = new ArrayList<>();
+    final List<Row> inserts = new ArrayList<>();
+    final List<Move> moves = new ArrayList<>();
+    final List<Row> deletes = new ArrayList<>();
+    /** The lists with a stored order in which rows have other positions. */
+    final Set<Difference.RowList> orders = new LinkedHashSet<>();
+    private final Difference edit;
+    private final RowKeys keys;
+    private final Map<String, Row> stored;
+
+    /**
+     * @param root the stored rows, which are changed
+     * @throws Rejected if other code has changed what the edit changes
+     */
+    Merge(Difference edit, Row root, RowKeys keys) {
+        this.edit = edit;
+        this.root = root;
+        this.keys = keys;
+        original = root.table.record(root, Row::key);
+        stored = root.byId();
+        edit.changed.forEach(this::update);
+        edit.reordered.forEach(this::reorder);
+        edit.added.forEach(this::insert);
+        edit.moved.forEach(this::move);
+        edit.removed.reversed().forEach(this::delete);
+    }
+
+    boolean isEmpty() {
+        return updates.isEmpty() && inserts.isEmpty() && moves.isEmpty() && deletes.isEmpty() && orders.isEmpty();
+    }
+
+    /** Returns the existing rows that a write may change. */
+    Set<Row> touched() {
+        Set<Row> rows = new HashSet<>(deletes);
+        updates.forEach(cell -> rows.add(cell.row()));
+        Stream.concat(inserts.stream(), deletes.stream()).forEach(row -> rows.add(row.parent()));
+        moves.forEach(move -> rows.addAll(List.of(move.row, move.from, move.row.parent())));
+        for (Difference.RowList list : orders) {
+            rows.add(list.owner());
+            rows.addAll(list.rows());
+        }
+        rows.removeIf(row -> row.key == null);
+        return rows;
+    }
+
+    private void update(Difference.Cell cell) {
+        Row row = existing(cell.row());
+        Object now = row.get(cell.column());
+        if (!Row.same(now, cell.value())) {
+            if (!isStoredAs(edit.before(cell.row()).get(cell.column()), now)) {
+                throw new Rejected(cell.field(), Rejected.CONFLICT, "This value has just been changed elsewhere");
+            }
+            row.set(cell.column(), cell.value());
+            updates.add(new Difference.Cell(row, cell.column()));
+        }
+    }
+
+    /* The next edit can arrive before the refresh that brings a rounded value. */
+    private static boolean isStoredAs(@Nullable Object shown, @Nullable Object now) {
+        return Row.same(shown instanceof BigDecimal exact && now instanceof BigDecimal rounded
+                ? exact.setScale(rounded.scale(), RoundingMode.HALF_UP) : shown, now);
+    }
+
+    private void reorder(Difference.RowList wanted) {
+        Difference.RowList list = new Difference.RowList(existing(wanted.owner()), wanted.table());
+        if (list.agreesWith(wanted.owner())) {
+            return;
+        }
+        if (!list.agreesWith(edit.before(wanted.owner()))) {
+            throw new Rejected(wanted.owner().field(wanted.table().field), Rejected.CONFLICT,
+                    "These rows have just been reordered elsewhere");
+        }
+        Set<String> known = Set.copyOf(wanted.ids());
+        Set<String> present = Set.copyOf(list.ids());
+        Iterator<Row> next = wanted.rows().stream().filter(row -> present.contains(row.id)).map(this::existing)
+                .iterator();
+        list.rows().replaceAll(row -> known.contains(row.id) ? next.next() : row);
+        orders.add(list);
+    }
+
+    private void insert(Row added) {
+        if (!keys.isFree(added.id)) {
+            // Unless the insertion is repeated, it would bring back a row that other code has deleted or moved away.
+            if (!existing(added).parent().id.equals(added.parent().id)) {
+                throw conflict(added);
+            }
+            return;
+        }
+        Row row = new Row(added.table);
+        row.id = added.id;
+        added.table.columns.forEach(column -> row.set(column, added.get(column)));
+        stored.put(row.id, row);
+        place(row, added);
+        inserts.add(row);
+    }
+
+    private void move(Row moved) {
+        Row row = existing(moved);
+        if (!row.parent().id.equals(moved.parent().id)) {
+            if (!row.parent().id.equals(edit.before(moved).parent().id)) {
+                throw conflict(moved);
+            }
+            moves.add(new Move(row, row.parent()));
+            detach(row);
+            place(row, moved);
+        }
+    }
+
+    /* Children are deleted first, so any that is left is unknown to the author. */
+    private void delete(Row removed) {
+        if (keys.isDeleted(removed.id)) {
+            return;
+        }
+        Row row = existing(removed);
+        if (row.all().count() > 1 || !row.parent().id.equals(removed.parent().id)
+                || !row.table.columns.stream().allMatch(column -> isStoredAs(removed.get(column), row.get(column)))) {
+            throw conflict(removed);
+        }
+        detach(row);
+        orders.removeIf(list -> list.owner() == row);
+        deletes.add(row);
+    }
+
+    private void detach(Row row) {
+        row.siblings().remove(row);
+        if (row.table.ordered) {
+            orders.add(new Difference.RowList(row.parent(), row.table));
+        }
+    }
+
+    private void place(Row row, Row shown) {
+        Difference.RowList list = new Difference.RowList(existing(shown.parent()), row.table);
+        int index = list.rows().size();
+        if (row.table.ordered) {
+            orders.add(list);
+            index = 0;
+            for (int i = shown.siblings().indexOf(shown) - 1; i >= 0 && index == 0; i--) {
+                index = list.rows().indexOf(stored.get(shown.siblings().get(i).id)) + 1;
+            }
+        }
+        list.owner().add(index, row);
+    }
+
+    private Row existing(Row shown) {
+        Row row = stored.get(shown.id);
+        if (row == null || row.table != shown.table) {
+            throw new Rejected(null, Rejected.MISSING, "This row has been deleted or moved elsewhere");
+        }
+        return row;
+    }
+
+    private static Rejected conflict(Row shown) {
+        return new Rejected(shown.field(""), Rejected.CONFLICT, "This row has just been changed elsewhere");
+    }
+
+    /**
+     * Checks the rows after the write. A mapping can ignore a write, or delete a moved row as an orphan.
+     *
+     * @throws Rejected unless each new, moved or deleted row is where the edit has put it
+     */
+    void verify(Row written) {
+        Map<String, Row> rows = written.byId();
+        boolean placed = Stream.concat(inserts.stream(), moves.stream().map(Move::row)).allMatch(
+                row -> rows.get(row.id) instanceof Row found && found.parent().id.equals(row.parent().id));
+        boolean ordered = orders.stream()
+                .allMatch(list -> rows.get(list.owner().id) instanceof Row found && list.agreesWith(found));
+        if (!placed || !ordered || deletes.stream().anyMatch(row -> rows.containsKey(row.id))) {
+            throw new IllegalStateException("the rows differ from the edit after it was written");
+        }
+        for (Row row : inserts) {
+            Row found = Objects.requireNonNull(rows.get(row.id));
+            for (Table.Column column : row.table.columns) {
+                if (!column.insertable && !isBlank(row.get(column)) && !Row.same(row.get(column), found.get(column))) {
+                    throw new Rejected(row.field(column.field), Rejected.READ_ONLY,
+                            row.table.pathOf(column) + " cannot be set here");
+                }
+            }
+        }
+        Object unused = written.table.record(written, Row::key);
+    }
+
+    /* A required component of a new row needs some value. */
+    private static boolean isBlank(@Nullable Object value) {
+        return value == null || value.equals("") || value.equals(false)
+                || (value instanceof Number number && number.doubleValue() == 0);
+    }
+}

@@ -1,0 +1,137 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.storage.DocumentKey;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** Compares the open documents of one link with their rows, and refreshes those that differ. Thread-safe. */
+final class Polls {
+    private static final int MAX_KEYS = 500;
+
+    private final String prefix;
+    private final Map<DocumentKey, OpenForm> open;
+    private final LinkedTables tables;
+    private final Refresher refresher;
+    private final Problems problems;
+    private final LinkThreads threads;
+    private final Set<String> busyTenants = ConcurrentHashMap.newKeySet();
+
+    /** @param open the documents of all links */
+    Polls(String prefix, Map<DocumentKey, OpenForm> open, LinkedTables tables, Refresher refresher, Problems problems,
+            LinkThreads threads) {
+        this.prefix = prefix;
+        this.open = open;
+        this.tables = tables;
+        this.refresher = refresher;
+        this.problems = problems;
+        this.threads = threads;
+    }
+
+    /** Called for each accepted edit of the record. */
+    void shows(DocumentKey document, @Nullable Row rows) {
+        OpenForm form = open.get(document);
+        if (form != null) {
+            form.shown.set(rows);
+        }
+    }
+
+    /** Starts a poll for each tenant whose last one has ended. */
+    void start() {
+        open.values().stream().filter(form -> form.document.documentId().startsWith(prefix) && tables.hasKey(form.document))
+                .collect(Collectors.groupingBy(form -> form.document.tenantId())).forEach((tenantId, forms) -> {
+                    if (busyTenants.add(tenantId)) {
+                        threads.polls.execute(() -> poll(tenantId, forms));
+                    }
+                });
+    }
+
+    private void poll(String tenantId, List<OpenForm> forms) {
+        String subject = tenantId + "/" + prefix + "*";
+        try {
+            forms.stream().filter(form -> form.unreadable).forEach(this::refreshSoon);
+            List<OpenForm> readable = forms.stream().filter(form -> !form.unreadable).toList();
+            for (int start = 0; start < readable.size(); start += MAX_KEYS) {
+                compare(readable.subList(start, Math.min(readable.size(), start + MAX_KEYS)));
+            }
+            problems.clear(subject);
+        } catch (RuntimeException e) {
+            var unused = problems.report(subject, e);
+        } finally {
+            busyTenants.remove(tenantId);
+        }
+    }
+
+    private void compare(List<OpenForm> forms) {
+        Map<DocumentKey, Row> stored;
+        try {
+            stored = tables.load(forms.stream().map(form -> form.document).toList());
+        } catch (RuntimeException e) {
+            if (Failures.isTransient(e)) {
+                throw e;
+            } else if (forms.size() == 1) {
+                refreshSoon(forms.getFirst());
+            } else {
+                compare(forms.subList(0, forms.size() / 2));
+                compare(forms.subList(forms.size() / 2, forms.size()));
+            }
+            return;
+        }
+        for (OpenForm form : forms) {
+            Row rows = stored.get(form.document);
+            Row shown = form.shown.get();
+            if (rows == null) {
+                close(form);
+                continue;
+            }
+            form.closed.set(false);
+            if (shown == null || !shown.matches(rows)) {
+                refreshSoon(form);
+            } else {
+                problems.clear(form.document);
+            }
+        }
+    }
+
+    private void refreshSoon(OpenForm form) {
+        if (form.refreshing.compareAndSet(false, true)) {
+            threads.refreshes.execute(() -> refresh(form));
+        }
+    }
+
+    private void refresh(OpenForm form) {
+        Row earlier = form.shown.get();
+        try {
+            if (refresher.refresh(form.document, false) instanceof Refresher.Current current) {
+                // An edit since then has set a later state.
+                form.shown.compareAndSet(earlier, current.rows());
+            }
+            form.unreadable = false;
+            problems.clear(form.document);
+        } catch (RuntimeException e) {
+            if (problems.report(form.document, e).failure().code() == Problems.UNREADABLE) {
+                form.unreadable = true;
+                close(form);
+            }
+        } finally {
+            form.refreshing.set(false);
+        }
+    }
+
+    private void close(OpenForm form) {
+        if (form.closed.compareAndSet(false, true)) {
+            threads.calls.execute(() -> {
+                try {
+                    refresher.closeForms(form.document);
+                } catch (ServerException e) {
+                    // The next poll tries again. Edits are rejected in any case.
+                    form.closed.set(false);
+                }
+            });
+        }
+    }
+}

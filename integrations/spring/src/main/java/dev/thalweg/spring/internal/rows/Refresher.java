@@ -1,0 +1,160 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.Draft;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.embedded.DocumentAccess;
+import dev.thalweg.server.session.internal.WriteThrough;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.StoredLock;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
+
+/** Creates the documents of one link, and copies their rows into them. Its methods block. Thread-safe. */
+final class Refresher {
+    /** How a refresh has ended. */
+    sealed interface Result {}
+
+    /** The document has shown these rows at some time during the call. */
+    record Current(Row rows) implements Result {}
+
+    /** The root does not exist. */
+    record Missing() implements Result {}
+
+    /** The document is locked, is being edited all the time, or does not exist. */
+    record Skipped() implements Result {}
+
+    private static final JsonObject USER = JsonObject.builder().put("id", "thalweg#database").put("name", "Database")
+            .build();
+    private static final int MAX_ATTEMPTS = 3;
+    private static final int WAIT_SECONDS = 15;
+
+    private final EmbeddedService service;
+    private final LinkedTree tree;
+    private final LinkedTables tables;
+
+    Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables) {
+        this.service = service;
+        this.tree = tree;
+        this.tables = tables;
+    }
+
+    /* A client that is kept would have to follow the suspension and deletion of its tenant. */
+    private ThalwegClient client(DocumentKey document) {
+        return service.client(new DocumentAccess(document.tenantId(), USER,
+                List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH)));
+    }
+
+    /** @param opens whether the document is about to be opened, and so is created if it is missing */
+    Result refresh(DocumentKey document, boolean opens) {
+        if (!tables.hasKey(document)) {
+            return new Missing();
+        }
+        DocumentStore.Header header;
+        boolean locked;
+        try {
+            header = service.server().replicas().store().header(document);
+            locked = StoredLock.of(header).locked();
+        } catch (StoreException | ProtocolException e) {
+            throw unavailable(e);
+        }
+        if (header == null && opens) {
+            return create(document);
+        }
+        if (header == null || locked) {
+            return opens && load(document) == null ? new Missing() : new Skipped();
+        }
+        try (ThalwegClient client = client(document)) {
+            for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+                try {
+                    return merge(client, document);
+                } catch (ServiceException e) {
+                    if (e.failure().code() != 409) {
+                        throw e;
+                    }
+                }
+            }
+        }
+        return new Skipped();
+    }
+
+    private Result create(DocumentKey document) {
+        Row rows = load(document);
+        if (rows == null) {
+            return new Missing();
+        }
+        Object record = tree.record(rows);
+        try (ThalwegClient client = client(document)) {
+            waitFor(client.open(document.documentId(), tree.documents, created -> tree.initialize(created, record))).close();
+        }
+        return new Current(rows);
+    }
+
+    /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
+    private Result merge(ThalwegClient client, DocumentKey document) {
+        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
+            Row rows = load(document);
+            if (rows == null) {
+                return new Missing();
+            }
+            draft.edit(container -> tree.update(container, rows));
+            if (draft.isDirty()) {
+                waitFor(draft.mergeIfUnchanged());
+            }
+            return new Current(rows);
+        }
+    }
+
+    private @Nullable Row load(DocumentKey document) {
+        return tables.load(List.of(document)).get(document);
+    }
+
+    /** Makes the forms of a document ask for new tokens, and so learn why they get none. Takes up to a second. */
+    void closeForms(DocumentKey document) throws ServerException {
+        service.server().revokeDocument(document.tenantId(), document.documentId());
+    }
+
+    void delete(DocumentKey document) {
+        try (ThalwegClient client = client(document)) {
+            waitFor(client.delete(document.documentId()).thenApply(done -> true));
+        } catch (ServiceException e) {
+            if (e.failure().code() != 404) {
+                throw e;
+            }
+        }
+        tables.deleteKeys(document);
+    }
+
+    private static <T> T waitFor(CompletableFuture<T> future) {
+        try {
+            return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw unavailable(e);
+        } catch (TimeoutException e) {
+            throw unavailable(e);
+        }
+    }
+
+    private static ServiceException unavailable(Exception cause) {
+        ServiceException exception = new ServiceException(Failure.temporary(503, Reasons.documentUnavailable()));
+        exception.initCause(cause);
+        return exception;
+    }
+}

@@ -1,0 +1,38 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Rejection;
+import org.jspecify.annotations.Nullable;
+
+/** Rejects an edit, with a message that its author may see. */
+final class Rejected extends RuntimeException {
+    static final String INVALID = "row-invalid-value";
+    /** Another column than the edited ones is invalid, or the row as a whole. Forms send the value again with the next. */
+    static final String INVALID_ROW = "row-invalid";
+    static final String READ_ONLY = "row-read-only";
+    static final String CONFLICT = "row-changed";
+    static final String MISSING = "row-missing";
+    static final String EXISTS = "row-exists";
+    static final String UNREADABLE = "row-unreadable";
+    static final String NOT_STORED = "row-not-stored";
+
+    private static final long serialVersionUID = 1L;
+    private static final int MAX_CHARACTERS = 1000;
+
+    private final @Nullable String field;
+    private final String code;
+
+    /** @param field null for the edited one */
+    Rejected(@Nullable String field, String code, String reason) {
+        super(reason, null, false, false);
+        this.field = field;
+        this.code = code;
+    }
+
+    Decision decision(String edited) {
+        String at = field == null ? edited : field;
+        return new Decision.Reject(new Rejection(SafeLog.shorten(String.valueOf(getMessage()), MAX_CHARACTERS),
+                at.isEmpty() ? null : SafeLog.shorten(at, MAX_CHARACTERS), code));
+    }
+}

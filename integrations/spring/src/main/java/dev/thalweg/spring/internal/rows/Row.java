@@ -1,0 +1,117 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** A row with its children, as a document or the database has it. */
+final class Row {
+    final Table table;
+    /** Its identifier in the document; empty for the root. */
+    String id = "";
+    /** Its key in the database; null in a document, and until a new row is inserted. */
+    @Nullable
+    String key;
+    private @Nullable Row parent;
+    private final Map<Table.Column, @Nullable Object> values = new HashMap<>();
+    private final Map<Table, List<Row>> lists = new HashMap<>();
+
+    Row(Table table) {
+        this.table = table;
+        table.children.forEach(child -> lists.put(child, new ArrayList<>()));
+    }
+
+    /** Compares two values of a column. Databases keep neither the scale of a decimal nor the zone of a time. */
+    static boolean same(@Nullable Object first, @Nullable Object second) {
+        return switch (first) {
+            case BigDecimal one when second instanceof BigDecimal other -> one.compareTo(other) == 0;
+            case OffsetDateTime one when second instanceof OffsetDateTime other -> one.isEqual(other);
+            case ZonedDateTime one when second instanceof ZonedDateTime other -> one.isEqual(other);
+            case null, default -> Objects.equals(first, second);
+        };
+    }
+
+    @Nullable
+    Object get(Table.Column column) {
+        return values.get(column);
+    }
+
+    void set(Table.Column column, @Nullable Object value) {
+        values.put(column, value);
+    }
+
+    String key() {
+        return Objects.requireNonNull(key, () -> "the key of a new row of '" + table.path + "' was not reported");
+    }
+
+    boolean isRoot() {
+        return table.parent == null;
+    }
+
+    Row parent() {
+        return Objects.requireNonNull(parent);
+    }
+
+    List<Row> list(Table child) {
+        return Objects.requireNonNull(lists.get(child));
+    }
+
+    List<Row> siblings() {
+        return parent().list(table);
+    }
+
+    void add(Row child) {
+        add(list(child.table).size(), child);
+    }
+
+    void add(int index, Row child) {
+        list(child.table).add(index, child);
+        child.parent = this;
+    }
+
+    /** Returns this row and all below it, parents first. */
+    Stream<Row> all() {
+        return Stream.concat(Stream.of(this),
+                table.children.stream().flatMap(child -> list(child).stream()).flatMap(Row::all));
+    }
+
+    /** Returns {@link #all} by identifier, or throws {@link Rejected} if two have the same. */
+    Map<String, Row> byId() {
+        Map<String, Row> rows = new LinkedHashMap<>();
+        all().forEach(row -> {
+            if (rows.put(row.id, row) != null) {
+                throw new Rejected(row.listField(), Rejected.EXISTS, "This row has already been saved");
+            }
+        });
+        return rows;
+    }
+
+    /** Returns the name by which a form knows a field of this row, such as {@code pets.0.name}. */
+    String field(String inRow) {
+        return isRoot() ? inRow : Table.join(listField() + "." + siblings().indexOf(this), inRow);
+    }
+
+    String listField() {
+        return parent().field(table.field);
+    }
+
+    /** Returns whether another row has the same identifier, values and children. */
+    boolean matches(Row other) {
+        return id.equals(other.id) && table.columns.stream().allMatch(column -> same(get(column), other.get(column)))
+                && table.children.stream().allMatch(child -> matches(list(child), other.list(child)));
+    }
+
+    private static boolean matches(List<Row> first, List<Row> second) {
+        return first.size() == second.size()
+                && IntStream.range(0, first.size()).allMatch(i -> first.get(i).matches(second.get(i)));
+    }
+}

@@ -1,0 +1,216 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.internal.Decision;
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.protocol.internal.ReservedIds;
+import dev.thalweg.rules.EditRule;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.session.internal.WriteThrough;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.SetupException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.util.ClassUtils;
+
+/** Connects the application's {@link RowLink} beans to its service. Without such beans, it does nothing. */
+public final class RowLinks implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    private static final int POLL_MILLIS = 1000;
+
+    private final ApplicationContext context;
+    private final Map<String, LinkDefinition> definitions = new LinkedHashMap<>();
+    private final Map<DocumentKey, OpenForm> open = new ConcurrentHashMap<>();
+    private final LinkThreads threads = new LinkThreads();
+    private final int phase;
+    private volatile List<RunningLink> links = List.of();
+    private volatile @Nullable Future<?> polling;
+
+    /** @param phase of the lifecycle in which the polls run */
+    public RowLinks(ApplicationContext context, int phase) {
+        this.context = context;
+        this.phase = phase;
+        BeanFactoryUtils.beansOfTypeIncludingAncestors(context, RowLink.class)
+                .forEach((name, link) -> definitions.put(name, link.definition()));
+    }
+
+    /** Adds the links to a service. Call it after all customizers, which could replace the monitor. */
+    public void customize(EmbeddedService.Builder builder) {
+        if (definitions.isEmpty()) {
+            return;
+        }
+        definitions.forEach((name, link) -> builder.rule(name, guard(link.type, link.prefix)));
+        ServerMonitor owned = new ServerMonitor() {
+            @Override
+            public void loaded(DocumentKey document, int sequenceNumber) {
+                if (definitions.values().stream().anyMatch(link -> document.documentId().startsWith(link.prefix))) {
+                    open.put(document, new OpenForm(document));
+                }
+            }
+
+            @Override
+            public void unloaded(DocumentKey document) {
+                open.remove(document);
+            }
+
+            @Override
+            public void failed(@Nullable DocumentKey document, String what, Throwable cause) {
+                // The service logs it.
+            }
+        };
+        builder.settings(settings -> settings.withMonitor(settings.monitor().equals(ServerMonitor.NONE) ? owned
+                : ServerMonitor.of(List.of(settings.monitor(), owned))));
+    }
+
+    /* A rule also makes the service check the type, and refuse what it cannot read. */
+    private <T> EditRule<T> guard(DocumentType<T> type, String prefix) {
+        return EditRule.of(type, id -> id.startsWith(prefix), edit -> {
+            if (edit.creates()) {
+                edit.reject("This document is created from its row: call RowLink.prepare");
+            } else if (links.isEmpty()) {
+                throw new IllegalStateException("the link '" + prefix + "' has not started yet");
+            }
+        });
+    }
+
+    @Override
+    public void afterSingletonsInstantiated() {
+        if (definitions.isEmpty()) {
+            return;
+        }
+        EmbeddedService service = context.getBean(EmbeddedService.class);
+        List<RunningLink> started = new ArrayList<>();
+        definitions.forEach((name, link) -> {
+            try {
+                check(name, link, service);
+                started.add(new RunningLink(link, context, service, hasTenants(service), open, threads));
+            } catch (IllegalArgumentException | IllegalStateException e) {
+                throw new SetupException("The RowLink '" + name + "' cannot start: " + e.getMessage() + ".",
+                        "Correct the bean, its record or its tables.", e);
+            }
+            link.started(started.getLast());
+        });
+        service.server().replicas().writeThrough(new Writes());
+        links = List.copyOf(started);
+    }
+
+    private void check(String name, LinkDefinition link, EmbeddedService service) {
+        Table.require(ClassUtils.isPresent("org.springframework.jdbc.core.JdbcTemplate", getClass().getClassLoader()),
+                link.prefix, "needs spring-boot-starter-jdbc or spring-boot-starter-data-jpa");
+        Table.require(!hasTenants(service) || link.tenantAttribute != null || link.tenantScope != null, link.prefix,
+                "needs tenantAttribute or tenantScope, or each tenant could edit the rows of all others");
+        Table.require(!ReservedIds.RESERVED.startsWith(link.prefix), link.prefix, "is how reserved ids begin");
+        definitions.forEach((otherName, other) -> Table.require(
+                otherName.equals(name) || !link.prefix.startsWith(other.prefix), link.prefix,
+                "begins with the prefix of '" + otherName + "'"));
+    }
+
+    /* A customizer can also enable tenants, without a TenantResolver. */
+    private static boolean hasTenants(EmbeddedService service) {
+        try {
+            var unused = service.tenants();
+            return true;
+        } catch (IllegalStateException onlyOne) {
+            return false;
+        }
+    }
+
+    private @Nullable RunningLink linkOf(String documentId) {
+        for (RunningLink link : links) {
+            if (documentId.startsWith(link.prefix)) {
+                return link;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * Creates or refreshes a document if it is linked.
+     *
+     * @param tenantId null for the tenant of an application without a resolver
+     * @return why it cannot be opened, or null
+     */
+    public @Nullable Failure prepare(@Nullable String tenantId, String documentId) {
+        RunningLink link = linkOf(documentId);
+        try {
+            return link == null || link.prepare(
+                    tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId) ? null
+                            : Failure.permanent(403, "This record does not exist or has been deleted");
+        } catch (ServiceException e) {
+            return e.failure();
+        }
+    }
+
+    /** Describes the documents that could not be refreshed. */
+    public List<String> problems() {
+        return links.stream().flatMap(link -> link.problems.list().stream()).toList();
+    }
+
+    @Override
+    public void start() {
+        if (!links.isEmpty()) {
+            polling = threads.timer.scheduleWithFixedDelay(() -> links.forEach(link -> link.polls.start()), POLL_MILLIS,
+                    POLL_MILLIS, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    @Override
+    public void stop() {
+        Future<?> running = polling;
+        polling = null;
+        if (running != null) {
+            running.cancel(false);
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return polling != null;
+    }
+
+    @Override
+    public int getPhase() {
+        return phase;
+    }
+
+    @Override
+    public void destroy() {
+        threads.close();
+    }
+
+    private final class Writes implements WriteThrough {
+        @Override
+        public boolean applies(DocumentKey document) {
+            return linkOf(document.documentId()) != null;
+        }
+
+        @Override
+        public void prepare(Submission submission) {
+            writer(submission).prepare(Objects.requireNonNull(submission.edit()));
+        }
+
+        @Override
+        public Decision check(Submission submission) {
+            return writer(submission).write(submission, Objects.requireNonNull(submission.edit()),
+                    WriteThrough.isRefresh(submission.claims().scopes()));
+        }
+
+        private EditWriter writer(Submission submission) {
+            return Objects.requireNonNull(linkOf(submission.document().documentId())).writer;
+        }
+    }
+}

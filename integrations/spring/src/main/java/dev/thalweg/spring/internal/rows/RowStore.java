@@ -1,0 +1,51 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.math.BigInteger;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.springframework.util.NumberUtils;
+
+/** Reads and writes the application's tables in the current transaction. Keys are texts in their one valid spelling. */
+interface RowStore {
+    /** Returns the class of the root's key. */
+    Class<?> keyType();
+
+    /** Returns the roots that exist, by key. The rows have keys, but no identifiers. */
+    Map<String, Row> load(String tenantId, Collection<String> keys);
+
+    /**
+     * Locks the root and the rows that an edit changes, and merges the edit with their values under these locks.
+     *
+     * @param merge gets the stored rows, or null if the root is missing; it may be called several times
+     */
+    Merge lock(String tenantId, String key, Function<@Nullable Row, Merge> merge);
+
+    /** Writes the result of {@link #lock}, and sets the keys of its new rows. */
+    void write(String tenantId, Merge merge);
+
+    /** Returns whether the values of a class can be keys. */
+    static boolean isKey(Class<?> type) {
+        return Set.of(String.class, UUID.class, Long.class, Integer.class, Short.class, BigInteger.class).contains(type);
+    }
+
+    /** Returns the key that has exactly this text, or null. */
+    static @Nullable Object parse(Class<?> type, String text) {
+        try {
+            Object key = type == String.class ? text : type == UUID.class ? UUID.fromString(text)
+                    : NumberUtils.parseNumber(text, type.asSubclass(Number.class));
+            return key.toString().equals(text) && text.indexOf(0) < 0 ? key : null;
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** Returns the key of a valid text. */
+    static <K> K key(Class<K> type, String text) {
+        return type.cast(Objects.requireNonNull(parse(type, text)));
+    }
+}

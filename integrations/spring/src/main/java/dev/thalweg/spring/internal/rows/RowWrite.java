@@ -1,0 +1,26 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.spring.Rows;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the application's code learns about an edit.
+ *
+ * @param added the new rows, by the identifiers that the application sees
+ */
+record RowWrite<K>(String tenantId, K key, Map<String, Row> added) implements Rows.Write<K> {
+    @Override
+    public void inserted(String identifier, Object rowKey) {
+        Row row = added.get(identifier);
+        if (row == null) {
+            throw new IllegalArgumentException("'" + identifier + "' is none of the new rows " + added.keySet());
+        }
+        row.key = rowKey.toString();
+    }
+
+    @Override
+    public RuntimeException rejection(@Nullable String field, String reason) {
+        return new Rejected(field, Rejected.INVALID, reason);
+    }
+}

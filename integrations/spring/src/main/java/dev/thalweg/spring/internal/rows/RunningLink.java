@@ -1,0 +1,99 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.server.Limit;
+import dev.thalweg.server.storage.DocumentKey;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationContext;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The parts of one link, and what the application calls. Thread-safe. */
+final class RunningLink implements LinkDefinition.Running {
+    final String prefix;
+    final Problems problems = new Problems();
+    final Polls polls;
+    final EditWriter writer;
+    private final Refresher refresher;
+    private final LinkThreads threads;
+    private final @Nullable String onlyTenant;
+    private final Set<DocumentKey> requested = ConcurrentHashMap.newKeySet();
+
+    RunningLink(LinkDefinition link, ApplicationContext context, EmbeddedService service, boolean hasTenants,
+            Map<DocumentKey, OpenForm> open, LinkThreads threads) {
+        this.threads = threads;
+        prefix = link.prefix;
+        onlyTenant = hasTenants ? null : service.tenant();
+        // The link must decide before the service gives up on it.
+        long millis = service.server().replicas().limits().get(Limit.CHECK_TIME) * 4 / 5;
+        LinkedTables tables = new LinkedTables(link, context, threads.calls, millis);
+        LinkedTree tree = new LinkedTree(link, tables.root);
+        refresher = new Refresher(service, tree, tables);
+        polls = new Polls(prefix, open, tables, refresher, problems, threads);
+        writer = new EditWriter(tree, tables, polls);
+        if (link.tenantScope == null) {
+            tables.setUp(service.tenant());
+        }
+    }
+
+    private DocumentKey document(@Nullable String tenantId, String documentId) {
+        String tenant = tenantId == null ? onlyTenant : tenantId;
+        if (tenant == null) {
+            throw new IllegalStateException("the application has several tenants: call forTenant first");
+        }
+        return new DocumentKey(tenant, documentId);
+    }
+
+    @Override
+    public boolean prepare(@Nullable String tenantId, String documentId) {
+        DocumentKey document = document(tenantId, documentId);
+        try {
+            Refresher.Result result = refresher.refresh(document, true);
+            problems.clear(document);
+            return !(result instanceof Refresher.Missing);
+        } catch (RuntimeException e) {
+            throw problems.report(document, e);
+        }
+    }
+
+    @Override
+    public void refresh(@Nullable String tenantId, String documentId) {
+        DocumentKey document = document(tenantId, documentId);
+        if (!TransactionSynchronizationManager.isSynchronizationActive()) {
+            request(document);
+            return;
+        }
+        TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCompletion(int status) {
+                if (status != STATUS_ROLLED_BACK) {
+                    request(document);
+                }
+            }
+        });
+    }
+
+    private void request(DocumentKey document) {
+        if (requested.add(document)) {
+            threads.requests.execute(() -> {
+                requested.remove(document);
+                try {
+                    refresher.refresh(document, false);
+                    problems.clear(document);
+                } catch (RuntimeException e) {
+                    var unused = problems.report(document, e);
+                }
+            });
+        }
+    }
+
+    @Override
+    public void delete(@Nullable String tenantId, String documentId) {
+        DocumentKey document = document(tenantId, documentId);
+        refresher.delete(document);
+        problems.clear(document);
+    }
+}

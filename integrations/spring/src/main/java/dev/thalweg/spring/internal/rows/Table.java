@@ -1,0 +1,221 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.jvm.tree.internal.Leaf;
+import dev.thalweg.jvm.tree.internal.RecordClass;
+import dev.thalweg.jvm.tree.internal.RecordField;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
+
+/** The root record of a link, or the elements of one of its lists, as columns and child tables. Fixed after the start. */
+final class Table {
+    /** A component with one value. The components of a nested record are columns of the row that contains it. */
+    static final class Column {
+        /** Its path in the row, such as {@code address.city}. */
+        final String name;
+        /** The same with stored keys, by which forms know it. */
+        final String field;
+        final RecordField component;
+        /** Never a primitive type. */
+        final Class<?> type;
+        boolean insertable;
+        boolean updatable;
+
+        private Column(String name, String field, RecordField component, Class<?> type, boolean writable) {
+            this.name = name;
+            this.field = field;
+            this.component = component;
+            this.type = ClassUtils.resolvePrimitiveIfNecessary(type);
+            insertable = writable;
+            updatable = writable;
+        }
+    }
+
+    private sealed interface Part {}
+
+    private record Id() implements Part {}
+
+    private record Value(Column column) implements Part {}
+
+    private record Children(Table table) implements Part {}
+
+    private record Group(RecordClass<Object> record, List<Part> parts, List<Column> columns) implements Part {}
+
+    /** Such as {@code pets.visits}; empty for the root. */
+    final String path;
+    /** The stored key of its list. */
+    final String field;
+    final @Nullable Table parent;
+    final List<Column> columns = new ArrayList<>();
+    final List<Table> children = new ArrayList<>();
+    final boolean readOnly;
+    final boolean deletable;
+    boolean ordered;
+    private final Class<?> record;
+    private final Group layout;
+
+    private Table(LinkDefinition link, Class<?> record, String path, String field, @Nullable Table parent) {
+        this.record = record;
+        this.path = path;
+        this.field = field;
+        this.parent = parent;
+        for (Table above = parent; above != null; above = above.parent) {
+            require(above.record != record, path, "is recursive");
+        }
+        readOnly = isReadOnly(link, path);
+        deletable = link.deletable.contains(path);
+        ordered = link.ordered.contains(path);
+        layout = group(link, record, "", "", new HashSet<>());
+        require(parent == null || layout.parts.contains(new Id()), path, "needs rows with an @Identifier");
+    }
+
+    /** Returns the root table, or throws an {@link IllegalArgumentException} that names a component or an option. */
+    static Table of(LinkDefinition link) {
+        Table root = new Table(link, link.record, "", "", null);
+        List<String> lists = root.all().skip(1).map(table -> table.path).toList();
+        List<String> values = root.all().flatMap(table -> table.columns.stream().map(table::pathOf)).toList();
+        Stream.concat(link.deletable.stream(), link.ordered.stream())
+                .forEach(path -> require(lists.contains(path), path, "is none of the lists " + lists));
+        link.references.keySet().forEach(path -> require(values.contains(path), path, "is none of " + values));
+        link.readOnly.forEach(path -> require(
+                lists.contains(path) || values.stream().anyMatch(value -> isWithin(value, path)), path,
+                "is none of " + values));
+        return root;
+    }
+
+    static void require(boolean condition, String path, String problem) {
+        if (!condition) {
+            throw new IllegalArgumentException("'" + path + "' " + problem);
+        }
+    }
+
+    static String join(String outer, String inner) {
+        return outer.isEmpty() || inner.isEmpty() ? outer + inner : outer + "." + inner;
+    }
+
+    static boolean isWithin(String path, String outer) {
+        return path.equals(outer) || path.startsWith(outer + ".");
+    }
+
+    private static boolean isReadOnly(LinkDefinition link, String path) {
+        return link.readOnly.stream().anyMatch(outer -> isWithin(path, outer));
+    }
+
+    @SuppressWarnings("unchecked") // It gets only instances of its own class.
+    private Group group(LinkDefinition link, Class<?> type, String outerName, String outerKey, Set<Class<?>> open) {
+        require(open.add(type), join(path, outerName), "is recursive");
+        RecordClass<Object> components = new RecordClass<>((Class<Object>) type);
+        List<Part> parts = new ArrayList<>();
+        int first = columns.size();
+        for (RecordField component : components.fields()) {
+            String name = join(outerName, component.name());
+            String key = join(outerKey, component.key());
+            String whole = join(path, name);
+            ResolvableType declared = ResolvableType.forType(component.type().getType());
+            Class<?> values = declared.toClass();
+            require(outerName.isEmpty() || (!component.identifier() && values != List.class), whole,
+                    "cannot be in a nested record");
+            if (component.identifier()) {
+                parts.add(new Id());
+            } else if (values == List.class) {
+                Class<?> element = declared.getGeneric(0).toClass();
+                require(RecordClass.isRecord(element), whole, "must be a list of records");
+                children.add(new Table(link, element, whole, key, this));
+                parts.add(new Children(children.getLast()));
+            } else if (Leaf.of(values) != null) {
+                columns.add(new Column(name, key, component, values, !isReadOnly(link, whole)));
+                parts.add(new Value(columns.getLast()));
+            } else {
+                require(RecordClass.isRecord(values), whole, "must be a single value, a record or a list of records");
+                parts.add(group(link, values, name, key, open));
+            }
+        }
+        open.remove(type);
+        return new Group(components, parts, List.copyOf(columns.subList(first, columns.size())));
+    }
+
+    /** Returns this table and all below it, parents first. */
+    Stream<Table> all() {
+        return Stream.concat(Stream.of(this), children.stream().flatMap(Table::all));
+    }
+
+    String pathOf(Column column) {
+        return join(path, column.name);
+    }
+
+    /** Returns whether the record has a component at a path of stored keys and indexes. */
+    boolean declares(List<String> keys) {
+        if (keys.isEmpty()) {
+            return true;
+        }
+        for (Table child : children) {
+            if (child.field.equals(keys.getFirst())) {
+                return keys.size() <= 2 || child.declares(keys.subList(2, keys.size()));
+            }
+        }
+        return columns.stream().anyMatch(column -> isWithin(column.field, String.join(".", keys)))
+                || layout.record.fields().stream().anyMatch(each -> keys.equals(List.of(each.key())));
+    }
+
+    /** Returns the rows of a record. They have no keys. */
+    Row read(Object value) {
+        Row row = new Row(this);
+        read(layout, value, row);
+        return row;
+    }
+
+    private void read(Part part, @Nullable Object value, Row row) {
+        if (value == null) {
+            return;
+        }
+        switch (part) {
+            case Id id -> row.id = parent == null ? "" : (String) value;
+            case Value single -> row.set(single.column, value);
+            case Children list -> ((List<?>) value).forEach(each -> row.add(list.table.read(each)));
+            case Group group -> {
+                for (int i = 0; i < group.parts.size(); i++) {
+                    read(group.parts.get(i), group.record.get(value, i), row);
+                }
+            }
+        }
+    }
+
+    /**
+     * Returns the record of a row.
+     *
+     * @throws Rejected if a required component has no value
+     */
+    Object record(Row row, Function<Row, String> identifiers) {
+        return record(layout, row, identifiers);
+    }
+
+    private static Object record(Group group, Row row, Function<Row, String> identifiers) {
+        @Nullable
+        Object[] values = new Object[group.parts.size()];
+        for (int i = 0; i < values.length; i++) {
+            boolean optional = group.record.fields().get(i).optional();
+            values[i] = switch (group.parts.get(i)) {
+                case Id id -> identifiers.apply(row);
+                case Value single -> {
+                    if (!optional && row.get(single.column) == null) {
+                        throw new Rejected(row.field(single.column.field), Rejected.UNREADABLE,
+                                "This record cannot be read, because " + row.table.pathOf(single.column)
+                                        + " is empty in the database");
+                    }
+                    yield row.get(single.column);
+                }
+                case Children list ->
+                        row.list(list.table).stream().map(each -> list.table.record(each, identifiers)).toList();
+                case Group nested -> optional && nested.columns.stream().allMatch(column -> row.get(column) == null)
+                        ? null : record(nested, row, identifiers);
+            };
+        }
+        return group.record.create(values);
+    }
+}

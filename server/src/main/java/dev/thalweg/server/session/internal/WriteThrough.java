@@ -1,0 +1,23 @@
+package dev.thalweg.server.session.internal;
+
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.storage.DocumentKey;
+import java.util.List;
+
+/**
+ * Writes the edits of some documents to another store, which is the source of their content. It is a check with side
+ * effects: {@link #check} is called only for a batch that is applied and that nothing else can refuse any more, and has a
+ * time limit of its own. The service can still fail to store the batch afterwards.
+ */
+public interface WriteThrough extends BatchCheck {
+    /** Together with {@code doc:manage}, the scope of a client that copies content from the source. No rules apply to it. */
+    String REFRESH = "doc:refresh";
+
+    /** Returns whether a document has its source in the other store. */
+    boolean applies(DocumentKey document);
+
+    /** Returns whether a client with some scopes copies content from the source. */
+    static boolean isRefresh(List<String> scopes) {
+        return scopes.contains(REFRESH) && scopes.contains(Scopes.MANAGE);
+    }
+}
