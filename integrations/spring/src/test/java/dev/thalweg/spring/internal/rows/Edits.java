@@ -1,0 +1,45 @@
+package dev.thalweg.spring.internal.rows;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.platform.Subscription;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.awaitility.core.ConditionFactory;
+
+/** Makes edits, and waits for the service's decision. */
+final class Edits {
+    private Edits() {}
+
+    static ConditionFactory soon() {
+        return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(60));
+    }
+
+    static <T> T result(CompletableFuture<T> future) {
+        return future.orTimeout(60, TimeUnit.SECONDS).join();
+    }
+
+    static <T> void save(SharedDocument<T> document, Consumer<T> edit) {
+        document.edit(edit);
+        result(document.synced());
+    }
+
+    /** Returns the field, the code and the reason. */
+    static <T> String rejection(SharedDocument<T> document, Consumer<T> edit) {
+        return rejectionOf(document, () -> document.edit(edit));
+    }
+
+    static String rejectionOf(SharedDocument<?> document, Runnable action) {
+        CompletableFuture<RejectedEdit> rejected = new CompletableFuture<>();
+        Subscription listening = document.onRejectedEdit(rejected::complete);
+        action.run();
+        RejectedEdit edit = result(rejected);
+        listening.cancel();
+        soon().until(() -> !document.isDirty());
+        return edit.field() + " " + edit.code() + ": " + edit.reason();
+    }
+}
