@@ -199,7 +199,7 @@ public final class DocumentTokens {
             this.status = status;
         }
 
-        /** Returns it with the code 401, 403 or 422, or with 503 if the client should try again. */
+        /** Returns it with the code 401 or 403, or with 503 if the client should try again. */
         public Failure failure() {
             return new Failure(status, String.valueOf(getMessage()), status == 503, 0);
         }

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -192,7 +193,10 @@ final class Merge {
                 row -> rows.get(row.id) instanceof Row found && found.parent().id.equals(row.parent().id));
         boolean ordered = orders.stream()
                 .allMatch(list -> rows.get(list.owner().id) instanceof Row found && list.agreesWith(found));
-        if (!placed || !ordered || deletes.stream().anyMatch(row -> rows.containsKey(row.id))) {
+        // A new row may have received the key of a deleted one.
+        Set<String> gone = deletes.stream().map(RowKeys::address).collect(Collectors.toCollection(HashSet::new));
+        inserts.forEach(row -> gone.remove(RowKeys.address(row)));
+        if (!placed || !ordered || written.all().map(RowKeys::address).anyMatch(gone::contains)) {
             throw new IllegalStateException("the rows differ from the edit after it was written");
         }
         for (Row row : inserts) {

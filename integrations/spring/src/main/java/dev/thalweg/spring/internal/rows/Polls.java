@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
@@ -98,13 +99,14 @@ final class Polls {
     }
 
     private void refreshSoon(OpenForm form) {
-        if (form.refreshing.compareAndSet(false, true)) {
+        if (form.beginRefresh()) {
             threads.refreshes.execute(() -> refresh(form));
         }
     }
 
     private void refresh(OpenForm form) {
         Row earlier = form.shown.get();
+        boolean refused = false;
         try {
             if (refresher.refresh(form.document, false) instanceof Refresher.Current current) {
                 // An edit since then has set a later state.
@@ -113,12 +115,13 @@ final class Polls {
             form.unreadable = false;
             problems.clear(form.document);
         } catch (RuntimeException e) {
+            refused = e instanceof ServiceException;
             if (problems.report(form.document, e).failure().code() == Problems.UNREADABLE) {
                 form.unreadable = true;
                 close(form);
             }
         } finally {
-            form.refreshing.set(false);
+            form.endRefresh(refused);
         }
     }
 

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /** The documents of a link that could not be refreshed, for the log and the health. Thread-safe. */
 final class Problems {
-    /** The status of a request for a document whose rows cannot be shown. After 403, devices would give up their edits. */
-    static final int UNREADABLE = 422;
+    /** The status of a request for a document whose rows cannot be shown. After any other, a form would only wait. */
+    static final int UNREADABLE = 403;
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final int MAX_ENTRIES = 20;

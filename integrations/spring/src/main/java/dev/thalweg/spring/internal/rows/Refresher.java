@@ -8,6 +8,7 @@ import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.ServerException;
@@ -113,6 +114,12 @@ final class Refresher {
             }
             draft.edit(container -> tree.update(container, rows));
             if (draft.isDirty()) {
+                // A tenant with a full quota must not occupy the threads that all share.
+                Subscription unused = draft.onDeferredEdit(deferred -> {
+                    if (deferred != null) {
+                        var unusedResult = draft.discardPending();
+                    }
+                });
                 waitFor(draft.mergeIfUnchanged());
             }
             return new Current(rows);

@@ -110,7 +110,7 @@ final class RowKeys {
         }
     }
 
-    private static String address(Row row) {
+    static String address(Row row) {
         return row.table.path + ":" + row.key();
     }
 }

@@ -298,9 +298,14 @@ class JdbcLinkTest {
                     var unused = north.usage();
                     var deferred = deferral(form);
                     form.edit(set("city", "A longer name"));
-                    assertThat(result(deferred).reason()).contains("100000");
+                    assertThat(result(deferred).reason()).contains("quota");
                     assertThat(row()).startsWith("Newtown");
                     result(form.discardPending());
+
+                    sql.update("update customers set city = 'A town with a long name'");
+                    soon().until(() -> !context.getBean(RowLinks.class).problems().isEmpty());
+                    north.setQuota(TenantQuota.DEFAULT);
+                    soon().until(() -> result(north.client().read(form.id(), TYPE, tree -> tree.root().value())).city().startsWith("A town"));
                 });
     }
 
