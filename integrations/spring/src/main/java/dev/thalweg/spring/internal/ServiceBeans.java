@@ -101,8 +101,10 @@ public final class ServiceBeans {
     Service thalwegService(ThalwegProperties properties, TenantKey key, EditEvents events, Environment environment,
             ObjectProvider<EmbeddedServiceCustomizer> customizers, RowLinks links) {
         if (properties.url().isEmpty()) {
-            return new LocalService(properties, environment, key, events,
+            LocalService local = new LocalService(properties, environment, key, events,
                     Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize)).toList());
+            links.attach(local.embedded());
+            return local;
         }
         if (customizers.orderedStream().anyMatch(ServiceBeans::addsRule)) {
             throw ignoredRules("from an EmbeddedServiceCustomizer");

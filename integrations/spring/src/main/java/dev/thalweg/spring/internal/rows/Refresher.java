@@ -117,7 +117,7 @@ final class Refresher {
                 // A tenant with a full quota must not occupy the threads that all share.
                 Subscription unused = draft.onDeferredEdit(deferred -> {
                     if (deferred != null) {
-                        var unusedResult = draft.discardPending();
+                        deferred.discard();
                     }
                 });
                 waitFor(draft.mergeIfUnchanged());

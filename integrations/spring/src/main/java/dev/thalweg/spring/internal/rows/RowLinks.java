@@ -37,6 +37,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     private final Map<DocumentKey, OpenForm> open = new ConcurrentHashMap<>();
     private final LinkThreads threads = new LinkThreads();
     private final int phase;
+    private volatile boolean attached;
     private volatile List<RunningLink> links = List.of();
     private volatile @Nullable Future<?> polling;
 
@@ -57,7 +58,7 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         ServerMonitor owned = new ServerMonitor() {
             @Override
             public void loaded(DocumentKey document, int sequenceNumber) {
-                if (definitions.values().stream().anyMatch(link -> document.documentId().startsWith(link.prefix))) {
+                if (isLinked(document)) {
                     open.put(document, new OpenForm(document));
                 }
             }
@@ -76,12 +77,24 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
                 : ServerMonitor.of(List.of(settings.monitor(), owned))));
     }
 
+    /** Called when the service has started, which is before the beans that the links need exist. */
+    public void attach(EmbeddedService service) {
+        if (!definitions.isEmpty()) {
+            service.server().replicas().writeThrough(new Writes());
+            attached = true;
+        }
+    }
+
+    private boolean isLinked(DocumentKey document) {
+        return definitions.values().stream().anyMatch(link -> document.documentId().startsWith(link.prefix));
+    }
+
     /* A rule also makes the service check the type, and refuse what it cannot read. */
     private <T> EditRule<T> guard(DocumentType<T> type, String prefix) {
         return EditRule.of(type, id -> id.startsWith(prefix), edit -> {
             if (edit.creates()) {
                 edit.reject("This document is created from its row: call RowLink.prepare");
-            } else if (links.isEmpty()) {
+            } else if (!attached) {
                 throw new IllegalStateException("the link '" + prefix + "' has not started yet");
             }
         });
@@ -104,7 +117,6 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             }
             link.started(started.getLast());
         });
-        service.server().replicas().writeThrough(new Writes());
         links = List.copyOf(started);
     }
 
@@ -195,22 +207,25 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     private final class Writes implements WriteThrough {
         @Override
         public boolean applies(DocumentKey document) {
-            return linkOf(document.documentId()) != null;
+            return isLinked(document);
         }
 
         @Override
         public void prepare(Submission submission) {
-            writer(submission).prepare(Objects.requireNonNull(submission.edit()));
+            RunningLink link = linkOf(submission.document().documentId());
+            if (link != null) {
+                link.writer.prepare(Objects.requireNonNull(submission.edit()));
+            }
         }
 
         @Override
         public Decision check(Submission submission) {
-            return writer(submission).write(submission, Objects.requireNonNull(submission.edit()),
+            RunningLink link = linkOf(submission.document().documentId());
+            if (link == null) {
+                return new Decision.Defer(LinkedTables.UNAVAILABLE, 1);
+            }
+            return link.writer.write(submission, Objects.requireNonNull(submission.edit()),
                     WriteThrough.isRefresh(submission.claims().scopes()));
-        }
-
-        private EditWriter writer(Submission submission) {
-            return Objects.requireNonNull(linkOf(submission.document().documentId())).writer;
         }
     }
 }

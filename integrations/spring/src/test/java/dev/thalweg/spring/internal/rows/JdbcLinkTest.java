@@ -239,6 +239,7 @@ class JdbcLinkTest {
     }
 
     @Test
+    @Tag("slow")
     void waitsEndBeforeTheCheckTimeAndAnAbandonedCallRollsBack() {
         impatient().run(context -> {
             context.getBean(RowLinks.class).stop();
@@ -277,6 +278,7 @@ class JdbcLinkTest {
     }
 
     @Test
+    @Tag("slow")
     void eachTransactionRunsInTheScopeOfItsTenantAndAQuotaDecidesBeforeTheWrite() {
         ThreadLocal<String> current = new ThreadLocal<>();
         RowLink scoped = link.tenantScope((tenant, work) -> {
@@ -300,7 +302,8 @@ class JdbcLinkTest {
                     form.edit(set("city", "A longer name"));
                     assertThat(result(deferred).reason()).contains("quota");
                     assertThat(row()).startsWith("Newtown");
-                    result(form.discardPending());
+                    form.disconnect();
+                    form.close();
 
                     sql.update("update customers set city = 'A town with a long name'");
                     soon().until(() -> !context.getBean(RowLinks.class).problems().isEmpty());

@@ -48,10 +48,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /**
  * Two clients edit the forms of two owners while SQL changes, moves and deletes their rows, the database pauses, and the
@@ -66,8 +67,8 @@ class RandomLinkTest {
         private static volatile boolean armed;
 
         @Bean
-        RowLink owners(AbstractPlatformTransactionManager transactions) {
-            transactions.addListener(new TransactionExecutionListener() {
+        RowLink owners(PlatformTransactionManager transactions) {
+            ((JpaTransactionManager) transactions).addListener(new TransactionExecutionListener() {
                 @Override
                 public void afterCommit(TransactionExecution transaction, Throwable failure) {
                     if (armed && failure == null && SecurityContextHolder.getContext().getAuthentication() != null) {
