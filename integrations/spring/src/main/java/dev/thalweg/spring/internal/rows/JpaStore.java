@@ -87,7 +87,8 @@ final class JpaStore implements RowStore {
                     .getResultList()) {
                 Row row = row(mapping, values);
                 String owner = Objects.toString(values[1], "");
-                if (parents != null && parents.get(owner) instanceof Row parent) {
+                Row parent = parents == null ? null : parents.get(owner);
+                if (parent != null) {
                     parent.add(row);
                     rows.put(row.key(), row);
                 } else if (parents == null && (link.tenantAttribute == null || owner.equals(tenantId))) {

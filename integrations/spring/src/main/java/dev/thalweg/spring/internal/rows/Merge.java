@@ -190,9 +190,9 @@ final class Merge {
     void verify(Row written) {
         Map<String, Row> rows = written.byId();
         boolean placed = Stream.concat(inserts.stream(), moves.stream().map(Move::row)).allMatch(
-                row -> rows.get(row.id) instanceof Row found && found.parent().id.equals(row.parent().id));
+                row -> rows.containsKey(row.id) && rows.get(row.id).parent().id.equals(row.parent().id));
         boolean ordered = orders.stream()
-                .allMatch(list -> rows.get(list.owner().id) instanceof Row found && list.agreesWith(found));
+                .allMatch(list -> rows.containsKey(list.owner().id) && list.agreesWith(rows.get(list.owner().id)));
         // A new row may have received the key of a deleted one.
         Set<String> gone = deletes.stream().map(RowKeys::address).collect(Collectors.toCollection(HashSet::new));
         inserts.forEach(row -> gone.remove(RowKeys.address(row)));

@@ -30,16 +30,12 @@ final class Edits {
 
     /** Returns the field, the code and the reason. */
     static <T> String rejection(SharedDocument<T> document, Consumer<T> edit) {
-        return rejectionOf(document, () -> document.edit(edit));
-    }
-
-    static String rejectionOf(SharedDocument<?> document, Runnable action) {
         CompletableFuture<RejectedEdit> rejected = new CompletableFuture<>();
         Subscription listening = document.onRejectedEdit(rejected::complete);
-        action.run();
-        RejectedEdit edit = result(rejected);
+        document.edit(edit);
+        RejectedEdit answer = result(rejected);
         listening.cancel();
         soon().until(() -> !document.isDirty());
-        return edit.field() + " " + edit.code() + ": " + edit.reason();
+        return answer.field() + " " + answer.code() + ": " + answer.reason();
     }
 }

@@ -6,7 +6,9 @@ import static dev.thalweg.spring.internal.rows.Edits.save;
 import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.embedded.ThalwegTenants;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.SharedDocument;
@@ -33,6 +35,7 @@ import dev.thalweg.spring.test.TestClients;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -41,15 +44,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -57,10 +61,9 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
-/** The safe defaults of a link, with H2. Polls are off unless a test starts them, so that forms stay outdated. */
-@Tag("slow")
+/** The safe defaults of a link. Polls are off unless a test starts them, so that forms stay outdated. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-class JpaLinkTest {
+abstract class JpaLinkTest {
     record KindForm(@Identifier String id, String label) {}
 
     private static final DocumentType<TypedTree<KindForm>> KIND = DocumentType
@@ -102,18 +105,20 @@ class JpaLinkTest {
     JdbcTemplate sql;
     long key;
     SharedDocument<Form> ada;
+    private DatabaseServer server;
     private RowLink link;
     private ThalwegClient backend;
     private final List<ThalwegClient> clients = new ArrayList<>();
 
-    String database() throws IOException {
-        return "jdbc:h2:mem:clinic";
-    }
+    /** Returns null for H2. */
+    abstract DatabaseServer startServer(Path folder) throws IOException;
 
     @BeforeAll
-    void start() throws IOException {
-        application = Clinic.start(Links.class, database(), "thalweg.embedded.in-memory=true");
+    void start(@TempDir Path folder) throws IOException {
+        server = startServer(folder);
+        application = Clinic.start(Links.class, server == null ? "jdbc:h2:mem:clinic" : server.url(), "thalweg.embedded.in-memory=true");
         sql = new JdbcTemplate(application.getBean(DataSource.class));
+        sql.execute("alter table owner drop constraint if exists owner_status_check");
         sql.update("insert into kind (id, label) values ('cat', 'acme'), ('secret', 'other')");
         link = application.getBean("owners", RowLink.class).forTenant("acme");
         backend = application.getBean(ThalwegTenants.class).get("acme").client();
@@ -122,7 +127,13 @@ class JpaLinkTest {
 
     @AfterAll
     void stop() throws IOException {
-        application.close();
+        try {
+            application.close();
+        } finally {
+            if (server != null) {
+                server.close();
+            }
+        }
     }
 
     @BeforeEach
@@ -212,8 +223,22 @@ class JpaLinkTest {
         assertThat(pets("concat(name, unmapped)")).startsWith("Leajob");
     }
 
-    boolean waitsForLock() {
-        return !sql.queryForList("select 1 from information_schema.sessions where blocker_id is not null").isEmpty();
+    abstract boolean waitsForLock();
+
+    @Test
+    void aDeletionDoesNotCascadeToAChildThatIsCommittedMeanwhile() throws SQLException {
+        assumeTrue(server != null, "H2 does not lock the parent of a new row");
+        CompletableFuture<RejectedEdit> rejected = new CompletableFuture<>();
+        ada.onRejectedEdit(rejected::complete);
+        try (Connection job = sql.getDataSource().getConnection(); Statement statement = job.createStatement()) {
+            job.setAutoCommit(false);
+            statement.execute("insert into visit (pet_id, code, note) values (" + pets("id").getLast() + ", 'b', 'booked')");
+            ada.edit(form -> form.pets().remove(1));
+            soon().until(this::waitsForLock);
+            job.commit();
+        }
+        assertThat(result(rejected).code()).isEqualTo("row-changed");
+        assertThat(visits("note")).contains("booked");
     }
 
     @Test

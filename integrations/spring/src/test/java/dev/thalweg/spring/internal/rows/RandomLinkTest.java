@@ -84,7 +84,7 @@ class RandomLinkTest {
                     "thalweg.embedded.data=" + arguments[2], "spring.jpa.hibernate.ddl-auto=" + arguments[3]);
             for (int owner = 1; owner <= 2 && arguments[3].equals("update"); owner++) {
                 Clinic.insert(new JdbcTemplate(context.getBean(DataSource.class)), owner);
-                context.getBean(RowLink.class).prepare(owner).orElseThrow();
+                assertThat(context.getBean(RowLink.class).prepare(owner)).isPresent();
             }
             return context;
         }
