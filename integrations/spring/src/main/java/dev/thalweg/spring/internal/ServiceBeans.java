@@ -102,7 +102,8 @@ public final class ServiceBeans {
             ObjectProvider<EmbeddedServiceCustomizer> customizers, RowLinks links) {
         if (properties.url().isEmpty()) {
             LocalService local = new LocalService(properties, environment, key, events,
-                    Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize)).toList());
+                    Stream.concat(customizers.orderedStream(), Stream.<EmbeddedServiceCustomizer>of(links::customize))
+                            .toList());
             links.attach(local.embedded());
             return local;
         }

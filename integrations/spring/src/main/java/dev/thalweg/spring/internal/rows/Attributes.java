@@ -39,7 +39,8 @@ final class Attributes {
                     .put(names[names.length - 1], value);
         });
         nested.forEach(
-                (name, inner) -> own.put(name, set(typeOf(type, name), owner == null ? null : get(owner, name), inner)));
+                (name, inner) -> own.put(name,
+                        set(typeOf(type, name), owner == null ? null : get(owner, name), inner)));
         if (type.isRecord()) {
             return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(type),
                     Stream.of(type.getRecordComponents()).map(RecordComponent::getName)

@@ -38,8 +38,9 @@ final class BeanValidation {
     }
 
     Optional<Rejected> rejection(Throwable failure, Difference edit) {
-        List<ConstraintViolation<?>> violations = new ArrayList<>(Failures.cause(failure, ConstraintViolationException.class)
-                .map(ConstraintViolationException::getConstraintViolations).orElse(Set.of()));
+        List<ConstraintViolation<?>> violations = new ArrayList<>(
+                Failures.cause(failure, ConstraintViolationException.class)
+                        .map(ConstraintViolationException::getConstraintViolations).orElse(Set.of()));
         violations.sort(Comparator.comparing(BeanValidation::describe));
         for (ConstraintViolation<?> violation : violations) {
             Optional<Difference.Cell> edited = edit.entered().stream()

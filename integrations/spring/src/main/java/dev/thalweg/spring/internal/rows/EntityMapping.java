@@ -41,7 +41,8 @@ final class EntityMapping {
 
     /* Hibernate or Spring Data sets such an attribute, or ignores its changes. Not all are on the class path. */
     private static final Set<String> MANAGED = Set.of("Formula", "ValueGenerationType", "IdGeneratorType",
-            "GeneratedValue", "TenantId", "Immutable", "CreatedBy", "CreatedDate", "LastModifiedBy", "LastModifiedDate");
+            "GeneratedValue", "TenantId", "Immutable", "CreatedBy", "CreatedDate", "LastModifiedBy",
+            "LastModifiedDate");
 
     final Table table;
     final Keyed entity;
@@ -73,7 +74,8 @@ final class EntityMapping {
             collection = StringUtils.unqualify(table.path);
             Attribute<?, ?> list = attribute(parent.entity.type, collection, table.path);
             MergedAnnotations annotations = annotations(list);
-            Table.require(annotations.isPresent(OneToMany.class) && Collection.class.isAssignableFrom(list.getJavaType()),
+            Table.require(
+                    annotations.isPresent(OneToMany.class) && Collection.class.isAssignableFrom(list.getJavaType()),
                     table.path, "must be a list or set with @OneToMany");
             entity = Keyed.of((EntityType<?>) ((PluralAttribute<?, ?, ?>) list).getElementType(), table.path);
             mappedBy = annotations.get(OneToMany.class).getString("mappedBy");
@@ -81,7 +83,8 @@ final class EntityMapping {
             from = parent.from + " join " + parent.alias + "." + collection + " " + alias;
             where = parent.where;
             second = parent.key();
-            Table.require(!table.ordered || annotations.isPresent(OrderColumn.class), table.path, "has no @OrderColumn");
+            Table.require(!table.ordered || annotations.isPresent(OrderColumn.class), table.path,
+                    "has no @OrderColumn");
             table.ordered = annotations.isPresent(OrderColumn.class);
             order.addAll(table.ordered ? List.of("index(" + alias + ")") : sortedBy(annotations));
         }
@@ -99,7 +102,8 @@ final class EntityMapping {
             }
             selected.add(value);
         }
-        query = "select " + String.join(", ", selected) + from + joins + where + " order by " + String.join(", ", order);
+        query = "select " + String.join(", ", selected) + from + joins + where + " order by "
+                + String.join(", ", order);
     }
 
     private String key() {
@@ -147,7 +151,8 @@ final class EntityMapping {
         } else {
             Table.require(check == null, path, "is no reference to an entity");
             Table.require(column.type == javaType(owner, attribute), path,
-                    "is a " + column.type.getName() + ", but its attribute is a " + javaType(owner, attribute).getName());
+                    "is a " + column.type.getName() + ", but its attribute is a "
+                            + javaType(owner, attribute).getName());
         }
         column.insertable &= writable && permits(annotations, "insertable");
         column.updatable &= writable && permits(annotations, "updatable") && !attribute.isId()

@@ -20,7 +20,8 @@ import org.springframework.transaction.TransactionTimedOutException;
 final class Failures {
     private static final int MAX_CAUSES = 20;
     /* Connections, rollbacks, resources, shutdowns and cancelled statements, locks, and a standby during a failover. */
-    private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT", "25006");
+    private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT",
+            "25006");
     /* MariaDB has no states for a changed row, a full disk or table, a lock timeout and a read-only server. */
     private static final Set<Integer> TRANSIENT_CODES = Set.of(1020, 1021, 1114, 1205, 1290);
     /* By name, because JPA is optional. */
@@ -47,7 +48,8 @@ final class Failures {
                             || (sql.getSQLState().equals("HY000") && TRANSIENT_CODES.contains(sql.getErrorCode()));
             default -> cause instanceof SQLTransientException || cause instanceof SQLRecoverableException
                     || cause instanceof ConcurrencyFailureException || cause instanceof QueryTimeoutException
-                    || cause instanceof CannotCreateTransactionException || cause instanceof TransactionTimedOutException
+                    || cause instanceof CannotCreateTransactionException
+                    || cause instanceof TransactionTimedOutException
                     || cause instanceof CannotGetJdbcConnectionException
                     || TRANSIENT_CLASSES.contains(cause.getClass().getName())
                     || (cause.getClass().getName().equals("org.hibernate.TransactionException")

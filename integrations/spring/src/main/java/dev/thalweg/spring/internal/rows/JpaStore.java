@@ -241,7 +241,8 @@ final class JpaStore implements RowStore {
         Object owner = find(parent);
         String name = mapping(table).collection;
         if (Attributes.get(owner, name) == null) {
-            Attributes.set(owner, name, CollectionFactory.createCollection(Attributes.typeOf(owner.getClass(), name), 1));
+            Attributes.set(owner, name,
+                    CollectionFactory.createCollection(Attributes.typeOf(owner.getClass(), name), 1));
         }
         return (Collection<Object>) Objects.requireNonNull(Attributes.get(owner, name));
     }

@@ -39,7 +39,8 @@ final class LinkedTables {
     LinkedTables(LinkDefinition link, ApplicationContext context, Executor threads, long millis) {
         prefix = link.prefix;
         root = Table.of(link);
-        boolean jpa = isPresent("org.springframework.orm.jpa.JpaTransactionManager") && isPresent("org.hibernate.Hibernate");
+        boolean jpa = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
+                && isPresent("org.hibernate.Hibernate");
         PlatformTransactionManager manager;
         switch (link.source) {
             case LinkDefinition.Entity entity -> {
@@ -147,7 +148,8 @@ final class LinkedTables {
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
-        Merge merge = store.lock(document.tenantId(), key, rows -> new Merge(edit, keys.identify(existing(rows)), keys));
+        Merge merge = store.lock(document.tenantId(), key,
+                rows -> new Merge(edit, keys.identify(existing(rows)), keys));
         if (!merge.isEmpty()) {
             store.write(document.tenantId(), merge);
             if (edit.changesLists()) {

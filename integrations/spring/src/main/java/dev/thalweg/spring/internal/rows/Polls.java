@@ -43,7 +43,8 @@ final class Polls {
 
     /** Starts a poll for each tenant whose last one has ended. */
     void start() {
-        open.values().stream().filter(form -> form.document.documentId().startsWith(prefix) && tables.hasKey(form.document))
+        open.values().stream()
+                .filter(form -> form.document.documentId().startsWith(prefix) && tables.hasKey(form.document))
                 .collect(Collectors.groupingBy(form -> form.document.tenantId())).forEach((tenantId, forms) -> {
                     if (busyTenants.add(tenantId)) {
                         threads.polls.execute(() -> poll(tenantId, forms));

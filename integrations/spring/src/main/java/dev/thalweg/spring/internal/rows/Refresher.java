@@ -100,7 +100,8 @@ final class Refresher {
         }
         Object record = tree.record(rows);
         try (ThalwegClient client = client(document)) {
-            waitFor(client.open(document.documentId(), tree.documents, created -> tree.initialize(created, record))).close();
+            waitFor(client.open(document.documentId(), tree.documents, created -> tree.initialize(created, record)))
+                    .close();
         }
         return new Current(rows);
     }

@@ -100,7 +100,8 @@ final class RowKeys {
                     ? sql.sql("insert into thalweg_row_keys (row_key, tenant_id, document_id, row_id)"
                             + " values (?, ?, ?, ?)").params(address, document.tenantId(), document.documentId(), id)
                             .update()
-                    : sql.sql("update thalweg_row_keys set row_key = ?" + OF_DOCUMENT + " and row_id = ? and row_key = ?")
+                    : sql.sql(
+                            "update thalweg_row_keys set row_key = ?" + OF_DOCUMENT + " and row_id = ? and row_key = ?")
                             .params(address, document.tenantId(), document.documentId(), id, old).update();
         } catch (DuplicateKeyException e) {
             count = 0;

@@ -30,7 +30,8 @@ interface RowStore {
 
     /** Returns whether the values of a class can be keys. */
     static boolean isKey(Class<?> type) {
-        return Set.of(String.class, UUID.class, Long.class, Integer.class, Short.class, BigInteger.class).contains(type);
+        return Set.of(String.class, UUID.class, Long.class, Integer.class, Short.class, BigInteger.class)
+                .contains(type);
     }
 
     /** Returns the key that has exactly this text, or null. */

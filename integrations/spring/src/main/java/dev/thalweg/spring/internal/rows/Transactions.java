@@ -116,7 +116,8 @@ final class Transactions {
         }
 
         private void run() {
-            SecurityContextHolder.setContext(author == null ? new SecurityContextImpl() : new SecurityContextImpl(author));
+            SecurityContextHolder
+                    .setContext(author == null ? new SecurityContextImpl() : new SecurityContextImpl(author));
             try {
                 scope.accept(tenantId, () -> result.complete(attempts()));
                 if (!result.isDone()) {
@@ -191,7 +192,8 @@ final class Transactions {
         private boolean hasKeyTable() {
             try {
                 return transaction(false,
-                        () -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows().isEmpty());
+                        () -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows()
+                                .isEmpty());
             } catch (BadSqlGrammarException e) {
                 return false;
             }

@@ -203,7 +203,8 @@ class Clinic {
 
     /** Inserts an owner with the pets Leo and Max. Leo has one visit. */
     static void insert(JdbcTemplate sql, long owner) {
-        sql.update("insert into owner (id, tenant, city, phone, version) values (?, 'acme', 'Oldtown', '111', 0)", owner);
+        sql.update("insert into owner (id, tenant, city, phone, version) values (?, 'acme', 'Oldtown', '111', 0)",
+                owner);
         sql.update("insert into pet (owner_id, name) values (?, 'Leo'), (?, 'Max')", owner, owner);
         sql.update("insert into visit (pet_id, code, note, unmapped) select min(id), ?, ?, 'paid' from pet"
                 + " where owner_id = ?", "first" + owner, "shots" + owner, owner);

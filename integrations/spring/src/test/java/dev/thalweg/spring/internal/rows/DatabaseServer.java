@@ -31,7 +31,8 @@ record DatabaseServer(String url, long pid, Closeable process) implements Closea
                 "--port=" + port, "--socket=" + folder.resolve("socket"), "--innodb-log-file-size=8M")
                 .log(folder.resolve("mariadb.log")).start();
         server.awaitPort(port);
-        return new DatabaseServer("jdbc:mariadb://127.0.0.1:" + port + "/clinic?user=root&createDatabaseIfNotExist=true",
+        return new DatabaseServer(
+                "jdbc:mariadb://127.0.0.1:" + port + "/clinic?user=root&createDatabaseIfNotExist=true",
                 server.pid(), server::close);
     }
 

@@ -81,7 +81,8 @@ class JdbcLinkTest {
     private final List<Set<Integer>> loads = new CopyOnWriteArrayList<>();
     private final ApplicationContextRunner plain = new ApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class))
-            .withInitializer(context -> LoggingSystem.get(getClass().getClassLoader()).setLogLevel(null, LogLevel.ERROR))
+            .withInitializer(
+                    context -> LoggingSystem.get(getClass().getClassLoader()).setLogLevel(null, LogLevel.ERROR))
             .withUserConfiguration(TestClients.class)
             .withBean(DocumentAuthorizer.class, () -> (user, id) -> Optional.of(DocumentRole.EDITOR))
             .withBean(PlatformTransactionManager.class, () -> new DataSourceTransactionManager(pool))
@@ -97,18 +98,21 @@ class JdbcLinkTest {
             Map<Integer, Customer> found = new HashMap<>();
             JdbcClient.create(sql).sql("select * from customers where id in (:keys)" + lock).param("keys", load.keys())
                     .query(row -> {
-                        found.put(row.getInt("id"), new Customer(row.getString("city"), row.getString("phone"), new ArrayList<>()));
+                        found.put(row.getInt("id"),
+                                new Customer(row.getString("city"), row.getString("phone"), new ArrayList<>()));
                     });
             JdbcClient.create(sql).sql("select * from notes where customer in (:keys) order by id" + lock)
                     .param("keys", load.keys()).query(row -> {
-                        found.get(row.getInt("customer")).notes().add(new Note(row.getString("id"), row.getString("text")));
+                        found.get(row.getInt("customer")).notes()
+                                .add(new Note(row.getString("id"), row.getString("text")));
                     });
             return found;
         }
 
         @Override
         public void write(Customer before, Customer after, Write<Integer> write) {
-            sql.update("update customers set city = ?, phone = ? where id = ?", after.city(), after.phone(), write.key());
+            sql.update("update customers set city = ?, phone = ? where id = ?", after.city(), after.phone(),
+                    write.key());
             for (Note note : after.notes()) {
                 if (before.notes().stream().noneMatch(old -> old.id().equals(note.id()))) {
                     GeneratedKeyHolder key = new GeneratedKeyHolder();
@@ -197,7 +201,8 @@ class JdbcLinkTest {
             assertThat(rejection(form, set("city", "x".repeat(31))))
                     .isEqualTo("city row-invalid-value: The database does not accept this value");
             afterWrites.add(write -> sql.execute("select secret from nowhere"));
-            assertThat(rejection(form, set("city", "A"))).isEqualTo("city row-not-stored: This change could not be saved");
+            assertThat(rejection(form, set("city", "A")))
+                    .isEqualTo("city row-not-stored: This change could not be saved");
             afterWrites.add(write -> {
                 throw write.rejection("phone", "Not in this city");
             });
@@ -225,16 +230,18 @@ class JdbcLinkTest {
             context.getBean(RowLinks.class).stop();
             var form = open(context, 1);
             var deferred = deferral(form);
-            afterWrites.add(write -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                @Override
-                public void afterCommit() {
-                    throw new QueryTimeoutException("the answer to the commit is lost");
-                }
-            }));
+            afterWrites.add(write -> TransactionSynchronizationManager
+                    .registerSynchronization(new TransactionSynchronization() {
+                        @Override
+                        public void afterCommit() {
+                            throw new QueryTimeoutException("the answer to the commit is lost");
+                        }
+                    }));
             save(form, tree -> tree.root().array("notes", Note.class).add(new Note("n", "Call")));
             assertThat(deferred).isDone();
             assertThat(sql.queryForList("select text from notes", String.class)).containsExactly("Call");
-            assertThat(open(context, 1).read(tree -> tree.root().value()).notes()).containsExactly(new Note("n", "Call"));
+            assertThat(open(context, 1).read(tree -> tree.root().value()).notes())
+                    .containsExactly(new Note("n", "Call"));
         });
     }
 
@@ -290,12 +297,15 @@ class JdbcLinkTest {
                 .run(context -> {
                     Tenant north = context.getBean(ThalwegTenants.class).create("north");
                     var form = open(context, 1);
-                    afterWrites.add(write -> sql.update("update customers set phone = ?", current.get() + write.tenantId()));
+                    afterWrites.add(
+                            write -> sql.update("update customers set phone = ?", current.get() + write.tenantId()));
                     save(form, set("city", "Newtown"));
                     assertThat(row()).isEqualTo("Newtown northnorth");
 
                     result(north.client().open("large", TYPE,
-                            tree -> tree.initialize(new Customer(new Random(1).longs(100_000).boxed().toList().toString(), "", List.of())))).close();
+                            tree -> tree.initialize(new Customer(
+                                    new Random(1).longs(100_000).boxed().toList().toString(), "", List.of()))))
+                            .close();
                     north.setQuota(TenantQuota.DEFAULT.withBytes(100_000));
                     var unused = north.usage();
                     var deferred = deferral(form);
@@ -308,7 +318,8 @@ class JdbcLinkTest {
                     sql.update("update customers set city = 'A town with a long name'");
                     soon().until(() -> !context.getBean(RowLinks.class).problems().isEmpty());
                     north.setQuota(TenantQuota.DEFAULT);
-                    soon().until(() -> result(north.client().read(form.id(), TYPE, tree -> tree.root().value())).city().startsWith("A town"));
+                    soon().until(() -> result(north.client().read(form.id(), TYPE, tree -> tree.root().value())).city()
+                            .startsWith("A town"));
                 });
     }
 
@@ -332,7 +343,8 @@ class JdbcLinkTest {
                 context.getBean(TestClients.class).of("ada").open("customer-1", typeOf(Later.class)));
         linked.withPropertyValues(stored).run(context -> assertThat(link.prepare(1)).isPresent());
         plain.withPropertyValues(stored)
-                .withBean(RowLink.class, () -> RowLink.of("customer-", typeOf(Later.class), Later.class, Integer.class, rows))
+                .withBean(RowLink.class,
+                        () -> RowLink.of("customer-", typeOf(Later.class), Later.class, Integer.class, rows))
                 .run(context -> assertThat(open.apply(context).read(tree -> tree.root().value()).mail())
                         .isEqualTo("a@example.org"));
         linked.withPropertyValues(stored).run(context -> assertThat(
@@ -345,7 +357,8 @@ class JdbcLinkTest {
         try (DatabaseServer server = DatabaseServer.postgres()) {
             List<String> transactions = new CopyOnWriteArrayList<>();
             Function<String, ApplicationContextRunner> instance = name -> plain
-                    .withPropertyValues("thalweg.embedded.in-memory=false", "thalweg.embedded.database.url=" + server.url(),
+                    .withPropertyValues("thalweg.embedded.in-memory=false",
+                            "thalweg.embedded.database.url=" + server.url(),
                             "thalweg.embedded.cluster.host=127.0.0.1", "thalweg.embedded.cluster.heartbeat-pause=20s")
                     .withBean(RowLink.class, () -> link.tenantScope((tenant, work) -> {
                         transactions.add(name);
@@ -363,7 +376,8 @@ class JdbcLinkTest {
                 }
                 transactions.clear();
                 sql.update("update customers set phone = '333'");
-                soon().until(() -> transactions.size() > 2 && forms.stream().allMatch(form -> shown(form).equals("Newtown 333")));
+                soon().until(() -> transactions.size() > 2
+                        && forms.stream().allMatch(form -> shown(form).equals("Newtown 333")));
                 assertThat(Set.copyOf(transactions)).hasSize(1);
             }));
         }
@@ -377,7 +391,8 @@ class JdbcLinkTest {
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("the prefix of 'customers'"));
         new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class))
                 .withBean(RowLink.class, () -> link)
-                .withPropertyValues("thalweg.tenant=acme", "thalweg.key=" + Clinic.KEY, "thalweg.url=http://127.0.0.1:1")
+                .withPropertyValues("thalweg.tenant=acme", "thalweg.key=" + Clinic.KEY,
+                        "thalweg.url=http://127.0.0.1:1")
                 .run(context -> assertThat(context).getFailure().hasMessageContaining("selects a remote service"));
     }
 

@@ -78,7 +78,8 @@ abstract class JpaLinkTest {
 
         @Bean
         RowLink strict() {
-            return Clinic.link("strict-").tenantAttribute("tenant").readOnly("phone", "pets.tasks").allowDeleting("pets");
+            return Clinic.link("strict-").tenantAttribute("tenant").readOnly("phone", "pets.tasks")
+                    .allowDeleting("pets");
         }
 
         @Bean
@@ -116,7 +117,8 @@ abstract class JpaLinkTest {
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         server = startServer(folder);
-        application = Clinic.start(Links.class, server == null ? "jdbc:h2:mem:clinic" : server.url(), "thalweg.embedded.in-memory=true");
+        application = Clinic.start(Links.class, server == null ? "jdbc:h2:mem:clinic" : server.url(),
+                "thalweg.embedded.in-memory=true");
         sql = new JdbcTemplate(application.getBean(DataSource.class));
         sql.execute("alter table owner drop constraint if exists owner_status_check");
         sql.update("insert into kind (id, label) values ('cat', 'acme'), ('secret', 'other')");
@@ -232,7 +234,8 @@ abstract class JpaLinkTest {
         ada.onRejectedEdit(rejected::complete);
         try (Connection job = sql.getDataSource().getConnection(); Statement statement = job.createStatement()) {
             job.setAutoCommit(false);
-            statement.execute("insert into visit (pet_id, code, note) values (" + pets("id").getLast() + ", 'b', 'booked')");
+            statement.execute(
+                    "insert into visit (pet_id, code, note) values (" + pets("id").getLast() + ", 'b', 'booked')");
             ada.edit(form -> form.pets().remove(1));
             soon().until(this::waitsForLock);
             job.commit();
@@ -431,7 +434,8 @@ abstract class JpaLinkTest {
         }
         assertThatThrownBy(() -> open("stranger", "strict-" + key)).hasMessageContaining("no access");
         OwnerForm content = shown();
-        assertThatThrownBy(() -> result(backend.open("strict-" + key, Clinic.TYPE, form -> form.tree().initialize(content))))
+        assertThatThrownBy(
+                () -> result(backend.open("strict-" + key, Clinic.TYPE, form -> form.tree().initialize(content))))
                 .hasMessageContaining("RowLink.prepare");
         KindForm cat = result(client("ada").read("kind-cat", KIND, tree -> tree.root().value()));
         assertThat(cat).isEqualTo(new KindForm("cat", "acme"));
@@ -443,7 +447,8 @@ abstract class JpaLinkTest {
         set("tenant = 'other', phone = '999'");
         assertThat(rejection(ada, form -> form.owner().set("city", "Newtown"))).contains("row-missing");
         save(open("eve@other", ada.id()), form -> form.pets().add(Clinic.pet("Ida")));
-        assertThat(sql.queryForList("select tenant_id from thalweg_row_keys where document_id = ?", String.class, ada.id()))
+        assertThat(sql.queryForList("select tenant_id from thalweg_row_keys where document_id = ?", String.class,
+                ada.id()))
                 .containsExactly("other");
         poll();
         assertThatThrownBy(() -> result(ada.closed())).hasMessageContaining("does not exist");

@@ -14,6 +14,6 @@ class MariaDbLinkTest extends JpaLinkTest {
     @Override
     boolean waitsForLock() {
         return !sql.queryForList("select 1 from information_schema.global_status"
- + " where variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS' and variable_value > 0").isEmpty();
+                + " where variable_name = 'INNODB_ROW_LOCK_CURRENT_WAITS' and variable_value > 0").isEmpty();
     }
 }

@@ -146,7 +146,8 @@ class RandomLinkTest {
         try (Connection connection = DriverManager.getConnection(server.url())) {
             sql = new JdbcTemplate(new SingleConnectionDataSource(connection, true));
             for (int life = 0; life <= kills; life++) {
-                String[] arguments = {server.url(), "" + port, folder.resolve("data").toString(), life == 0 ? "update" : "none"};
+                String[] arguments = {server.url(), "" + port, folder.resolve("data").toString(),
+                    life == 0 ? "update" : "none"};
                 // The last one is not killed, and starts faster in this process.
                 try (AutoCloseable application = life < kills ? fork(arguments) : Application.start(arguments)) {
                     if (life == 0) {
@@ -305,10 +306,12 @@ class RandomLinkTest {
             count = switch (random.nextInt(5)) {
                 case 0 -> sql.update("update owner set phone = ? where id = ?", value("phone" + owner), owner);
                 case 1 -> sql.update("update visit set note = ? where code = ?", value(code), code);
-                case 2 -> sql.update("insert into visit (pet_id, code, note) values (?, ?, ?)", pet, fresh, value(fresh, pet));
+                case 2 -> sql.update("insert into visit (pet_id, code, note) values (?, ?, ?)", pet, fresh,
+                        value(fresh, pet));
                 case 3 -> {
                     movedBySql.add(code);
-                    yield sql.update("update visit set pet_id = ?, note = ? where code = ?", pet, value(code, pet), code);
+                    yield sql.update("update visit set pet_id = ?, note = ? where code = ?", pet, value(code, pet),
+                            code);
                 }
                 default -> {
                     deletedBySql.add(code);
@@ -332,11 +335,14 @@ class RandomLinkTest {
             int owner = form.id().endsWith("1") ? 1 : 2;
             OwnerForm shown = form.read(content -> content.owner().value());
             assertThat(shown.city() + shown.phone())
-                    .isEqualTo(sql.queryForObject("select concat(city, phone) from owner where id = ?", String.class, owner));
+                    .isEqualTo(sql.queryForObject("select concat(city, phone) from owner where id = ?", String.class,
+                            owner));
             assertThat(shown.pets().stream()
-                    .flatMap(pet -> pet.visits().stream().map(visit -> pet.name() + visit.code() + visit.note())).toList())
-                    .isEqualTo(sql.queryForList("select concat(name, code, note) from visit v join pet p on p.id = pet_id"
-                            + " where owner_id = ? order by p.id, v.id", String.class, owner));
+                    .flatMap(pet -> pet.visits().stream().map(visit -> pet.name() + visit.code() + visit.note()))
+                    .toList())
+                    .isEqualTo(
+                            sql.queryForList("select concat(name, code, note) from visit v join pet p on p.id = pet_id"
+                                    + " where owner_id = ? order by p.id, v.id", String.class, owner));
         }));
         assertThat(sql.queryForList("select code from visit", String.class)).doesNotHaveDuplicates();
         assertThat(returned).doesNotContain(Rejected.NOT_STORED, Rejected.INVALID);
@@ -349,7 +355,8 @@ class RandomLinkTest {
             assertThat(row.getString("destination")).as("the pet of %s", value)
                     .isEqualTo(destinations.getOrDefault(value, row.getString("source")));
         });
-        assertThat(places.keySet()).allMatch(value -> written.contains(value) || isReturned(value), "written or returned");
+        assertThat(places.keySet()).allMatch(value -> written.contains(value) || isReturned(value),
+                "written or returned");
         assertThat(written).hasSizeGreaterThan(places.size() / 2);
 
         List<String> deleted = sql.queryForList("select place from writes where later is null", String.class);
