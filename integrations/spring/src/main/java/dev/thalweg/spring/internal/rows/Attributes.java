@@ -38,9 +38,10 @@ final class Attributes {
             (names.length == 1 ? own : nested.computeIfAbsent(names[0], name -> new LinkedHashMap<>()))
                     .put(names[names.length - 1], value);
         });
-        nested.forEach(
-                (name, inner) -> own.put(name,
-                        set(typeOf(type, name), owner == null ? null : get(owner, name), inner)));
+        for (Map.Entry<String, Map<String, @Nullable Object>> inner : nested.entrySet()) {
+            String name = inner.getKey();
+            own.put(name, set(typeOf(type, name), owner == null ? null : get(owner, name), inner.getValue()));
+        }
         if (type.isRecord()) {
             return BeanUtils.instantiateClass(BeanUtils.getResolvableConstructor(type),
                     Stream.of(type.getRecordComponents()).map(RecordComponent::getName)

@@ -190,6 +190,13 @@ final class JpaStore implements RowStore {
         if (mapping.has(tenant) && !tenant.equals(mapping.entity.id().getName())) {
             Attributes.set(entity, tenant, Attributes.get(rootEntity, tenant));
         }
+        for (Table child : row.table.children) {
+            String name = mapping(child).collection;
+            if (Attributes.get(entity, name) == null) {
+                Class<?> type = Attributes.typeOf(entity.getClass(), name);
+                Attributes.set(entity, name, CollectionFactory.createCollection(type, 1));
+            }
+        }
         if (!mapping.mappedBy.isEmpty()) {
             Attributes.set(entity, mapping.mappedBy, find(row.parent()));
         }
@@ -238,12 +245,6 @@ final class JpaStore implements RowStore {
 
     @SuppressWarnings("unchecked") // The mapping has checked the attribute.
     private Collection<Object> children(Row parent, Table table) {
-        Object owner = find(parent);
-        String name = mapping(table).collection;
-        if (Attributes.get(owner, name) == null) {
-            Attributes.set(owner, name,
-                    CollectionFactory.createCollection(Attributes.typeOf(owner.getClass(), name), 1));
-        }
-        return (Collection<Object>) Objects.requireNonNull(Attributes.get(owner, name));
+        return (Collection<Object>) Objects.requireNonNull(Attributes.get(find(parent), mapping(table).collection));
     }
 }

@@ -56,8 +56,12 @@ final class Refresher {
 
     /* A client that is kept would have to follow the suspension and deletion of its tenant. */
     private ThalwegClient client(DocumentKey document) {
-        return service.client(new DocumentAccess(document.tenantId(), USER,
-                List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH)));
+        try {
+            return service.client(new DocumentAccess(document.tenantId(), USER,
+                    List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH)));
+        } catch (IllegalStateException stopping) {
+            throw unavailable(stopping);
+        }
     }
 
     /** @param opens whether the document is about to be opened, and so is created if it is missing */
