@@ -1,6 +1,5 @@
 package dev.thalweg.spring.internal.rows;
 
-import static org.awaitility.Awaitility.await;
 
 import java.util.Map;
 import java.util.Objects;
