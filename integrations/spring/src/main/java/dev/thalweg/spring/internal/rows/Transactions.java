@@ -1,6 +1,5 @@
 package dev.thalweg.spring.internal.rows;
 
-
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
