@@ -895,6 +895,7 @@
         <module>samples/assistant</module>
         <module>integrations/webjar</module>
         <module>samples/approval</module>
+        <module>samples/customers</module>
         <module>e2e/instances</module>
         <module>e2e/agents</module>
       </modules>
@@ -929,6 +930,13 @@
       <id>approval</id>
       <modules>
         <module>samples/approval</module>
+      </modules>
+    </profile>
+    <profile>
+      <!-- Likewise, together with the profile webjar. -->
+      <id>customers</id>
+      <modules>
+        <module>samples/customers</module>
       </modules>
     </profile>
     <profile>
