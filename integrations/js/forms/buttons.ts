@@ -44,7 +44,7 @@ export class Buttons {
         const controls = [...form.root.querySelectorAll<HTMLInputElement>("input, textarea, select"), ...form.own<HTMLInputElement>(":is(input, textarea, select)[form]")];
         if (button.formNoValidate) {
             this.#set(button);
-        } else if (controls.every((control) => control.reportValidity()) && this.#isComplete()) {
+        } else if (controls.every((control) => form.isInNewRow(control) || control.reportValidity()) && this.#isComplete()) {
             // A draft is accepted or rejected as a whole.
             return form.container.dirty && !isDraft(form.container) ? void this.#setWhenAccepted(button) : this.#set(button);
         }

@@ -13,6 +13,9 @@ import { SentValues } from "./sent.js";
 import { isNode, type Slot } from "./sources.js";
 import { hasPartialYear, textOf, write, type Control, type Parsed } from "./values.js";
 
+/* The code of a rejection because of another field of the same node. Only one edit of both can succeed. */
+const INVALID_ROW = "row-invalid";
+
 /** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
 export const snapshot = (value: unknown): unknown =>
     (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
@@ -37,6 +40,8 @@ export abstract class Field {
     readonly #watchers = new Map<() => void, EntryState>();
     /** The control in which the user was last. */
     element: HTMLElement | undefined;
+    /** The problem that the value had, if the edit of another field has sent it again. */
+    retriedAfter: Problem | undefined;
     /** The text of the controls when they last showed the stored value. */
     protected shown: string | undefined;
 
@@ -388,13 +393,25 @@ export abstract class Field {
             }
             return entered;
         });
+        const waiting = page.unsaved.typedOf(source.value).filter((field) => !field.writing && field.problem?.code === INVALID_ROW);
         // A list takes several edits, also in a new object.
-        if (Array.isArray(value) || slot.missing) {
-            container.edit(edit);
+        if (Array.isArray(value) || slot.missing || waiting.length > 0) {
+            container.edit(() => {
+                edit();
+                waiting.forEach((field) => field.#retry());
+            });
         } else {
             edit();
         }
         included.forEach((text, field) => field.#wrote(text));
+    }
+
+    #retry(): void {
+        const { problem } = this;
+        if (problem?.code === INVALID_ROW) {
+            this.finish();
+            this.retriedAfter = problem;
+        }
     }
 
     /** Runs an edit, and returns why it has failed. */
@@ -409,6 +426,7 @@ export abstract class Field {
     }
 
     #wrote(text: string | undefined): void {
+        this.retriedAfter = undefined;
         this.#advance({ type: "sent" });
         this.#sent.add({ text, value: snapshot(this.slot()?.get()), chosen: this.chosen, seen: this.#state.seen });
         this.scope.page.wrote(this);
@@ -448,7 +466,7 @@ export abstract class Field {
 
     /**
      * Shows a rejection. A typed value that was taken back returns to its control, where the user can correct it. So does a choice
-     * whose object was taken back, perhaps because of another field.
+     * whose object was taken back, perhaps because of another field, or whose row is invalid.
      */
     reject(problem: Problem, takenBack: boolean): void {
         this.refresh();
@@ -456,7 +474,7 @@ export abstract class Field {
         if (takenBack) {
             this.settle();
         }
-        if (sent?.text !== undefined && !this.typed && (!sent.chosen || this.slot()?.missing)) {
+        if (sent?.text !== undefined && !this.typed && (!sent.chosen || this.slot()?.missing || problem.code === INVALID_ROW)) {
             this.text = sent.text;
             this.#handle({ type: "restore", problem, seen: sent.seen });
         } else {

@@ -20,7 +20,7 @@ const UNBOUND_TYPES = new Set(["submit", "reset", "button", "image", "file"]);
 const HIDDEN_BY_LIBRARIES = "input[aria-hidden=true], .PrivateSwitchBase-input, :is(.v-selection-control, .v-select, .v-autocomplete) input, "
     + ".mdc-checkbox__native-control, .mdc-radio__native-control";
 /* The elements whose arrival or removal matters. */
-const RELEVANT = `${NAMED}, option, [data-rows], [data-add], [data-remove], [data-move], [data-set]`;
+const RELEVANT = `${NAMED}, option, [data-rows], [data-new-row], [data-add], [data-remove], [data-move], [data-set]`;
 
 const forms = new WeakMap<Element, Form>();
 /* By the roots of forms. Some pages reveal a password by replacing its input with another of the same name. */
@@ -90,7 +90,7 @@ export class Form extends Scope {
         }
         root.addEventListener("change", ({ target }) => {
             const control = target as Control;
-            if (control.type === "hidden" && control.matches(NAMED) && !isBound(control)) {
+            if (control.type === "hidden" && control.matches(NAMED) && !isBound(control) && !this.isInNewRow(control)) {
                 this.#warn(nameOf(control), control, () => "it is hidden and lacks data-thalweg-bound");
             }
         }, closed);
@@ -129,10 +129,27 @@ export class Form extends Scope {
             .filter((element) => formOf(element) === this);
     }
 
+    /** Returns whether an element is inside one with `data-new-row`. Such an element has no meaning without its list. */
+    isInNewRow(element: Element): boolean {
+        const row = element.closest<HTMLElement>("[data-new-row]");
+        return row !== null && formOf(row)?.source.slot(row.dataset.newRow!)?.type === "array";
+    }
+
+    /** Returns the controls of an element with `data-new-row`, by their names. */
+    controlsOfNewRow(row: Element): Map<string, Control[]> {
+        const named = new Map<string, Control[]>();
+        const found = [...row.querySelectorAll<Control>(CONTROLS)];
+        const passwords = this.#findPasswords(found);
+        for (const control of found.filter((each) => !isIgnored(each) && each.type !== "output" && !passwords.has(nameOf(each)))) {
+            named.set(nameOf(control), [...named.get(nameOf(control)) ?? [], control]);
+        }
+        return named;
+    }
+
     /** Binds the controls and rows that the element has now. */
     scan(): void {
         const named = new Map<string, Control[]>();
-        const found = this.root.matches("input, textarea") ? [this.root as Control] : this.own<Control>(CONTROLS);
+        const found = this.root.matches("input, textarea") ? [this.root as Control] : this.own<Control>(CONTROLS).filter((each) => !this.isInNewRow(each));
         const passwords = this.#findPasswords(found);
         for (const control of found) {
             const name = nameOf(control);
@@ -175,6 +192,7 @@ export class Form extends Scope {
         }
         lists.forEach((list) => this.#rows.has(list) || this.#rows.set(list, new Rows(this, list)));
         this.#rows.forEach((rows) => rows.findButtons());
+        this.#rows.forEach((rows) => rows.findNewRow());
         this.list?.findRowButtons(this);
         this.#buttons.find();
         this.refresh();
@@ -240,7 +258,10 @@ export class Form extends Scope {
 
     /** Drops what the user has typed, also in rows. */
     discard(): void {
-        this.#visit((form) => form.#fields.forEach((field) => field.discard()));
+        this.#visit((form) => {
+            form.#fields.forEach((field) => field.discard());
+            form.#rows.forEach((rows) => rows.discardNewRow());
+        });
     }
 
     /* The default values of bound controls are not those of the document, so this replaces the browser's reset. */
@@ -292,7 +313,7 @@ export class Form extends Scope {
 
     /** Returns the page's own element for a note about a control, or with an empty name about the form. */
     noteFor(kind: "error" | "editor", name: string): Element | undefined {
-        return this.own(`[data-${kind}-for]`).find((element) => element.getAttribute(`data-${kind}-for`) === name);
+        return this.own(`[data-${kind}-for]`).find((element) => element.getAttribute(`data-${kind}-for`) === name && !this.isInNewRow(element));
     }
 
     /** Adds an element where the errors of the whole form appear. */

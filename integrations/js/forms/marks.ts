@@ -9,6 +9,7 @@ import { DISMISS, RETURNED } from "./problems.js";
 const disabled = new WeakSet<Element>();
 const ADDED = "data-thalweg-added";
 const added = new WeakSet<Element>();
+const suffixes = new WeakMap<Element, string>();
 
 /** Marks an element that a binding adds to the page, and returns it. */
 export function markAdded<E extends Element>(element: E): E {
@@ -20,6 +21,16 @@ export function markAdded<E extends Element>(element: E): E {
 /** Removes the copies of such elements. htmx and Turbo make them when they restore a page, and nothing would bind them. */
 export function removeCopies(root: Element): void {
     root.querySelectorAll(`[${ADDED}]`).forEach((element) => added.has(element) || element.remove());
+}
+
+/** Renames the radio buttons of a row. Those with one name would be one group across all rows. */
+export function separateRadios(row: Element): void {
+    const suffix = suffixes.get(row) ?? `-${randomId()}`;
+    suffixes.set(row, suffix);
+    for (const radio of row.querySelectorAll<HTMLInputElement>(`input[type=radio][name]:not([name$="${suffix}"])`)) {
+        radio.dataset.name ??= radio.name;
+        radio.name += suffix;
+    }
 }
 
 export function setEnabled(control: Element, enabled: boolean): void {

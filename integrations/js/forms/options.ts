@@ -42,7 +42,7 @@ export interface FormOptions extends CommonOptions {
      * @param owner the option `value`, or the node of a row
      */
     readonly editable?: ((name: string, owner: FormValue) => boolean) | undefined;
-    /** Returns the content of the row that a button with `data-add` appends to the array with this name. */
+    /** Returns the content of the row that a button with `data-add` appends to the array with this name. With `data-new-row`, only the fields without a control. */
     readonly newRow?: ((name: string) => unknown) | undefined;
     /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
     readonly formats?: { readonly [name: string]: Format } | undefined;

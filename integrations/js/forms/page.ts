@@ -9,6 +9,7 @@ import type { Field } from "./field.js";
 import type { Form } from "./form.js";
 import { FieldLookup } from "./lookup.js";
 import { returnedNote } from "./marks.js";
+import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
 import { BLOCKED, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
@@ -37,6 +38,7 @@ export class Page {
     corrections = 0;
     /** The values that buttons have set, by the names of their fields. A rejection of one leaves nothing to give back. */
     readonly clicked = new Map<string, unknown>();
+    readonly newRows = new Set<NewRow>();
     readonly #scopes = new Set<Scope>();
     /* The scopes with the option `editable`, whose result any change of the document can affect. */
     readonly #guarded = new Set<Scope>();
@@ -85,6 +87,7 @@ export class Page {
         };
         const settle = () => {
             this.clicked.clear();
+            this.newRows.forEach((row) => row.settle());
             this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
         };
         return all(
@@ -144,6 +147,10 @@ export class Page {
     }
 
     #reject(rejected: RejectedEdit): void {
+        if ([...this.newRows].some((row) => row.takeBack(rejected))) {
+            this.rejections++;
+            return;
+        }
         const { field: path } = rejected;
         const hasName = ({ name }: Field) => `.${path}`.endsWith(`.${name}`);
         // A draft keeps its edits.
@@ -159,7 +166,7 @@ export class Page {
         // The index of a row in the path may be outdated, so the edits of this page count first.
         const named = path === undefined || takenBack.some(hasName) ? [] : [...this.#fields].filter((field) => field.paths().includes(path));
         for (const field of new Set([...takenBack, ...named])) {
-            field.reject(problem, takenBack.includes(field));
+            field.reject(hasName(field) ? problem : field.retriedAfter ?? problem, takenBack.includes(field));
             this.#rejected.add(field);
         }
         if (takenBack.length + named.length > 0) {

@@ -44,6 +44,7 @@ export const BLOCKED = formProblem("not-saved", "formBlocked");
 export const FAILED = formProblem("not-saved", "formFailed");
 export const UNFINISHED = formProblem("unfinished", "formUnfinished");
 export const INCOMPLETE = formProblem("incomplete", "formIncomplete");
+export const REQUIRED = formProblem("required", "formRequired");
 export const INVALID = formProblem("invalid", "formInvalid");
 export const RETURNED = formProblem("returned", "formReturned");
 export const DISMISS = formProblem("dismiss", "formDismiss");

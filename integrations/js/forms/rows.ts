@@ -1,13 +1,13 @@
 // Repeats a template for the elements of an array node.
 
 import { activeElement, refocus } from "../internal/focus.js";
-import { randomId } from "../internal/hash.js";
 import { inOrder } from "../internal/order.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
 import type { Form } from "./form.js";
-import { markAdded, setEnabled } from "./marks.js";
+import { markAdded, separateRadios, setEnabled } from "./marks.js";
+import { NewRow } from "./new-row.js";
 import { invalidArgument } from "./scope.js";
 import { identifierOf, isNode } from "./sources.js";
 
@@ -23,6 +23,7 @@ export class Rows {
     readonly #template: HTMLTemplateElement;
     /* The rows that came with the page, until the first refresh. */
     readonly #rendered: HTMLElement[];
+    #newRow: NewRow | undefined;
     #array: ArrayNode | undefined;
     #unwatch: Unsubscribe | undefined;
 
@@ -51,6 +52,19 @@ export class Rows {
         this.#buttons.set(this.form, this.form.own("[data-add]").filter((button) => button.getAttribute("data-add") === this.name));
     }
 
+    findNewRow(): void {
+        const element = this.form.own<HTMLElement>("[data-new-row]").find(({ dataset }) => dataset.newRow === this.name);
+        if (element !== this.#newRow?.element) {
+            this.#newRow?.close();
+            this.#newRow = element && new NewRow(this.form, this.name, element, () => this.#edit(() => this.#add()));
+        }
+        this.#newRow?.scan();
+    }
+
+    discardNewRow(): void {
+        this.#newRow?.discard();
+    }
+
     findRowButtons(row: Form): void {
         this.#buttons.set(row, row.own("[data-remove], [data-move]"));
     }
@@ -70,6 +84,7 @@ export class Rows {
             this.#arrange();
         }
         this.refreshButtons(this.form);
+        this.#newRow?.setEnabled(this.form.allows(this.name));
     }
 
     /* Binds the rendered rows where they are, because the user may be typing in one. */
@@ -113,12 +128,7 @@ export class Rows {
 
     #create(): HTMLElement {
         const root = this.element.ownerDocument.importNode(this.#template.content.firstElementChild!, true) as HTMLElement;
-        // Radio buttons with one name would be one group across all rows.
-        const suffix = randomId();
-        for (const radio of root.querySelectorAll<HTMLInputElement>("input[type=radio][name]")) {
-            radio.dataset.name ??= radio.name;
-            radio.name += `-${suffix}`;
-        }
+        separateRadios(root);
         return markAdded(root);
     }
 
@@ -136,7 +146,11 @@ export class Rows {
             return;
         }
         event.preventDefault();
-        const problem = this.form.attempt(this.name, () => (owner === this.form ? this.#add() : this.#change(owner, button)));
+        this.#edit(() => (owner === this.form ? this.#add() : this.#change(owner, button)));
+    }
+
+    #edit(edit: () => void): void {
+        const problem = this.form.attempt(this.name, edit);
         if (problem) {
             this.form.page.report(problem);
         } else {
@@ -146,15 +160,23 @@ export class Rows {
 
     #add(): void {
         const content = this.form.options.newRow?.(this.name);
+        if (this.#newRow) {
+            this.#newRow.add(content, (entered) => this.#append(entered));
+            return;
+        }
         if (content === undefined) {
             throw new TypeError(`the option newRow must return the content of a row of "${this.name}"`);
         }
+        this.#append(content)?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
+    }
+
+    #append(content: unknown): Form | undefined {
         if (this.#array) {
             this.#array.insertAtEnd(content);
         } else {
             this.form.container.edit(() => this.form.source.slot(this.name)?.set([content]));
         }
-        this.#rows.get(this.#array?.at(-1))?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
+        return this.#rows.get(this.#array?.at(-1));
     }
 
     #change(row: Form, button: Element): void {
@@ -173,6 +195,7 @@ export class Rows {
 
     close(): void {
         this.#closed.abort();
+        this.#newRow?.close();
         this.#unwatch?.();
         this.#rows.forEach((row, node) => this.#remove(node, row));
         this.#buttons.get(this.form)?.forEach((button) => setEnabled(button, true));

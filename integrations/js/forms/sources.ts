@@ -45,6 +45,7 @@ export interface Slot {
     readonly type?: string | undefined;
     /** That of the elements of an array. */
     readonly elementType?: string | undefined;
+    readonly elementSchema?: Schema | undefined;
     readonly format?: Format | undefined;
     /** What is stored for an empty control. It is missing if a value is required. */
     readonly empty?: { readonly value: null | undefined } | undefined;
@@ -98,6 +99,7 @@ function declarationOf({ info, formats }: Schema, name: string, format: Format |
     return {
         type,
         elementType: type === "array" ? typesOf(schema!.info).type : undefined,
+        elementSchema: type === "array" ? typesOf(schema!.info).schema : undefined,
         format: format ?? member(formats, name),
         empty: !declared || declared.kind === "optional" ? { value: undefined } : nullable ? { value: null } : undefined,
         fixed: declared?.kind === "identifier",
@@ -117,6 +119,24 @@ function contentOf(schema: Schema, prefix: string, entered: Entered): Record<str
         }
         return found?.value === undefined ? [] : [[name, found.value]];
     }));
+}
+
+const inside = (schema: Schema | undefined, field: string) => typesOf(member(schema?.info, field)).schema;
+
+/** Returns a field of a row that a list does not have yet. It has no value, and cannot be set. */
+export function rowSlot(list: Slot | undefined, name: string, formats: FormOptions["formats"]): Slot | undefined {
+    const path = name.split(".");
+    const key = path.pop()!;
+    const owner = path.reduce(inside, list?.elementSchema);
+    return member(owner?.info, key) && { ...UNREACHABLE, ...declarationOf(owner!, key, member(formats, name)) };
+}
+
+/** Returns the content of a new row of a list. */
+export function rowContent(list: Slot | undefined, entered: Entered): unknown {
+    if (list?.elementSchema?.kind !== "object") {
+        throw new TypeError("data-new-row needs an array whose schema declares one type of objects");
+    }
+    return contentOf(list.elementSchema, "", entered);
 }
 
 const withoutElements = (content: unknown): unknown => (Array.isArray(content) ? []
@@ -148,7 +168,6 @@ function create(node: Node, key: string, content: unknown): void {
  */
 function missingSlot(node: Node, prefix: string, name: string, format: Format | undefined): Slot | undefined {
     const [key, ...rest] = name.split(".") as [string, ...string[]];
-    const inside = (schema: Schema | undefined, field: string) => typesOf(member(schema?.info, field)).schema;
     const outer = inside(schemaOf(node), key);
     const owner = rest.slice(0, -1).reduce(inside, outer);
     if (owner?.kind !== "object" || !owner.info) {

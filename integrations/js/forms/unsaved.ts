@@ -27,7 +27,7 @@ const interrupted = new Map<Interrupted, { readonly owner: Unsaved; readonly wri
 /** The unsaved values of one container. */
 export class Unsaved {
     readonly #typed = new Set<Field>();
-    /* The values of buttons that wait for the service, and texts that a component has yet to pass on. */
+    /* The values of buttons that wait for the service, those of new rows, and texts that a component has yet to pass on. */
     readonly #waiting = new Set<Kept>();
     readonly #returned = new Map<Kept, ReturnedValue>();
     #list: readonly ReturnedValue[] = [];
@@ -161,9 +161,14 @@ export class Unsaved {
         }
     }
 
+    /** Returns the fields of a node with a value that is not written yet. */
+    typedOf(node: unknown): Field[] {
+        return [...this.#typed].filter((field) => field.scope.source.value === node);
+    }
+
     /** Returns a field of a node if the user has entered a value for it that is not written yet. */
     typedFor(node: unknown, name: string): Field | undefined {
-        return [...this.#typed].find((field) => field.scope.source.value === node && field.name === name);
+        return this.typedOf(node).find((field) => field.name === name);
     }
 
     /** Returns the fields with a typed value whose control is inside an element, or belongs to it as a form. */

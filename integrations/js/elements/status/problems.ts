@@ -27,6 +27,11 @@ export function problemsOf(container: Container): Problems {
 
 /** Returns why a document was closed or cannot be opened, if the user's login or access is the cause. */
 export function closingText({ status, reason }: NonNullable<Status["closed"]>, texts: Messages): string | undefined {
+    // The starter words this for users if a linked row is missing or unreadable.
+    const row = status === 403 && /This record .+/.exec(reason);
+    if (row) {
+        return `${row[0]}.`;
+    }
     // Deleting a document also revokes its tokens, so the status does not tell which has happened.
     return status === 403 || status === 404 ? texts.reasonNoAccess
         : status !== 401 ? undefined : reasonKeyOf({ reason }) === "reasonOtherUser" ? texts.reasonOtherUser : texts.reasonSignedOut;

@@ -1,0 +1,150 @@
+package dev.thalweg.e2e.samples;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.AriaRole;
+import dev.thalweg.e2e.support.Axe;
+import dev.thalweg.e2e.support.Samples;
+import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The sample "customers": a form that is linked to entities, beside pages and a job that write the same tables. */
+@Tag("interop")
+class CustomersSampleIT {
+    private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
+    private static final String PASSWORD = "only-for-this-test";
+    private static final String INVALID_PHONE = "must be a number such as +44 113 496 0100";
+
+    @RegisterExtension
+    final TestBrowser browser = new TestBrowser();
+
+    @Test
+    void twoUsersAndAJobWriteTheSameRows(@TempDir Path data) throws Exception {
+        // The WebJar is empty without these packages.
+        Samples.install("integrations/js");
+        browser.expect("status of 40[13] "); // A customer is deleted.
+        try (ChildProcess sample = ProcessCommand.of(ROOT.resolve("samples/customers/run").toString(),
+                "--customers.data=" + data, "--customers.password=" + PASSWORD, "--customers.job=-",
+                "--server.port=" + ChildProcess.freePort())
+                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                .limit(Duration.ofMinutes(5)).start()) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address + "customers/1", "ada");
+            Page bob = logIn(address + "customers/1", "bob");
+            Page list = bob.context().newPage();
+            list.navigate(address);
+            editBesideTheJob(ada, bob, list);
+            addAContact(ada, bob);
+            ada.screenshot(new Page.ScreenshotOptions()
+                    .setPath(TestBrowser.output().resolve("screenshots/customers.png")));
+            Axe.findsNothingSerious(ada, "form");
+            bob.close();
+
+            ada.navigate(address + "customers/3");
+            correctAnOldRow(ada, list);
+            button(list, "Delete").last().click();
+            assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
+            assertThat(control(ada, "City")).isDisabled();
+            ada.close();
+        }
+    }
+
+    private static void editBesideTheJob(Page ada, Page bob, Page list) {
+        enter(ada, "Credit limit", "-1");
+        assertThat(control(ada, "Credit limit")).hasAccessibleDescription("must be greater than or equal to 0");
+        enter(ada, "Credit limit", "1100.5");
+        assertThat(control(bob, "Credit limit")).hasValue("1100.5");
+        button(list, "Run the nightly job").click();
+        enter(bob, "City", "York");
+        assertThat(ada.locator("output[name=balance]")).hasText("1245.50");
+        assertThat(control(ada, "Email")).hasValue("mina@aire.example");
+        assertThat(control(ada, "City")).hasValue("York");
+        assertRow(list, 1, "Aire Surveying York +44 113 496 0100 1100.50 1245.50");
+        assertThat(ada.locator("#history")).containsText("Database");
+    }
+
+    private static void addAContact(Page ada, Page bob) {
+        enter(ada, "New name", "Jo <Lee>");
+        assertThat(control(ada, "New email")).isFocused();
+        assertThat(control(ada, "New email")).hasAttribute("aria-invalid", "true");
+        assertThat(ada.locator("#status")).hasText("Not saved yet");
+
+        // The browser accepts this address, and Bean Validation does not.
+        enter(ada, "New email", "jo..lee@aire.example");
+        assertThat(control(ada, "New email")).hasAccessibleDescription("must be a well-formed email address");
+        assertThat(control(ada, "New name")).hasValue("Jo <Lee>");
+        // The column is unique.
+        enter(ada, "New email", "tom@avon.example");
+        assertThat(ada.locator("tfoot .thalweg-error")).containsText("already");
+        assertThat(control(bob, "Name")).hasCount(1);
+
+        control(ada, "New email").fill("jo@aire.example");
+        button(ada, "Add").click();
+        assertThat(control(bob, "Name").last()).hasValue("Jo <Lee>");
+        assertThat(control(ada, "New name")).hasValue("");
+        assertThat(control(ada, "Company")).hasValue("Aire Surveying");
+        awaitSaved(ada);
+
+        control(bob, "Email").last().click();
+        threadsOf(bob).add("Do invoices go to this address?");
+        button(bob, "Remove").first().click();
+        assertThat(control(ada, "Email")).hasCount(1);
+        assertThat(control(ada, "Email")).hasAttribute("data-thalweg-threads", "1");
+        control(bob, "Phone").focus();
+        assertThat(ada.locator(".thalweg-editor")).hasText("bob");
+    }
+
+    private static void correctAnOldRow(Page ada, Page list) {
+        awaitSaved(ada);
+        enter(ada, "City", "Derby");
+        assertThat(control(ada, "City")).hasAccessibleDescription("phone: " + INVALID_PHONE);
+        enter(ada, "Phone", "unknown");
+        assertThat(control(ada, "Phone")).hasAccessibleDescription(INVALID_PHONE);
+        assertThat(control(ada, "City")).hasAccessibleDescription("phone: " + INVALID_PHONE);
+        enter(ada, "Phone", "0115 496 0123");
+        awaitSaved(ada);
+        assertRow(list, 3, "Trent Gravel Derby 0115 496 0123");
+    }
+
+    private Page logIn(String address, String user) {
+        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1180, 640));
+        control(page, "Username").fill(user);
+        enter(page, "Password", PASSWORD);
+        awaitSaved(page);
+        return page;
+    }
+
+    private static void assertRow(Page list, int row, String text) {
+        list.reload();
+        assertThat(list.locator("tr").nth(row)).containsText(text);
+    }
+
+    private static void awaitSaved(Page page) {
+        assertThat(page.locator("#status")).hasText("Saved");
+    }
+
+    private static void enter(Page page, String label, String text) {
+        control(page, label).fill(text);
+        control(page, label).press("Enter");
+    }
+
+    private static Locator control(Page page, String label) {
+        return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
+    }
+
+    private static Locator button(Page page, String name) {
+        return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+    }
+}

@@ -1,0 +1,192 @@
+// Collects the values of a row before it is added, for backends that reject an empty row.
+
+import { isObject } from "../internal/json.js";
+import { markShown } from "../stores/shown.js";
+import { all, type Unsubscribe } from "../stores/store.js";
+import type { RejectedEdit } from "../thalweg.js";
+import type { Form } from "./form.js";
+import type { Kept } from "./kept.js";
+import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./marks.js";
+import type { Problem } from "./options.js";
+import { originOf } from "./origin.js";
+import { problemOf, REQUIRED } from "./problems.js";
+import { asRendered, reset } from "./rendered.js";
+import { mentions } from "./sent.js";
+import { rowContent, rowSlot, type Slot } from "./sources.js";
+import { chosenIn, isChoice, isSelect, parse, show, showChosen, type Control } from "./values.js";
+import { announceUpdate } from "./widgets.js";
+
+/** The controls with one name. */
+interface Input {
+    readonly name: string;
+    readonly controls: readonly Control[];
+    readonly slot: Slot;
+    readonly error: Note;
+}
+
+const textIn = (controls: readonly Control[]) => (isChoice(controls[0]!) ? chosenIn(controls).join("\n") : controls[0]!.value);
+
+/** An element with `data-new-row`. Its values stay in the page until the user adds the row. */
+export class NewRow {
+    readonly #closed = new AbortController();
+    #inputs: Input[] = [];
+    /* The row that was added last, while the service may still reject it. */
+    #sent: { readonly row: Form; readonly values: readonly unknown[]; readonly texts: ReadonlyMap<string, string> } | undefined;
+    #stopWaiting: Unsubscribe | undefined;
+
+    /** @param submit is called for the Enter key */
+    constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, submit: () => void) {
+        for (const type of ["input", "change"]) {
+            element.addEventListener(type, () => this.#track(), this.#closed);
+        }
+        element.addEventListener("input", ({ target }) =>
+            this.#inputs.forEach((input) => input.controls.includes(target as Control) && this.#showProblem(input)), this.#closed);
+        element.addEventListener("keydown", (event) => {
+            if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
+                event.preventDefault();
+                submit();
+            }
+        }, this.#closed);
+        form.page.newRows.add(this);
+    }
+
+    /** Finds the controls that the element has now. */
+    scan(): void {
+        const { form, element } = this;
+        const before = this.#inputs;
+        separateRadios(element);
+        this.#inputs = [...form.controlsOfNewRow(element)].flatMap(([name, controls]) => {
+            const slot = rowSlot(form.source.slot(this.list), name, form.options.formats);
+            if (!slot) {
+                console.warn(`Thalweg does not save the control "${name}", because the rows of "${this.list}" have no such field.`);
+                return [];
+            }
+            for (const control of controls) {
+                // The browser would otherwise submit it with the form, and refuse that while a required one is empty.
+                control.setAttribute("form", "");
+                if (isSelect(control) && [...control.options].every(({ value }) => value === "")) {
+                    show([control], slot);
+                    reset(control);
+                }
+            }
+            const own = () => [...element.querySelectorAll<HTMLElement>("[data-error-for]")].find(({ dataset }) => dataset.errorFor === name);
+            const error = before.find((each) => each.controls[0] === controls[0])?.error
+                ?? new Note("error", controls, own, (note) => insertAfter(controls.at(-1)!, note));
+            return { name, controls, slot, error };
+        });
+        before.forEach((input) => this.#inputs.some(({ error }) => error === input.error) || this.#showProblem(input));
+        this.#track();
+    }
+
+    setEnabled(enabled: boolean): void {
+        this.#inputs.forEach(({ controls }) => controls.forEach((control) => setEnabled(control, enabled)));
+    }
+
+    #entered(): Kept[] {
+        return this.#inputs.filter(({ controls }) => textIn(controls) !== textIn(controls.map(asRendered)))
+            .map(({ name, controls }) => ({ name, text: textIn(controls), ...originOf(controls) }));
+    }
+
+    #track(): void {
+        const stop = this.#stopWaiting;
+        this.#stopWaiting = all(...this.#entered().map((value) => this.form.page.unsaved.wait(value)));
+        stop?.();
+    }
+
+    #showProblem({ controls, error }: Input, problem?: Problem): void {
+        error.set(problem ? this.form.describe(problem) : "");
+        controls.forEach((control) => setAttribute(control, "aria-invalid", problem ? "true" : ""));
+    }
+
+    /* Shows the errors of all controls, and returns their values if there is none. */
+    #parse(): Map<string, unknown> | undefined {
+        const values = new Map<string, unknown>();
+        for (const input of this.#inputs) {
+            const { name, controls, slot } = input;
+            const control = controls.find((each) => (each as HTMLInputElement).checked) ?? controls[0]!;
+            const parsed = isChoice(control) && control.validity.valueMissing ? { problem: REQUIRED }
+                : control.matches("[type=radio]:not(:checked)") ? slot.empty ?? { problem: REQUIRED } : parse(controls, control, slot);
+            this.#showProblem(input, "problem" in parsed ? parsed.problem : undefined);
+            if ("value" in parsed) {
+                values.set(name, parsed.value);
+            }
+        }
+        const invalid = this.#inputs.find(({ name }) => !values.has(name));
+        invalid?.controls[0]!.focus();
+        return invalid ? undefined : values;
+    }
+
+    /**
+     * Adds the row if its values are valid, and empties the controls for the next one.
+     *
+     * @param defaults has the fields without a control
+     * @param append returns the form of the new row
+     */
+    add(defaults: unknown, append: (content: unknown) => Form | undefined): void {
+        const values = this.#parse();
+        if (!values) {
+            return;
+        }
+        const entered = this.#entered();
+        const row = append(rowContent(this.form.source.slot(this.list), (name) => {
+            const preset = name.split(".").filter(Boolean).reduce((at, key) => (isObject(at) && Object.hasOwn(at, key) ? at[key] : undefined), defaults);
+            // A name that ends with a point asks whether an optional object is needed.
+            const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
+            return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
+        }));
+        this.#sent = row && { row, values: entered.flatMap(({ name }) => values.get(name) ?? []), texts: new Map(entered.map(({ name, text }) => [name, text])) };
+        this.discard();
+        this.#inputs[0]?.controls[0]!.focus();
+    }
+
+    /** Call it when the service has decided on all edits. */
+    settle(): void {
+        this.#sent = undefined;
+    }
+
+    /** Puts a rejected row back into the controls unless the user has begun the next one, and returns whether it has. */
+    takeBack(rejected: RejectedEdit): boolean {
+        const { edits, field, code } = rejected;
+        const sent = this.#sent;
+        const named = this.#inputs.find(({ name }) => `.${field}`.endsWith(`.${name}`)) ?? this.#inputs[0];
+        const isSent = sent?.row.source.removed() && edits.length === 1 && sent.values.every((value) => mentions(edits[0]!.operation, value));
+        // With this code, a linked table has the row already, and adding it again would double it.
+        if (!sent || !isSent || !named || code === "row-exists" || this.#entered().length > 0) {
+            return false;
+        }
+        for (const { name, controls } of this.#inputs) {
+            const text = sent.texts.get(name) ?? textIn(controls);
+            if (isChoice(controls[0]!)) {
+                showChosen(controls, text.split("\n"));
+            } else {
+                controls[0]!.value = text;
+            }
+            announceUpdate(controls[0]!);
+        }
+        this.settle();
+        this.#showProblem(named, problemOf(rejected));
+        this.#track();
+        markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });
+        return true;
+    }
+
+    /** Gives the controls the values of their HTML. */
+    discard(): void {
+        for (const input of this.#inputs) {
+            input.controls.forEach(reset);
+            announceUpdate(input.controls[0]!);
+            this.#showProblem(input);
+        }
+        this.#track();
+    }
+
+    close(): void {
+        const { page } = this.form;
+        // The next binding can be for another record.
+        this.#entered().forEach((value) => page.unsaved.giveBack(value));
+        this.discard();
+        this.setEnabled(true);
+        this.#closed.abort();
+        page.newRows.delete(this);
+    }
+}
