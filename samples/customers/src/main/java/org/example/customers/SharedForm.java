@@ -3,6 +3,7 @@ package org.example.customers;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.*;
+import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.*;
 import dev.thalweg.spring.*;
 import java.math.BigDecimal;
@@ -33,6 +34,11 @@ class SharedForm {
     @Bean
     DocumentAuthorizer access() {
         return (user, id) -> id.startsWith("customer-") ? Optional.of(DocumentRole.EDITOR) : Optional.empty();
+    }
+
+    @Bean
+    EditRule<Comments> ownComments() {
+        return Comments.rule("comments", id -> true);
     }
 
     @GetMapping(path = "/schema.js", produces = "text/javascript")
