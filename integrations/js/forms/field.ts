@@ -343,6 +343,10 @@ export abstract class Field {
             if (parsed && "value" in parsed) {
                 this.#redirectUndo();
             }
+            if (this.problem?.code === INVALID_ROW) {
+                // While it is held, its own edit would count as seen, and after a rejection the stored value as that of another user.
+                this.#advance({ type: "type" });
+            }
             const problem = parsed && this.#write(slot, parsed, this.text);
             const verbatim = keepsText && parsed !== undefined && !problem;
             if (verbatim) {

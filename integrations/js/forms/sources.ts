@@ -113,7 +113,7 @@ function contentOf(schema: Schema, prefix: string, entered: Entered): Record<str
         const nested = type === "object" && (!empty || entered(`${prefix}${name}.`));
         const blank = new Map<unknown, unknown>([["string", format ? undefined : ""], ["boolean", false], ["array", []], ["map", {}]]).get(type);
         const found = nested ? { value: contentOf(typesOf(schema.info![name]).schema!, `${prefix}${name}.`, entered) }
-            : entered(prefix + name) ?? empty ?? (blank === undefined ? undefined : { value: blank });
+            : entered(prefix + name) ?? empty ?? (blank === undefined || fixed ? undefined : { value: blank });
         if (!found && !fixed) {
             throw new IncompleteObject(prefix + name);
         }

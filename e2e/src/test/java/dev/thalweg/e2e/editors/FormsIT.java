@@ -46,6 +46,11 @@ class FormsIT extends OrderForms {
         assertEquals(List.of(), browser.console().stream().filter(line -> line.contains("Thalweg")).toList());
     }
 
+    @Test
+    void collectsNewRowsInNode() throws IOException {
+        EditorPages.runInNode("forms-new-row");
+    }
+
     @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"vue", "angular"})

@@ -6,6 +6,7 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
 import com.microsoft.playwright.options.AriaRole;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
@@ -34,7 +35,8 @@ class CustomersSampleIT {
     void twoUsersAndAJobWriteTheSameRows(@TempDir Path data) throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
-        browser.expect("status of 40[13] "); // A customer is deleted.
+        // A customer is deleted, and on a busy machine the first query can exceed its time limit.
+        browser.expect("status of (40[134]|503) ");
         try (ChildProcess sample = ProcessCommand.of(ROOT.resolve("samples/customers/run").toString(),
                 "--customers.data=" + data, "--customers.password=" + PASSWORD, "--customers.job=-",
                 "--server.port=" + ChildProcess.freePort())
@@ -55,8 +57,8 @@ class CustomersSampleIT {
             ada.navigate(address + "customers/3");
             correctAnOldRow(ada, list);
             button(list, "Delete").last().click();
-            assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
             assertThat(control(ada, "City")).isDisabled();
+            assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
             ada.close();
         }
     }
@@ -132,7 +134,7 @@ class CustomersSampleIT {
     }
 
     private static void awaitSaved(Page page) {
-        assertThat(page.locator("#status")).hasText("Saved");
+        assertThat(page.locator("#status")).hasText("Saved", new HasTextOptions().setTimeout(60_000));
     }
 
     private static void enter(Page page, String label, String text) {

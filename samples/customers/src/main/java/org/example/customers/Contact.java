@@ -8,17 +8,17 @@ import jakarta.validation.constraints.*;
 public class Contact {
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)
-    public Long id;
+    private Long id;
 
     @ManyToOne(optional = false)
-    public Customer customer;
+    private Customer customer;
 
     @NotBlank
     @Size(max = 100)
-    public String name;
+    private String name;
 
     @NotBlank
     @Email
     @Size(max = 100)
-    public String email;
+    private String email;
 }

@@ -11,28 +11,52 @@ import java.util.List;
 public class Customer {
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)
-    public Long id;
+    private Long id;
 
     @Version
-    public long version;
+    private long version;
 
     @NotBlank
     @Size(max = 100)
-    public String name;
+    private String name;
 
     @NotBlank
     @Size(max = 100)
-    public String city;
+    private String city;
 
     @Pattern(regexp = "\\+?[0-9 ]{6,20}", message = "must be a number such as +44 113 496 0100")
-    public String phone;
+    private String phone;
 
     @PositiveOrZero
     @Max(1_000_000)
-    public BigDecimal creditLimit;
+    private BigDecimal creditLimit;
 
-    public BigDecimal balance;
+    private BigDecimal balance;
 
     @OneToMany(mappedBy = "customer", cascade = CascadeType.ALL, orphanRemoval = true)
-    public List<Contact> contacts = new ArrayList<>();
+    private List<Contact> contacts = new ArrayList<>();
+
+    public Long getId() {
+        return id;
+    }
+
+    public String getName() {
+        return name;
+    }
+
+    public String getCity() {
+        return city;
+    }
+
+    public String getPhone() {
+        return phone;
+    }
+
+    public BigDecimal getCreditLimit() {
+        return creditLimit;
+    }
+
+    public BigDecimal getBalance() {
+        return balance;
+    }
 }
