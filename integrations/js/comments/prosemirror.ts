@@ -7,6 +7,7 @@ import { addStyle } from "../internal/styles.js";
 import { registerAdapter } from "../prosemirror/adapter.js";
 import { withoutDecorations } from "../prosemirror/decorations.js";
 import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
+import { CompositionGuard } from "./composing.js";
 import type { CommentOptions, Comments, TextRange } from "./index.js";
 import { anchorsOf, INTERNAL_NOT_PRINTED, isWithdrawn } from "./shared.js";
 
@@ -105,6 +106,11 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
         }));
         return decorations.map(tr.mapping, tr.doc, { onRemove: (spec) => suspect.add(spec.thread as string) });
     };
+    const shownIn = ({ state }: EditorView) => key.getState(state)!.decorations;
+    const guard = new CompositionGuard(shownIn, (view, removed) => {
+        removed.forEach((each) => suspect.add(threadOf(each)));
+        view.dispatch(view.state.tr.setMeta(key, withoutDecorations(shownIn(view), view.state.doc, removed)).setMeta("addToHistory", false));
+    });
     return new Plugin<Highlights>({
         key,
         state: {
@@ -122,13 +128,14 @@ export function commentHighlights({ comments, internal, onSelect }: HighlightOpt
             decorations: (state) => key.getState(state)?.decorations,
             // Without the focus, keys cannot extend or copy the selection of a read-only editor.
             attributes: { tabindex: "0" },
+            handleDOMEvents: guard.handlers,
         },
         view(view: EditorView) {
             let [open, scheduled, selected, hidesInternal] = [true, false, "", false];
             const refresh = () => {
                 scheduled = false;
                 // The editor is behind the text while an input method has a draft. Its next update repeats this.
-                if (open && toEditorPosition(view.state, 0) !== undefined) {
+                if (open && !guard.hiding && toEditorPosition(view.state, 0) !== undefined) {
                     const decorations = corrected(view.state, key.getState(view.state)!, suspect, hidesInternal);
                     suspect.clear();
                     if (decorations) {

@@ -10,6 +10,9 @@ const RULE = ":where(pre > code:has(.thalweg-caret, [data-suggestion])) { displa
 /* That of a key which an input method takes. Nothing else tells this before a composition starts. */
 const PROCESS_KEY_CODE = 229;
 
+export const startsComposition = (view: EditorView, event: KeyboardEvent): boolean =>
+    !view.composing && !event.isComposing && (event.keyCode === PROCESS_KEY_CODE || event.key === "Dead");
+
 export const styleCodeBlocks = (view: EditorView): void => addStyle(view, RULE);
 
 const cursorsAtSelection = ({ state }: EditorView) => key.getState(state)?.cursors.find(state.selection.from, state.selection.to) ?? [];
@@ -19,7 +22,7 @@ export function compositionHandlers(connection: () => Connection | undefined): E
     const show = () => connection()?.showHiddenCursorsSoon();
     return {
         keydown(view, event) {
-            if (!view.composing && !event.isComposing && (event.keyCode === PROCESS_KEY_CODE || event.key === "Dead")) {
+            if (startsComposition(view, event)) {
                 connection()?.hideCursors(cursorsAtSelection(view));
             }
         },

@@ -80,6 +80,29 @@ class CommentsIT {
     }
 
     @Test
+    void anInputMethodAtTheEndOfACommentInALink() {
+        create("link");
+        Page ada = visit();
+        open(ada, "link", "Ada", false);
+        ada.evaluate("""
+                () => {
+                    editor.chain().setTextSelection({ from: 9, to: 23 }).setLink({ href: "/terms" }).run();
+                    comments.add({ from: 9, to: 15 }, "From when?");
+                    editor.view.focus();
+                    editor.commands.setTextSelection(15);
+                }""");
+        await("[within] Ada: From when?", ada);
+        for (String draft : List.of("n", "に", "にほ")) {
+            EditorPages.pressProcessKey(ada);
+            EditorPages.compose(ada, draft);
+            ada.waitForFunction("draft => editor.getText().includes(draft + ' 30')", draft);
+        }
+        ada.keyboard().insertText("日本");
+        ada.waitForFunction("() => editor.getText().startsWith('Payment within日本 30 days')");
+        await("[within] Ada: From when?", ada);
+    }
+
+    @Test
     void anEditorAndACommenter() {
         create("contract");
         Page ada = visit();
