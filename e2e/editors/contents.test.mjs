@@ -23,6 +23,7 @@ const url = () => any("/a", "https://example.org/", "MAILTO:a", "tel:1", "ftp://
 
 const marks = () => some(2, {
     bold: () => true, italic: () => true, code: () => true, strike: () => true, underline: () => true, tint: () => "red",
+    $cell: () => any("r x", "r y", "s y", "t z", "u x", "r x s y", "r"),
     "bold:1": () => true, link: () => ({ href: url(), ...some(1, { title: () => "t", class: () => "c", href: url }) }),
 });
 const attributes = () => some(3, {

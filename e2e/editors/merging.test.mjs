@@ -70,7 +70,7 @@ const scenarios = [
         run(`|${"abc"[x]}`, mergeWithNext("vert")), run("|a", deleteRow),
         doc(table(["", "", ""].with(x, cellWith({ rowspan: 2 }, "def"[x])), [..."def"].toSpliced(x, 1), [..."ghi"]))]),
     ["delete the first row of a merged cell; add a column", doc(table([cellWith({ rowspan: 2 }, "a"), "b"], ["c"], ["d", "e"])),
-        run("|b", deleteRow), run("|e", addColumnAfter), doc(table(["a", "", ""], ["", "", ""], ["", "c", ""], ["d", "e", ""]))],
+        run("|b", deleteRow), run("|e", addColumnAfter), doc(table(["", "", ""], ["a", "c", ""], ["d", "e", ""]))],
     ["delete the first row of a merged cell; add a paragraph in its second", doc(mergedSales("north")), run("|10", deleteRow), run("3|0", splitBlock),
         doc(table(["north", cell("3", "0"), "40"]))],
     ["both insert a table", doc("one", "end"), insertTable, insertTable, doc("one", table(["", ""], ["", ""]), table(["", ""], ["", ""]), "end")],

@@ -75,6 +75,20 @@ async function editSuggestions(text, bind) {
 }
 
 const examples = {
+    async "words of a deleted row keep their cells"({ texts, settle }) {
+        texts[0].collaborative().apply([...block("a", { $in: cell("x") }), ...block("b", { $in: cell("y") }), ...block("end")]);
+        await settle();
+        const editors = texts.map((text) => edit({ text }));
+        texts[0].collaborative().apply([{ delete: 6 }]);
+        editors[1].insertText(3, "500");
+        editors[1].insertText(1, "12");
+        await settle();
+        editors[0].insertText(2, "3");
+        enter(editors[0], 5);
+        await settle();
+        same(editors.map((quill) => quill.getText()), ["123\n5\n00\nend\n", "123\n5\n00\nend\n"]);
+        same(stored(texts[1]).flatMap(({ attributes }) => attributes?.$in?.[2].id ?? []), ["x", "y", "y"]);
+    },
     async "many changes that arrive at once are shown in batches"(group, kind) {
         const [text] = group.texts;
         setInitialContent(text, [{ insert: "one two\n" }]);
@@ -147,7 +161,7 @@ const examples = {
         quill.formatText(3, 1, "bold", true);
         enter(quill, 5);
         same(written, [
-            [{ retain: 2 }, { insert: "x", attributes: { "comment:1": { id: 1 }, link: { href: "/a", title: "A" } } }],
+            [{ retain: 2 }, { insert: "x", attributes: { $cell: "r c1", "comment:1": { id: 1 }, link: { href: "/a", title: "A" } } }],
             [{ retain: 1, attributes: { "$.textAlign": "right" } }],
             [{ retain: 4 }, { retain: 1, attributes: { bold: true } }],
             [{ retain: 7 }, ...block("", { ...callout, "$.textAlign": "right" })],

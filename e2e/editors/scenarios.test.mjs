@@ -7,7 +7,7 @@ import { sinkListItem } from "@tiptap/pm/schema-list";
 import { addColumnAfter, addRowAfter, deleteRow, goToNextCell } from "@tiptap/pm/tables";
 import StarterKit from "@tiptap/starter-kit";
 import { setInitialContent, undo } from "thalweg/prosemirror";
-import { bold, cell, doc, h, item, list, mention, p, quote, schema, table } from "./documents.mjs";
+import { bold, doc, h, item, list, mention, p, quote, schema, table } from "./documents.mjs";
 import { assertDocument, Editor, kinds } from "./replicas.mjs";
 
 // A pause of a busy machine would divide the edits of a scenario into several undo steps.
@@ -57,7 +57,7 @@ const scenarios = [
     ["bold; type inside", doc("one"), run("|one|", toggleMark(marks.bold)), typeX("o|ne"),
         { TextDocument: doc(p(bold("oXne"))), SharedString: doc(p(bold("o"), "X", bold("ne"))) }],
     ["delete a paragraph; type inside", doc("one", "two", "six"), run("|two", deleteAround(1)), typeX("t|wo"), doc("one", "X", "six")],
-    ["delete a row; type inside", doc(grid), run("c|", deleteRow), typeX("c|"), doc(table(["a", cell("b", "X")]))],
+    ["delete a row; type inside", doc(grid), run("c|", deleteRow), typeX("c|"), doc(table(["a", "b"], ["X", ""]))],
     ["delete a row; add a column", doc(grid), run("c|", deleteRow), run("a|", addColumnAfter), doc(table(["a", "", "b"], ["", "", ""]))],
     ["move a paragraph; type at its end", doc("one", "two"), (editor) => editor.edit((tr) => tr.insert(10, p("one")).delete(0, 5)), typeX("one|"),
         doc("X", "two", "one")],

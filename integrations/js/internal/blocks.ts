@@ -45,6 +45,8 @@ export interface Block {
     readonly closed: boolean;
     /** The number of positions, including the start marker and the line feed. */
     readonly length: number;
+    /** The attribute whose rules place it, if it lacks a delimiter in or after a table. */
+    readonly placedBy?: "$cell" | "$merged" | undefined;
 }
 
 type Open = { -readonly [Name in keyof Block]: Block[Name] } & { content: Span[] };
@@ -146,7 +148,8 @@ export function readBlocks(contents: readonly Edit[], previous: readonly Enclosu
 export function dividedAt(block: Block, chosen: (embed: Span) => boolean): Block[] {
     const containers = continued(block.containers);
     const start = (type: string, marker?: Attributes): Open =>
-        ({ type, attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES, containers, marker, content: [], closed: false, length: marker ? 1 : 0 });
+        ({ type, attrs: marker ? attrsOf(marker) : NO_ATTRIBUTES, containers, marker, content: [], closed: false, length: marker ? 1 : 0,
+            placedBy: block.placedBy });
     const parts: Open[] = [{ ...block, content: [], closed: false, length: block.marker ? 1 : 0 }];
     for (const span of block.content) {
         if (chosen(span)) {

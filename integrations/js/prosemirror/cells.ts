@@ -1,5 +1,5 @@
-// Undo removes only what this user has inserted. Of a row or a column, that is the delimiters of its cells, without which the
-// words of other users would run together in the previous cell. So such cells are inserted again after the undo.
+// Undo removes only what this user has inserted. Of a row or a column, that is the delimiters of its cells, without which
+// words that lack the attribute $cell would run together in the previous cell. So such cells are inserted again after the undo.
 
 import type { Binding } from "../internal/binding.js";
 import { BLOCK_END, containersOf, MARKER, type Enclosure, type Span } from "../internal/blocks.js";
@@ -65,6 +65,15 @@ export class KeptCells {
         return cellOf(this.mirror().blockAt(position).block?.containers);
     }
 
+    /* Clients of earlier releases show a block without a marker in the cell of the last marker. */
+    #markedCellAt(position: number): string {
+        let { block, offset } = this.mirror().blockAt(position);
+        while (offset > 0 && !block?.marker) {
+            ({ block, offset } = this.mirror().blockAt(offset - 1));
+        }
+        return block?.marker ? cellOf(block.containers) : "";
+    }
+
     /* Only the last block that begins in a deleted range can reach beyond it. */
     #remainder(edits: readonly Edit[], start: number, end: number): Remainder[] {
         const { block, offset } = this.mirror().blockAt(end - 1);
@@ -90,7 +99,7 @@ export class KeptCells {
         }
         const obsolete = this.#replacements.filter((each) => each.again !== again && inserted.has(each.cell));
         inserted.forEach((cell) => obsolete.some((each) => each.cell === cell) || this.#written.delete(cell));
-        for (const { cell, marker, from, to, hasLostEnd } of remainders.filter((each) => this.#cellAt(each.from) !== each.cell).toReversed()) {
+        for (const { cell, marker, from, to, hasLostEnd } of remainders.filter((each) => this.#markedCellAt(each.from) !== each.cell).toReversed()) {
             const edits: Edit[] = [{ retain: from }, marker, { retain: to - from }, ...(hasLostEnd ? [{ insert: BLOCK_END }] : [])];
             binding.amend(edits);
             this.#replacements.push({ cell, again, removal: edits.map((edit) => ("insert" in edit ? { delete: 1 } : edit)) });

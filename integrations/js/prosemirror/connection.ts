@@ -104,7 +104,7 @@ export class Connection {
         const ends = ranges.flatMap(({ $from, $to }) => [$from.pos, $to.pos]).sort((one, other) => one - other);
         const region = mirror.around(mirror.leafAt(ends[0]!), mirror.leafAt(ends.at(-1)!));
         const units = storedUnits(mirror, region).units.filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
-        return { units, tagged: taggedUnits(mirror, region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
+        return { units, tagged: taggedUnits(region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
     }
 
     /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
@@ -251,8 +251,11 @@ export class Connection {
         const ends = selection instanceof TextSelection && isStored(anchor) && isStored(head) && [follow(anchor, head), follow(head, anchor)];
         mirror.receive(edits, tr);
         if (ends) {
-            const [newAnchor, newHead] = [mirror.toEditor(ends[0]!), mirror.toEditor(ends[1]!)];
             const mapping = tr.mapping.slice(firstStep);
+            // Between two cells without delimiters, one position of the text stands for two of the editor.
+            const nearest = (mapped: number, offset: number) => (mirror.leaves[mirror.leafAt(mapped).index]!.block?.placedBy
+                && tr.doc.resolve(mapped).parent.inlineContent && mirror.toText(mapped) === offset ? mapped : mirror.toEditor(offset));
+            const [newAnchor, newHead] = [nearest(mapping.map(anchor), ends[0]!), nearest(mapping.map(head), ends[1]!)];
             if (newAnchor !== mapping.map(anchor) || newHead !== mapping.map(head)) {
                 tr.setSelection(TextSelection.between(tr.doc.resolve(newAnchor), tr.doc.resolve(newHead), -1));
             }

@@ -67,7 +67,10 @@ function affectsSuggestions(assignments: readonly Assignment[], state: EditorSta
         if ((isEdited || old.isInline) && names.every((name) => old.attrs[name] !== null)) {
             return false;
         }
-        const stored = own.hasText ? binding.text.contents(mirror.toText(pos), mirror.toText(pos + old.nodeSize)) as Span[] : [];
+        // A cell can be stored after those that follow it.
+        const from = mirror.toText(pos);
+        const to = [0, 1, 2].map((back) => mirror.toText(pos + old.nodeSize - back)).find((end) => end >= from) ?? from;
+        const stored = own.hasText ? binding.text.contents(from, to) as Span[] : [];
         // The id of a list is stored in the attribute $in of its blocks, and writing that directly ends its suggested change.
         return suggesting ? !isEdited || !markOfKind(stored[0]?.attributes, "insertion")
             : !old.isTextblock && !old.isLeaf && stored.some(({ attributes = {} }) => pendingFormats(attributes).some(({ changed }) => changed === "$in"));

@@ -3,6 +3,7 @@
 import { Fragment, Slice, type Node, type Schema } from "prosemirror-model";
 import { ReplaceStep, type Transform } from "prosemirror-transform";
 import { isEmbed, MARKER, readBlocks, type Block, type Span } from "../internal/blocks.js";
+import { dependsOnNeighbours, inOwnCells, storedKey } from "../internal/cells.js";
 import { sameJson } from "../internal/json.js";
 import { consumed } from "../internal/edits.js";
 import type { Policy } from "../internal/safe.js";
@@ -36,7 +37,7 @@ const START: Boundary = { index: 0, offset: 0, position: 0 };
 const lengthOf = (leaf: Leaf): number => leaf.block?.length ?? 0;
 
 /** Returns the number of characters of a leaf before its content. */
-export const markerLength = (leaf: Leaf): number => (leaf.block?.marker ? 1 : 0);
+export const markerLength = (leaf: Leaf): number => ((leaf.block ?? leaf.moved)?.marker ? 1 : 0);
 
 /** Returns the index in the stored content of a leaf for an offset in its node. It is after hidden characters. */
 export function storedIndex(leaf: Leaf, offset: number): number {
@@ -50,24 +51,32 @@ export function storedIndex(leaf: Leaf, offset: number): number {
     return offset - shift;
 }
 
+/** Returns where the blocks of some leaves begin in the text. */
+export function storedOffsets(leaves: readonly Leaf[], start: number): Map<Block | undefined, number> {
+    let end = start;
+    return new Map(leaves.map((leaf) => [leaf.block, (end += lengthOf(leaf)) - lengthOf(leaf)]));
+}
+
 /** Returns for each character of some leaves the position in the editor of what it stands for, or -1. Both count from 0. */
 function positionsOf(leaves: readonly Leaf[]): Int32Array {
     const positions = new Int32Array(leaves.reduce((sum, leaf) => sum + lengthOf(leaf), 0)).fill(-1);
-    let [offset, start] = [0, 0];
+    const offsets = storedOffsets(leaves, 0);
+    let start = 0;
     for (const leaf of leaves) {
-        if (leaf.type && leaf.block?.marker) {
+        const block = leaf.type && (leaf.block ?? leaf.moved);
+        const offset = offsets.get(block)!;
+        if (block?.marker) {
             positions[offset] = start + leaf.lead;
         }
-        if (leaf.type?.isTextblock && leaf.block) {
+        if (leaf.type?.isTextblock && block) {
             const sizes = new Map(leaf.irregular);
             // The line feed stands for the end of the node.
-            for (let index = 0, position = start + leaf.lead + 1; index < lengthOf(leaf) - markerLength(leaf); index++) {
+            for (let index = 0, position = start + leaf.lead + 1; index < block.length - markerLength(leaf); index++) {
                 const size = sizes.get(index) ?? 1;
                 positions[offset + markerLength(leaf) + index] = size > 0 ? position : -1;
                 position += size;
             }
         }
-        offset += lengthOf(leaf);
         start += leaf.extent;
     }
     return positions;
@@ -84,7 +93,7 @@ export class Mirror {
 
     constructor(schema: Schema, contents: readonly Edit[], policy: Policy) {
         this.vocabulary = new Vocabulary(schema, policy);
-        const { nodes, leaves } = readNodes(this.vocabulary, readBlocks(contents), schema.topNodeType.contentMatch, true);
+        const { nodes, leaves } = readNodes(this.vocabulary, inOwnCells(readBlocks(contents)), schema.topNodeType.contentMatch, true);
         this.doc = schema.topNodeType.create(null, nodes);
         this.leaves = leaves;
         this.length = leaves.reduce((sum, leaf) => sum + lengthOf(leaf), 0);
@@ -138,18 +147,22 @@ export class Mirror {
         return { block: this.leaves[index]?.block, offset };
     }
 
+    /** Returns the block that a leaf shows, and where it is stored. */
+    blockOf(at: Boundary): { block: Block | undefined; offset: number } {
+        const { block, moved } = this.leaves[at.index]!;
+        return { block: block ?? moved, offset: (moved && !block ? this.#otherLeaf(at) : at).offset };
+    }
+
     /** Returns the position in the text for one in the editor. */
     toText(position: number): number {
         const at = this.leafAt(position);
         const leaf = this.leaves[at.index]!;
         const inside = position - at.position - leaf.lead;
-        if (leaf.moved && !leaf.block) {
-            return this.#otherLeaf(at).offset + Math.min(storedIndex(leaf, Math.max(0, inside - 1)), leaf.moved.length);
-        }
-        if (inside <= 0 || !leaf.block) {
+        const { block, offset } = this.blockOf(at);
+        if (inside < 0 || !block || inside === 0 && !leaf.moved) {
             return at.offset;
         }
-        return at.offset + (inside >= leaf.size ? leaf.block.length : markerLength(leaf) + storedIndex(leaf, inside - 1));
+        return offset + (inside >= leaf.size ? block.length : inside === 0 ? 0 : markerLength(leaf) + storedIndex(leaf, inside - 1));
     }
 
     /* Returns the leaf that stores a moved block for the one that shows it, and the reverse. */
@@ -193,16 +206,20 @@ export class Mirror {
     /** Returns the children of the document with some leaves, and with the stored block on each side, which they can affect. */
     around(first: Boundary, last: Boundary): Region {
         const { leaves } = this;
-        const isStored = (index: number) => leaves[index]!.block !== undefined && leaves[index]!.type !== undefined;
+        // The outermost blocks must be read alike without those beyond them.
+        const isBound = (index: number, found: boolean) => {
+            const { block, type } = leaves[index]!;
+            return !dependsOnNeighbours(block) && (found || block !== undefined && type !== undefined);
+        };
         let start = first;
-        for (let found = false; start.index > 0 && !(found && leaves[start.index]!.top); found ||= isStored(start.index)) {
+        for (let found = false; start.index > 0 && !(found && leaves[start.index]!.top); found = isBound(start.index, found)) {
             start = this.#previous(start);
         }
         // The parts around an inline image become one block again if that turns into code.
         const isPart = (index: number) => isEmbed(leaves[index]!.block) || isEmbed(leaves[index - 1]!.block) && !leaves[index - 1]!.block!.closed;
         let end = this.#next(last);
         for (let found = false; end.index < leaves.length && !(found && leaves[end.index]!.top && !isPart(end.index)); end = this.#next(end)) {
-            found ||= isStored(end.index);
+            found = isBound(end.index, found);
         }
         return { start, end };
     }
@@ -213,11 +230,11 @@ export class Mirror {
         const stored = leaves.slice(start.index, end.index).flatMap(({ block }) => block ?? []);
         // A first block without a marker is unchanged, and has inherited its containers before.
         const inherited = start.offset > 0 ? stored[0]?.containers : undefined;
-        const blocks = readBlocks(applyEdits(stored.flatMap(spansOf), at - start.offset, edits), inherited);
+        const blocks = inOwnCells(readBlocks(applyEdits(stored.flatMap(spansOf), at - start.offset, edits), inherited));
         const matchAt = ({ position }: Boundary) => doc.contentMatchAt(doc.resolve(position).index(0));
         const last = end.index === leaves.length;
         const reading = readNodes(this.vocabulary, blocks, matchAt(start), last);
-        if (last || reading.match === matchAt(end) && sameJson(blocks.at(-1)?.containers, stored.at(-1)?.containers)) {
+        if (last || reading.match === matchAt(end) && !dependsOnNeighbours(blocks.at(-1)) && sameJson(blocks.at(-1)?.containers, stored.at(-1)?.containers)) {
             return { start, end, ...reading };
         }
         return this.revise({ start, end: { index: leaves.length, offset: this.length, position: doc.content.size } }, at, edits);
@@ -232,7 +249,7 @@ export class Mirror {
 
     /** Returns whether a change of only text in a leaf has the same positions in the editor, and leaves other leaves alone. */
     isSimple(leaf: Leaf, growth: number): boolean {
-        return leaf.block !== undefined && leaf.type?.isTextblock === true && leaf.irregular.length === 0
+        return leaf.block !== undefined && leaf.type?.isTextblock === true && leaf.irregular.length === 0 && !dependsOnNeighbours(leaf.block)
             && (leaf.block.marker !== undefined || leaf.size + growth > 2);
     }
 
@@ -297,7 +314,8 @@ export class Mirror {
         const at = this.#findText(offset);
         const leaf = this.leaves[at.index];
         const index = leaf ? offset - at.offset - markerLength(leaf) : -1;
-        if (!leaf || index < 0 || index + length > leaf.size - 2 || !this.isSimple(leaf, growth)) {
+        if (!leaf || index < 0 || index + length > leaf.size - 2 || !this.isSimple(leaf, growth)
+            || !(leaf.block!.marker && leaf.block!.closed) && inserted.some(storedKey)) {
             return false;
         }
         const { nodes } = inserted.length > 0 ? readInline(this.vocabulary, leaf.type!, inserted) : { nodes: Fragment.empty };

@@ -5,7 +5,7 @@ import { commonUnits } from "../internal/diff.js";
 import { hasSuggestionKeys } from "../internal/suggested.js";
 import { isStruck, markOfKind } from "../suggestions/inherited.js";
 import type { Attributes } from "../thalweg-local.js";
-import type { Mirror, Region } from "./mirror.js";
+import type { Region } from "./mirror.js";
 import { storedRange, type Line, type Unit } from "./units.js";
 
 /* Fewer equal units in a row can be chance. */
@@ -24,14 +24,13 @@ export interface Paste {
 }
 
 /** Returns the stored attributes of the units with tags. The mirror lacks most tags that its own editor has written. */
-export function taggedUnits(mirror: Mirror, { start }: Region, units: readonly Unit[], contents: readonly Span[]): Map<Unit, Attributes> {
+export function taggedUnits({ start }: Region, units: readonly Unit[], contents: readonly Span[]): Map<Unit, Attributes> {
     const tagged = new Map<Unit, Attributes>();
     if (hasSuggestionKeys(contents)) {
         const characters = contents.flatMap((span) => Array<Attributes | undefined>(span.insert.length).fill(hasSuggestionKeys([span]) ? span.attributes : undefined));
         for (const unit of units) {
             const [from, to] = storedRange(unit);
-            const offset = from < to ? from : unit.kind === "inline" && unit.line.stored!.leaf.moved ? mirror.toText(unit.position) : -1;
-            const attributes = characters[offset - start.offset];
+            const attributes = from < to && characters[from - start.offset];
             if (attributes) {
                 tagged.set(unit, attributes);
             }

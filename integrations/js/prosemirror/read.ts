@@ -2,6 +2,7 @@
 
 import { Fragment, type Attrs, type ContentMatch, type Node, type NodeType } from "prosemirror-model";
 import { attrsOf, continued, dividedAt, LINE_BREAK, MARKER, NO_ATTRIBUTES, sharedDepth, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import { inShownOrder } from "../internal/cells.js";
 import { membersOf } from "../internal/json.js";
 import type { JsonValue } from "../thalweg-local.js";
 import { isBlockType, MISPLACED, type Vocabulary } from "./schema.js";
@@ -16,7 +17,7 @@ export interface Leaf {
     readonly block: Block | undefined;
     /** Undefined for a block that the schema has no place for. */
     readonly type: NodeType | undefined;
-    /** A block that is shown in a merged cell has two leaves with this member: one there, and a later one where it is stored. */
+    /** A block that is shown in an earlier cell or row has two leaves with this member: one there, and a later one where it is stored. */
     readonly moved?: Block | undefined;
     /** The number of its positions in the editor before its node, which open and close containers. */
     readonly lead: number;
@@ -112,7 +113,7 @@ class Reader {
     readonly #root: Open;
     readonly #open: Open[];
     readonly #entries = new Map<Node, Enclosure | undefined>();
-    readonly #shown = new Map<Node, { readonly index: number; readonly irregular: Irregular }>();
+    readonly #shown = new Map<Node, { readonly block: Block; readonly irregular: Irregular }>();
     readonly #blocks: Block[] = [];
     readonly #moved = new Set<Block>();
     /* The attribute $merged of the last marker. */
@@ -123,18 +124,35 @@ class Reader {
         this.#open = [this.#root];
     }
 
-    add(block: Block): void {
+    /** Adds stored blocks in the order in which they are shown. */
+    addAll(stored: readonly Block[], shown: readonly Block[]): void {
+        const parts = new Map<Block, Block[]>();
+        let next = 0;
+        for (const block of shown) {
+            this.#add(block);
+            parts.set(block, this.#blocks.splice(0));
+            if (block !== stored[next]) {
+                parts.get(block)!.forEach((part) => this.#moved.add(part));
+            }
+            while (parts.has(stored[next]!)) {
+                next++;
+            }
+        }
+        stored.forEach((block) => parts.get(block)!.forEach((part) => this.#blocks.push(part)));
+    }
+
+    #add(block: Block): void {
         const { vocabulary, vocabulary: { paragraph } } = this;
         const type = block.marker ? vocabulary.nodeType(block.type) : paragraph;
         const attrs = type && isBlockType(type) ? vocabulary.readAttrs(type, block.attrs) : undefined;
         if (attrs && type!.isLeaf && block.content.length > 0) {
-            this.add({ ...block, content: [], closed: false, length: 1 });
-            this.add({ ...block, type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(block.containers), marker: undefined, length: block.length - 1 });
+            this.#add({ ...block, content: [], closed: false, length: 1 });
+            this.#add({ ...block, type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(block.containers), marker: undefined, length: block.length - 1 });
             return;
         }
         const parts = type && type !== paragraph && block.type !== "heading" ? undefined : this.#aroundImages(block);
         if (parts) {
-            parts.forEach((part) => this.add(part));
+            parts.forEach((part) => this.#add(part));
             return;
         }
         this.#blocks.push(block);
@@ -186,7 +204,7 @@ class Reader {
     #show(type: NodeType, attrs: Attrs, block: Block): Node {
         const { nodes, irregular } = readInline(this.vocabulary, type, block.content);
         const node = type.create(attrs, nodes);
-        this.#shown.set(node, { index: this.#blocks.length - 1, irregular });
+        this.#shown.set(node, { block, irregular });
         return node;
     }
 
@@ -269,18 +287,21 @@ class Reader {
         return node;
     }
 
-    finish(last: boolean): Reading {
+    /** Returns undefined if a block was moved to another child of the document. */
+    finish(last: boolean): Reading | undefined {
         this.#closeTo(last ? -1 : 0);
         return this.#leaves(Fragment.fromArray(this.#root.children.map((child) => this.#build(child))));
     }
 
-    #leaves(nodes: Fragment): Reading {
+    #leaves(nodes: Fragment): Reading | undefined {
         const leaves: { -readonly [Name in keyof Leaf]: Leaf[Name] }[] = [];
-        let next = 0;
+        const indexes = new Map(this.#blocks.map((block, index) => [block, index]));
+        const shownEarlier = new Set<Block>();
+        let [next, isOrdered] = [0, true];
         const hideUntil = (index: number) => {
             for (; next < index; next++) {
                 const block = this.#blocks[next]!;
-                const moved = this.#moved.has(block) ? block : undefined;
+                const moved = shownEarlier.has(block) ? block : undefined;
                 leaves.push({ block, moved, type: undefined, lead: 0, size: 0, extent: 0, top: false, irregular: [], entries: [] });
             }
         };
@@ -288,11 +309,14 @@ class Reader {
             let [end, lastMoved] = [0, -1];
             forEachLeaf(Fragment.from(child), 0, (node, position, path) => {
                 const shown = this.#shown.get(node);
-                const moved = shown && this.#moved.has(this.#blocks[shown.index]!) ? this.#blocks[shown.index] : undefined;
+                const index = shown ? indexes.get(shown.block)! : 0;
+                const moved = shown && this.#moved.has(shown.block) ? shown.block : undefined;
+                isOrdered &&= !shown || index >= next;
                 if (moved) {
-                    lastMoved = Math.max(lastMoved, shown!.index);
+                    shownEarlier.add(moved);
+                    lastMoved = Math.max(lastMoved, index);
                 } else {
-                    hideUntil(shown?.index ?? 0);
+                    hideUntil(index);
                 }
                 leaves.push({
                     block: shown && !moved ? this.#blocks[next++] : undefined,
@@ -311,7 +335,7 @@ class Reader {
             hideUntil(lastMoved + 1);
         });
         hideUntil(this.#blocks.length);
-        return { nodes, leaves, match: this.#root.match };
+        return isOrdered ? { nodes, leaves, match: this.#root.match } : undefined;
     }
 }
 
@@ -322,7 +346,12 @@ class Reader {
  * @param last whether the document ends with them
  */
 export function readNodes(vocabulary: Vocabulary, blocks: readonly Block[], match: ContentMatch, last: boolean): Reading {
-    const reader = new Reader(vocabulary, match);
-    blocks.forEach((block) => reader.add(block));
-    return reader.finish(last);
+    const read = (shown: readonly Block[]) => {
+        const reader = new Reader(vocabulary, match);
+        reader.addAll(blocks, shown);
+        return reader.finish(last);
+    };
+    const reading = read(vocabulary.nodes.has("tableRow") ? inShownOrder(blocks) : blocks);
+    // A block that no cell can hold divides its table, whose rows then keep their stored order.
+    return reading ?? read(blocks)!;
 }

@@ -38,8 +38,9 @@ function beforeInput({ mirror, binding }: Connection, position: number, input: s
     const at = mirror.leafAt(position);
     const leaf = mirror.leaves[at.index]!;
     const to = mirror.toText(position);
-    const from = Math.max(at.offset + markerLength(leaf), to - MAX_MATCH);
-    const spans = leaf.block && from < to ? binding.text.contents(from, to) as Span[] : [];
+    const { block, offset } = mirror.blockOf(at);
+    const from = Math.max(offset + markerLength(leaf), to - MAX_MATCH);
+    const spans = block && from < to ? binding.text.contents(from, to) as Span[] : [];
     const last = spans.findLastIndex(isHidden);
     if (last < 0 || /^[\uDC00-\uDFFF]/.test(spans[0]!.insert)) {
         return undefined;
@@ -54,13 +55,15 @@ const read = ({ binding }: Connection, one: number, other: number) => binding.te
 /* Yields the stored blocks from the one with the caret on, as far as they are in the same cell. */
 function* blocksFromCaret({ mirror, view }: Connection, direction: 1 | -1): Generator<StoredBlock> {
     const at = mirror.leafAt(view.state.selection.head);
-    const cells = (index: number) => cellsOf(mirror.leaves[index]!.block?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
-    let edge = at.offset + (direction < 0 ? mirror.leaves[at.index]!.block?.length ?? 0 : 0);
-    for (let index = at.index; index === at.index || mirror.leaves[index]?.block?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
-        const leaf = mirror.leaves[index]!;
-        const other = edge + direction * (leaf.block?.length ?? 0);
+    const isMoved = mirror.leaves[at.index]!.moved !== undefined;
+    const blockOf = (index: number) => mirror.leaves[index]?.[isMoved ? "moved" : "block"];
+    const cells = (index: number) => cellsOf(blockOf(index)?.marker).map(({ row, cell }) => [row.id ?? null, cell.id ?? null]);
+    let edge = mirror.blockOf(at).offset + (direction < 0 ? blockOf(at.index)?.length ?? 0 : 0);
+    for (let index = at.index; index === at.index || !isMoved && blockOf(index)?.marker && sameJson(cells(index), cells(at.index)); index += direction) {
+        const [leaf, block] = [mirror.leaves[index]!, blockOf(index)];
+        const other = edge + direction * (block?.length ?? 0);
         const [from, to] = [Math.min(edge, other), Math.max(edge, other)];
-        yield { from, to, content: leaf.block && leaf.type?.isTextblock ? [from + markerLength(leaf), to - (leaf.block.closed ? 1 : 0)] : undefined };
+        yield { from, to, content: block && leaf.type?.isTextblock ? [from + markerLength(leaf), to - (block.closed ? 1 : 0)] : undefined };
         edge = other;
     }
 }

@@ -5,7 +5,7 @@ import { ReplaceStep, type Step } from "prosemirror-transform";
 import { BLOCK_END, cleanText, embedMarker, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
 import { commonUnits } from "../internal/diff.js";
 import type { Attributes } from "../thalweg-local.js";
-import { markerLength, storedIndex, type Mirror, type Region } from "./mirror.js";
+import { markerLength, storedIndex, storedOffsets, type Mirror, type Region } from "./mirror.js";
 import { forEachLeaf, type Leaf, type Place } from "./read.js";
 import { isBlockType, storedName, writeAttrs, writeMarks, type Vocabulary } from "./schema.js";
 import { isCell } from "./tables.js";
@@ -20,8 +20,8 @@ export interface Line {
     readonly path: readonly Place[];
     /** The number of its containers that begin before it. */
     readonly shared: number;
-    /** In the old version, its leaf, and where that begins in the text. */
-    stored?: { readonly leaf: Leaf; readonly offset: number };
+    /** In the old version, its leaf, where that begins in the text, and where it would if it were stored as it is shown. */
+    stored?: { readonly leaf: Leaf; readonly offset: number; readonly shownAt: number };
     /** In the new version, the old block that its first remaining unit was in. */
     origin?: Line | undefined;
 }
@@ -113,9 +113,12 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number, 
 export function storedUnits(mirror: Mirror, { start, end }: Region, deleted?: Range): ReturnType<typeof unitsOf> {
     const found = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, end.position), start.position, deleted);
     let [offset, next] = [start.offset, 0];
-    for (const leaf of mirror.leaves.slice(start.index, end.index)) {
+    const leaves = mirror.leaves.slice(start.index, end.index);
+    const offsets = storedOffsets(leaves, start.offset);
+    for (const leaf of leaves) {
         if (leaf.type) {
-            found.lines[next++]!.stored = { leaf, offset };
+            found.lines[next++]!.stored = leaf.moved
+                ? { leaf: { ...leaf, block: leaf.moved }, offset: offsets.get(leaf.moved)!, shownAt: offset } : { leaf, offset, shownAt: offset };
         }
         offset += leaf.block?.length ?? 0;
     }
@@ -229,6 +232,16 @@ function matchCells(before: readonly Unit[], after: readonly Unit[], kept: reado
 }
 
 /**
+ * Returns whether the marker of a block stays before a split at its start. A new marker at the start of a cell could become the
+ * only one, and then be undone. A new block directly after a table could get before a row that another user appends.
+ */
+function keepsMarker(units: readonly Unit[], first: number, second: number): boolean {
+    const cellOf = (index: number) => units[index]?.line.path.findLast(({ node }) => isCell(node.type));
+    const [one, other] = [units[first]!.line, units[second]!.line];
+    return (cellOf(first) ?? cellOf(first - 1)) !== undefined && one.path.at(-1) === other.path.at(-1) && one.node.sameMarkup(other.node);
+}
+
+/**
  * Matches the units that steps have left in place, and then equal ones in what they have replaced.
  *
  * @param review may set indexes of the latter to -1
@@ -269,7 +282,7 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
     forEachGap(before, after, (i, iEnd, j, jEnd) => {
         if (i === iEnd && after[j]!.kind === "end" && after[jEnd]?.kind === "end" && after[jEnd].match) {
             pair(after[jEnd].match, after[j]!);
-        } else if (i === iEnd && after[jEnd - 1]!.kind === "start" && after[j - 1]?.kind === "start" && after[j - 1]!.match) {
+        } else if (i === iEnd && after[jEnd - 1]!.kind === "start" && after[j - 1]?.kind === "start" && after[j - 1]!.match && !keepsMarker(after, j - 1, jEnd - 1)) {
             pair(after[j - 1]!.match!, after[jEnd - 1]!);
         }
     });

@@ -3,6 +3,8 @@
 import type { Node } from "prosemirror-model";
 import { ReplaceStep, type Step } from "prosemirror-transform";
 import { blockMarker, cleanText, isEmbed, MARKER, NO_ATTRIBUTES, NULL_PREFIX, type Enclosure, type Span } from "../internal/blocks.js";
+import { withCellKey } from "../internal/cells.js";
+import { consumed } from "../internal/edits.js";
 import { randomId } from "../internal/hash.js";
 import { difference, membersOf, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike, TEXT_STYLE } from "../internal/parts.js";
@@ -36,7 +38,7 @@ export function writeSimple(mirror: Mirror, step: Step, doc: Node): Edit[] | und
     }
     const inserted: Span[] = [];
     forEachInline(mirror.vocabulary, content, (text, attributes) => {
-        const stored = storedLike(attributes, spanAt(leaf.block!.content, index - 1)?.attributes);
+        const stored = storedLike(withCellKey(attributes, leaf.block!.containers), spanAt(leaf.block!.content, index - 1)?.attributes);
         inserted.push(stored === NO_ATTRIBUTES ? { insert: cleanText(text) } : { insert: cleanText(text), attributes: stored });
     });
     if (inserted.some(({ insert }) => insert === "") || !readInline(mirror.vocabulary, leaf.type!, inserted).nodes.eq(content)) {
@@ -59,48 +61,45 @@ function splitsPair(content: readonly Span[], index: number): boolean {
     return false;
 }
 
-/** Collects edits from the start of a text, and joins equal ones. */
+/** Collects edits at any positions of a text. */
 class EditList {
-    readonly edits: Edit[] = [];
-    #offset: number;
+    readonly #placed: { readonly at: number; readonly edit: Edit }[] = [];
+    /** Where the next edit applies. */
+    offset: number;
 
-    /** @param dropped ascending ranges that are deleted when they are skipped */
-    constructor(start: number, private readonly dropped: (readonly [from: number, to: number])[] = []) {
-        this.#offset = start;
+    constructor(private readonly start: number) {
+        this.offset = start;
     }
 
-    /** Keeps the text up to a position. */
-    skipTo(offset: number): void {
-        while (this.dropped.length > 0 && this.dropped[0]![0] < offset) {
-            const [from, to] = this.dropped.shift()!;
-            this.skipTo(from);
-            this.deleteTo(to);
+    /** Returns the edits from the start, with equal ones joined. */
+    build(): Edit[] {
+        const edits: Edit[] = [];
+        let offset = this.start;
+        for (const { at, edit } of this.#placed.sort((one, other) => one.at - other.at || consumed(one.edit) - consumed(other.edit))) {
+            if (at > offset) {
+                edits.push({ retain: at - offset });
+            }
+            offset = Math.max(offset, at + consumed(edit));
+            const last = edits.at(-1);
+            const both = last && joined(last, edit);
+            edits[edits.length - (both ? 1 : 0)] = both ?? edit;
         }
-        if (offset > this.#offset) {
-            this.retain(offset - this.#offset);
-        }
+        return edits;
     }
 
-    retain(length: number, attributes?: Attributes): void {
-        const last = this.edits.at(-1);
-        const joined = last && "retain" in last && sameJson(last.attributes, attributes) ? (this.edits.pop(), last.retain) : 0;
-        this.edits.push({ retain: joined + length, ...(attributes && { attributes }) });
-        this.#offset += length;
+    add(edit: Edit): void {
+        this.#placed.push({ at: this.offset, edit });
+        this.offset += consumed(edit);
     }
 
     deleteTo(offset: number): void {
-        if (offset > this.#offset) {
-            const last = this.edits.at(-1);
-            const joined = last && "delete" in last ? (this.edits.pop(), last.delete) : 0;
-            this.edits.push({ delete: joined + offset - this.#offset });
-            this.#offset = offset;
+        if (offset > this.offset) {
+            this.add({ delete: offset - this.offset });
         }
     }
 
-    insert(text: string, attributes: Attributes): void {
-        const last = this.edits.at(-1);
-        const joined = last && "insert" in last && sameJson(last.attributes, attributes) ? (this.edits.pop(), last.insert) : "";
-        this.edits.push({ insert: joined + text, attributes });
+    insert(insert: string, attributes: Attributes): void {
+        this.add({ insert, attributes });
     }
 
     /**
@@ -119,6 +118,16 @@ class EditList {
             this.insert(text, tagged(text === MARKER ? withoutNulls(attributes) : attributes));
         }
     }
+}
+
+function joined(one: Edit, other: Edit): Edit | undefined {
+    if ("delete" in one && "delete" in other) {
+        return { delete: one.delete + other.delete };
+    }
+    if ("insert" in one && "insert" in other && sameJson(one.attributes, other.attributes)) {
+        return { ...one, insert: one.insert + other.insert };
+    }
+    return "retain" in one && "retain" in other && sameJson(one.attributes, other.attributes) ? { ...one, retain: one.retain + other.retain } : undefined;
 }
 
 function withoutNulls(attributes: Attributes): Attributes {
@@ -141,6 +150,12 @@ export interface Suggested {
     readonly paste: Paste | undefined;
 }
 
+/**
+ * How a change is stored. A new block goes after the stored characters of the previous one, or to where that is shown. `repair`
+ * also stores what the reader has added to or changed in the old version, and copies the blocks that it has moved.
+ */
+type Strategy = "after stored" | "after shown" | "repair";
+
 /** Two versions of a region, with their units matched. */
 class Comparison {
     readonly #vocabulary: Vocabulary;
@@ -148,8 +163,8 @@ class Comparison {
     readonly #after: readonly Unit[];
     readonly #containers: ReadonlyMap<Line, Enclosure[]>;
     readonly #merged: ReadonlyMap<Line, Attributes>;
-    /* Where the blocks are stored that are shown in merged cells. */
-    readonly #moved: (readonly [from: number, to: number])[] = [];
+    /** The old blocks that are shown before the place where they are stored. */
+    readonly displaced: readonly Line[];
     /* The stored attributes of the old units with tags, and the same for the new units that were these before a move. */
     readonly #tagged: Map<Unit, Attributes>;
     /** Whether content has been moved. */
@@ -160,14 +175,8 @@ class Comparison {
         this.#vocabulary = mirror.vocabulary;
         const before = storedUnits(mirror, region, deletedRange(steps));
         const after = unitsOf(mirror.vocabulary, doc.content.cut(start.position, end), start.position);
-        let offset = start.offset;
-        for (const leaf of mirror.leaves.slice(start.index, region.end.index)) {
-            if (!leaf.type && leaf.moved) {
-                this.#moved.push([offset, offset + leaf.moved.length]);
-            }
-            offset += leaf.block?.length ?? 0;
-        }
-        const tagged = this.#tagged = taggedUnits(mirror, region, before.units, contents(start.offset, region.end.offset));
+        this.displaced = before.lines.filter(({ stored }) => stored!.leaf.moved);
+        const tagged = this.#tagged = taggedUnits(region, before.units, contents(start.offset, region.end.offset));
         matchUnits(before.units, after.units, steps, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
         const moved = movedUnits({ units: before.units, tagged }, after.units, paste);
         for (const [unit, old] of moved) {
@@ -184,53 +193,72 @@ class Comparison {
         this.#merged = mergedCells(before.units, after.lines, entries);
     }
 
-    /**
-     * Returns the edits from the start of the region.
-     *
-     * @param repair whether to store, too, what the reader has added to or changed in the old version
-     */
-    edits(repair: boolean): Edit[] {
-        const edits = new EditList(this.region.start.offset, repair ? [...this.#moved] : []);
-        const before = this.#before;
+    /** Returns the edits from the start of the region. */
+    edits(strategy: Strategy): Edit[] {
+        const edits = new EditList(this.region.start.offset);
+        const [before, repair, isOrdered] = [this.#before, strategy === "repair", this.displaced.length === 0];
         let next = 0;
         let previous: Line | undefined;
+        /* The last block whose marker was inserted. Nobody can delete that without knowing its content. */
+        let begun: Line | undefined;
+        const rangeOf = (unit: Unit): readonly [number, number] => {
+            const { leaf, shownAt } = unit.line.stored!;
+            if (strategy === "after stored" && !isOrdered && !leaf.block) {
+                return [edits.offset, edits.offset];
+            }
+            // A paragraph that is shown in a merged cell moves there with its first change.
+            return leaf.moved && (repair || leaf.moved.placedBy === "$merged") ? [shownAt, shownAt] : storedRange(unit);
+        };
+        const insert = (unit: Unit, like: Line | undefined, old?: Unit) => {
+            begun = hasMarker(unit) ? unit.line : begun;
+            const attributes = unit.kind === "inline" && unit.line !== begun ? withCellKey(unit.attributes, this.#containers.get(unit.line)!) : unit.attributes;
+            edits.insertUnit({ ...unit, attributes }, hasMarker(unit) ? this.#marker(unit.line, like, old !== undefined) : undefined, this.#tagged.get(old ?? unit));
+        };
         const deleteUntil = (match: Unit | undefined) => {
-            if (next < before.length && before[next] !== match) {
-                edits.skipTo(storedRange(before[next]!)[0]);
-                while (next < before.length && before[next] !== match) {
-                    // Hidden characters between deleted ones are deleted, too.
-                    edits.deleteTo(storedRange(before[next++]!)[1]);
+            for (const first = next; next < before.length && before[next] !== match; next++) {
+                const [from, to] = rangeOf(before[next]!);
+                // Hidden characters between deleted ones are deleted, too.
+                if (next === first || !isOrdered && hasMarker(before[next]!)) {
+                    edits.offset = from;
                 }
+                edits.deleteTo(to);
             }
             next++;
         };
         for (const [index, unit] of this.#after.entries()) {
             const old = unit.match;
             if (!old) {
-                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, previous ?? unit.line.origin, false) : undefined, this.#tagged.get(unit));
+                insert(unit, previous ?? unit.line.origin);
                 continue;
             }
             deleteUntil(old);
             previous = old.line;
-            const [from, to] = storedRange(old);
-            edits.skipTo(from);
-            if (repair && isEmbed(old.line.stored!.leaf.block) && !continues(unit.line, this.#after[index - 1]?.line)) {
+            const { leaf, shownAt } = old.line.stored!;
+            const [from, to] = rangeOf(old);
+            edits.offset = from;
+            if (repair && isEmbed(leaf.block) && !continues(unit.line, this.#after[index - 1]?.line)) {
                 // An inline image is in the containers of the block before it, and can only leave them as a block.
                 edits.deleteTo(to);
-                edits.insertUnit(unit, this.#marker(unit.line, old.line, true), this.#tagged.get(old));
+                insert(unit, old.line, old);
             } else if (from < to) {
                 const changed = hasMarker(unit) ? this.#changedMarker(old.line, unit.line, repair) : this.#changedInline(old, unit);
                 if (changed && Object.keys(changed).length > 0) {
-                    edits.retain(hasMarker(unit) ? 1 : to - from, changed);
+                    edits.add({ retain: hasMarker(unit) ? 1 : to - from, attributes: changed });
                 }
-                edits.skipTo(to);
+                edits.offset = to;
             } else if (repair || !this.#remainsImplied(old, unit)) {
-                edits.insertUnit(unit, hasMarker(unit) ? this.#marker(unit.line, old.line, true) : undefined, this.#tagged.get(old));
+                insert(unit, old.line, old);
+            }
+            if (strategy === "after shown" && leaf.moved && (unit.kind === "end" || unit.kind === "whole")) {
+                edits.offset = shownAt;
             }
         }
         deleteUntil(undefined);
-        edits.skipTo(repair ? this.#moved.at(-1)?.[1] ?? 0 : 0);
-        return edits.edits;
+        for (const { stored } of repair ? this.displaced : []) {
+            edits.offset = stored!.offset;
+            edits.add({ delete: stored!.leaf.block!.length });
+        }
+        return edits.build();
     }
 
     /* Whether a unit that is only shown can stay so. */
@@ -322,18 +350,19 @@ export function write(mirror: Mirror, steps: readonly Step[], doc: Node, suggest
     const region = mirror.around(mirror.leafAt(from), mirror.leafAt(Math.max(from, to - 1)));
     const growth = doc.content.size - old.content.size;
     const comparison = new Comparison(mirror, region, doc, region.end.position + growth, steps, suggested);
-    const attempt = (repair: boolean) => {
-        const edits = comparison.edits(repair);
+    const attempt = (strategy: Strategy) => {
+        const edits = comparison.edits(strategy);
         const revision = mirror.revise(region, region.start.offset, edits);
         const exact = revision.nodes.eq(doc.content.cut(revision.start.position, revision.end.position + growth));
         return { edits: [{ retain: region.start.offset }, ...edits], revision, exact, moves: comparison.moves };
     };
-    const plain = attempt(false);
+    const stored = attempt("after stored");
+    const plain = stored.exact || comparison.displaced.length === 0 ? stored : attempt("after shown");
     if (plain.exact) {
         return plain;
     }
     reportUnstorable(mirror.vocabulary, doc.content.cut(from, to + growth));
-    return attempt(true);
+    return attempt("repair");
 }
 
 /** Returns the insertions for a whole document. Except for null attributes, they are the same for equal documents in all releases. */
@@ -344,5 +373,5 @@ export function contentsOf(vocabulary: Vocabulary, doc: Node): Edit[] {
     const containers = containersOfLines(lines, inheritedEntries(lines, () => `i${++ids}`));
     const edits = new EditList(0);
     units.forEach((unit) => edits.insertUnit(unit, hasMarker(unit) ? markerOf(unit.line, containers.get(unit.line)) : undefined));
-    return edits.edits;
+    return edits.build();
 }

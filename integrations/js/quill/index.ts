@@ -204,7 +204,8 @@ class Connection implements Collaboration {
                 const own = new this.#Delta().retain(sum(view.blocks, storedLength, 0, section.head)).concat(new this.#Delta(edits));
                 const missing = this.#missing;
                 this.#missing = own.transform(missing, true);
-                view.apply(own.ops as Edit[]);
+                const { head, tail } = view.apply(own.ops as Edit[]).section;
+                section = { head: Math.min(head, section.head), tail: Math.min(tail, section.tail) };
                 this.#binding.apply(missing.transform(own, false).ops as Edit[]);
             }
         } catch (error) {

@@ -3,6 +3,7 @@
 
 import type { Delta as DeltaModule, Op } from "quill";
 import { BLOCK_END, LINE_BREAK, MARKER, NO_ATTRIBUTES, continued, readBlocks, type Block, type Span } from "../internal/blocks.js";
+import { dependsOnNeighbours, inOwnCells } from "../internal/cells.js";
 import { differing, sameJson } from "../internal/json.js";
 import type { Attributes, Edit } from "../thalweg-local.js";
 import { BREAK, PLACEHOLDER, embedOf, inlineFormats, isLeaf, type Formats, type Registry } from "./formats.js";
@@ -166,9 +167,9 @@ export function changedRange(ops: readonly Op[]): [from: number, to: number] {
 
 /* Content after the marker of a rule or an image is a paragraph. */
 function read(contents: readonly Edit[], previous: Block | undefined): Block[] {
-    return readBlocks(contents, previous?.containers).flatMap((block) => (isLeaf(block.type) && block.content.length > 0 ? [
+    return inOwnCells(readBlocks(contents, previous?.containers)).flatMap((block) => (isLeaf(block.type) && block.content.length > 0 ? [
         { ...block, content: [], closed: false, length: 1 },
-        { ...EMPTY, containers: continued(block.containers), content: block.content, closed: block.closed, length: block.length - 1 },
+        { ...block, ...EMPTY, containers: continued(block.containers), content: block.content, closed: block.closed, length: block.length - 1 },
     ] : block));
 }
 
@@ -199,9 +200,10 @@ export class View {
 
     /** Applies edits of the text, and returns the blocks that have changed and those that were in their place. */
     apply(edits: readonly Edit[]): { section: Section; replaced: readonly Block[] } {
-        const touched = this.around(...changedRange(edits), storedLength);
-        const { head } = touched;
-        let { tail } = touched;
+        let { head, tail } = this.around(...changedRange(edits), storedLength);
+        while (head > 0 && dependsOnNeighbours(this.blocks[head])) {
+            head--;
+        }
         const start = sum(this.blocks, storedLength, 0, head);
         const change = new this.DeltaClass([...edits]).slice(start);
         for (;;) {
@@ -210,15 +212,16 @@ export class View {
                 [...(marker ? [{ insert: MARKER, attributes: marker }] : []), ...content, ...(closed ? [{ insert: BLOCK_END }] : [])]);
             const blocks = read(new this.DeltaClass(contents).compose(change).ops as Edit[], this.blocks[head - 1]);
             const follows = () => tail > 0 && !this.blocks.at(-tail)!.marker;
-            if (!follows() || sameJson(this.blocks.at(-tail)!.containers, continued(blocks.at(-1)!.containers))) {
+            const isOpen = tail > 0 && [blocks.at(-1), replaced.at(-1), follows() ? this.blocks.at(-tail) : undefined].some(dependsOnNeighbours);
+            if (!isOpen && (!follows() || sameJson(this.blocks.at(-tail)!.containers, continued(blocks.at(-1)!.containers)))) {
                 const all = this.blocks.slice(0, head).concat(blocks, this.blocks.slice(this.blocks.length - tail));
                 this.blocks = all.length > 0 ? all : [EMPTY];
                 return { section: { head, tail }, replaced };
             }
-            // Paragraphs without a marker are in the containers of the block before them.
-            while (follows()) {
+            // Paragraphs without a marker are in the containers of the block before them, and in a table they also depend on the next one.
+            do {
                 tail--;
-            }
+            } while (follows());
         }
     }
 
@@ -242,7 +245,7 @@ export class View {
             if (position === 0 && hidden(block) > 0) {
                 break;
             }
-            if (position < block.length) {
+            if (position < block.length || position === block.length && block.placedBy && !block.closed) {
                 return index + position - hidden(block);
             }
             position -= block.length;

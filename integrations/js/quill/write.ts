@@ -3,6 +3,7 @@
 
 import type { Op } from "quill";
 import { BLOCK_END, LINE_BREAK, MARKER, NO_ATTRIBUTES, blockMarker, continued, type Block, type Enclosure, type Span } from "../internal/blocks.js";
+import { withCellKey } from "../internal/cells.js";
 import { commonUnits } from "../internal/diff.js";
 import { difference, sameJson } from "../internal/json.js";
 import { combined, storedChanges, storedLike } from "../internal/parts.js";
@@ -124,11 +125,9 @@ function charactersOf(units: readonly Changed[], code: boolean, registry: Regist
     const characters: Character[] = [];
     let marks = NO_ATTRIBUTES;
     let shown = NO_ATTRIBUTES;
-    let previous: Attributes | undefined;
     units.forEach(({ value, formats, old }, i) => {
         if (old?.stored) {
-            previous = old.stored.attributes!;
-            characters.push({ insert: old.stored.insert, attributes: changeMarks(combined(previous), old.formats, formats, registry.policy), old });
+            characters.push({ insert: old.stored.insert, attributes: changeMarks(combined(old.stored.attributes!), old.formats, formats, registry.policy), old });
             return;
         }
         if (units[i - 1]?.old) {
@@ -142,7 +141,7 @@ function charactersOf(units: readonly Changed[], code: boolean, registry: Regist
         const span = typeof value === "string" ? { insert: value } : spanOf(value);
         if (span) {
             const attributes = changeMarks({ ...marks, ...span.attributes }, shown, formats, registry.policy);
-            characters.push({ insert: span.insert, attributes: storedLike(attributes, previous) });
+            characters.push({ insert: span.insert, attributes });
         }
     });
     return characters;
@@ -254,6 +253,8 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
     const length = blocks.reduce((start, block) => (starts.set(block, start), start + block.length), 0);
     const lastKept = new Map(lines.flatMap(({ content }) => content).flatMap(({ old }) => (old ? [[old.block, old]] : [])));
     const [begun, ended] = [new Set<Block>(), new Set<Block>()];
+    const keepsBlocks = lines.length === blocks.length && lines.every(({ content, end }, i) =>
+        end.old?.block === blocks[i] && sameJson(end.formats, end.old!.formats) && (content.length > 0 || blocks[i]!.marker !== undefined));
     const edits = new Edits();
     // What comes before the next block.
     let after: "line feed" | "leaf" | "content" = "line feed";
@@ -279,22 +280,27 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
 
         // Plain text stays plain, as long as it is read as the same paragraph.
         const closed = ending?.closed ?? true;
-        const plain = base.length > 0 && !base.marker && sameJson(marker, blockMarker("paragraph", {}, continued(previous)))
-            && (content.length > 0 ? after !== "content" : after === "line feed" && closed);
+        // A block that its cell has placed needs its delimiters as soon as the blocks around it change.
+        const isPlaced = [base, ending].some((block) => block?.placedBy === "$cell");
+        const plain = base.length > 0 && !base.marker && (isPlaced ? keepsBlocks : sameJson(marker, blockMarker("paragraph", {}, continued(previous)))
+            && (content.length > 0 ? after !== "content" : after === "line feed" && closed));
+        const isCompleted = isPlaced && !keepsBlocks;
         if (ownsStart && base.marker) {
             edits.keep(starts.get(base)!, base.marker, marker);
         } else if (!plain) {
             // A new block takes the format of its neighbour, but is no part of its suggestions.
             edits.insert(MARKER, Object.fromEntries(Object.entries(marker).filter(([key]) => !isSuggestionKey(key))));
         }
-        for (const { insert, attributes, old } of content) {
+        let kept: Attributes | undefined;
+        for (const { insert, attributes = NO_ATTRIBUTES, old } of content) {
             if (old) {
-                edits.keep(old.at!, old.stored!.attributes, attributes);
+                kept = old.stored!.attributes;
+                edits.keep(old.at!, kept, attributes);
             } else {
-                edits.insert(insert, attributes);
+                edits.insert(insert, storedLike(ownsStart ? withCellKey(attributes, containers) : attributes, kept));
             }
         }
-        if (!ending) {
+        if (!ending || isCompleted && !closed) {
             edits.insert(BLOCK_END);
         } else if (closed) {
             edits.keep(starts.get(ending)! + ending.length - 1);
@@ -302,7 +308,7 @@ export function editsOf(blocks: readonly Block[], previous: readonly Enclosure[]
         if (ending) {
             ended.add(ending);
         }
-        after = closed ? "line feed" : leaf ? "leaf" : "content";
+        after = closed || isCompleted ? "line feed" : leaf ? "leaf" : "content";
         previous = containers;
     }
     edits.deleteTo(length);

@@ -121,7 +121,8 @@ final class CollaborativeRichText extends AbstractText {
     }
 
     private void mark(int position, int length, String name, JsonValue value) {
-        boolean fixed = name.equals("link") || name.startsWith("$");
+        // Typing in a table inherits $cell, which would otherwise cost a mark for each character.
+        boolean fixed = name.equals("link") || name.startsWith("$") && !name.equals("$cell");
         text.mark(position, position + length, name, value, fixed ? Expand.NONE : Expand.AFTER);
     }
 

@@ -7,6 +7,7 @@ import dev.thalweg.richtext.ShownText.Action;
 import dev.thalweg.richtext.ShownText.Step;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.internal.CellKeys;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -118,7 +119,7 @@ final class EarlierSuggestions {
 
     private static TextEdit edit(Step step) {
         return switch (step.action()) {
-            case INSERT -> new TextEdit.Insert(step.text(), step.shown());
+            case INSERT -> new TextEdit.Insert(step.text(), CellKeys.without(step.shown()));
             case DELETE -> new TextEdit.Delete(step.text().length());
             case SKIP, KEEP, FORMAT -> new TextEdit.Retain(step.text().length(), step.changes());
         };
@@ -128,7 +129,7 @@ final class EarlierSuggestions {
         JsonObject changes = JsonObject.EMPTY;
         for (Tagged tagged : tags) {
             if (tagged.inserts()) {
-                return new TextEdit.Insert(step.text(), SuggestionKeys.baseAttributes(step.stored()));
+                return new TextEdit.Insert(step.text(), CellKeys.without(SuggestionKeys.baseAttributes(step.stored())));
             } else if (tagged.deletes()) {
                 return new TextEdit.Delete(step.text().length());
             }

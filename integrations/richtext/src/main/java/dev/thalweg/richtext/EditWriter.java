@@ -7,28 +7,24 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Block.Unknown;
 import dev.thalweg.richtext.internal.BlockReader;
+import dev.thalweg.richtext.internal.CellKeys;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Container.Kind;
-import dev.thalweg.richtext.internal.Parts;
+import dev.thalweg.richtext.internal.MergedCells;
 import dev.thalweg.richtext.internal.PlannedBlock;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Computes the edits that turn a stored text into planned blocks. Whatever none of them contains is deleted. */
 final class EditWriter {
-    private final List<TextEdit> contents;
-    private final List<TextEdit> edits = new ArrayList<>();
-    /* Text that is to be inserted next. */
-    private final StringBuilder inserted = new StringBuilder();
-    private JsonObject insertedAttributes = JsonObject.EMPTY;
-    /* How much of the stored text is retained or deleted, and the part of the contents that was last looked up. */
-    private int position;
-    private int part = -1;
-    private int partEnd;
+    private final List<Run> runs = new ArrayList<>();
+    /* Whether the blocks that readers have placed by their cell get their missing delimiters. */
+    private final boolean completes;
 
     /* Of the previous block. */
     private List<Container> path = List.of();
@@ -36,12 +32,27 @@ final class EditWriter {
     private boolean closed = true;
     private boolean atom;
 
-    private EditWriter(List<TextEdit> contents) {
-        this.contents = contents;
+    private EditWriter(boolean completes) {
+        this.completes = completes;
     }
 
-    static List<TextEdit> write(List<TextEdit> contents, List<PlannedBlock> plan) {
-        EditWriter writer = new EditWriter(contents);
+    /** @param stored the blocks that were read from the contents */
+    static List<TextEdit> write(List<TextEdit> contents, List<Block> stored, List<PlannedBlock> plan) {
+        PlannedText inPlace = textOf(plan, false);
+        if (stored.stream().noneMatch(block -> block.displaced || block.inferred)) {
+            return inPlace.edits(contents);
+        }
+        // Copies lose their comments and suggestions, so they are made only if the text would otherwise be misread.
+        BitSet displaced = new BitSet();
+        stored.stream().filter(block -> block.displaced).forEach(block -> displaced.set(block.start(), block.end()));
+        PlannedText repaired = textOf(plan.stream().map(each -> MergedCells.without(each, displaced)).toList(), true);
+        Schema schema = stored.getFirst().schema;
+        return (inPlace.tree(schema, contents).equals(repaired.tree(schema, contents)) ? inPlace : repaired)
+                .edits(contents);
+    }
+
+    private static PlannedText textOf(List<PlannedBlock> plan, boolean completes) {
+        EditWriter writer = new EditWriter(completes);
         int following = 0;
         for (int i = 0; i < plan.size(); i++) {
             while (following < plan.size() && (following <= i || plan.get(following).start() == Run.NOT_STORED)) {
@@ -49,12 +60,7 @@ final class EditWriter {
             }
             writer.write(plan.get(i), following < plan.size() ? plan.get(following).source : null);
         }
-        writer.deleteTo(contents.stream().mapToInt(edit -> ((TextEdit.Insert) edit).text().length()).sum());
-        if (!writer.edits.isEmpty() && writer.edits.getLast() instanceof TextEdit.Retain retain
-                && retain.attributes().size() == 0) {
-            writer.edits.removeLast();
-        }
-        return writer.edits;
+        return new PlannedText(writer.runs);
     }
 
     private void write(PlannedBlock planned, @Nullable Block following) {
@@ -63,20 +69,21 @@ final class EditWriter {
         int markerAt = source == null ? Run.NOT_STORED : source.markerAt;
         unknown = source != null && stored ? source.unknown : unknownAround(planned, following);
         // A paragraph without a marker needs none while it is in the containers of the previous block.
-        if (!stored || markerAt != Run.NOT_STORED || !planned.marker.equals(Block.PARAGRAPH)
-                || !planned.path.equals(Block.pathAfter(path))
-                || !(closed || atom && !planned.runs.isEmpty())) {
+        boolean inferred = source != null && source.inferred;
+        boolean implied = source != null && inferred ? !completes && planned.path.equals(source.path)
+                : planned.path.equals(Block.pathAfter(path)) && (closed || atom && !planned.runs.isEmpty());
+        if (!stored || markerAt != Run.NOT_STORED || !planned.marker.equals(Block.PARAGRAPH) || !implied) {
             List<JsonObject> entries = entries(planned);
             boolean same = source != null && markerAt != Run.NOT_STORED && entries.equals(source.entries);
-            add(new Run(Schema.MARKER, same ? planned.marker : withContainers(planned, entries), markerAt));
+            runs.add(new Run(Schema.MARKER, same ? planned.marker : withContainers(planned, entries), markerAt));
         }
-        planned.runs.forEach(this::add);
-        closed = planned.newlineAt != Run.NOT_STORED || planned.changed || !stored;
-        if (planned.newlineAt != Run.NOT_STORED) {
-            deleteTo(planned.newlineAt);
-            retain(1, JsonObject.EMPTY);
-        } else if (closed) {
-            add(new Run("\n", JsonObject.EMPTY));
+        // Nobody can delete a new marker without knowing the content after it.
+        List<JsonObject> cell = stored ? planned.path.stream().map(container -> container.entry).toList() : List.of();
+        planned.runs.forEach(run -> runs
+                .add(run.at() == Run.NOT_STORED ? new Run(run.text(), CellKeys.with(run.attributes(), cell)) : run));
+        closed = planned.newlineAt != Run.NOT_STORED || planned.changed || !stored || inferred && completes;
+        if (closed) {
+            runs.add(new Run("\n", JsonObject.EMPTY, planned.newlineAt));
         }
         path = planned.path;
         atom = source != null && source.isAtom();
@@ -151,47 +158,5 @@ final class EditWriter {
             case LIST, TABLE, ROW, DETAILS -> true;
             case QUOTE, ITEM, CELL, CONTENT, OTHER -> false;
         };
-    }
-
-    private void add(Run run) {
-        if (run.at() == Run.NOT_STORED) {
-            if (!run.attributes().equals(insertedAttributes)) {
-                endInsertion();
-            }
-            insertedAttributes = run.attributes();
-            inserted.append(run.text());
-            return;
-        }
-        deleteTo(run.at());
-        while (partEnd <= position) {
-            partEnd += ((TextEdit.Insert) contents.get(++part)).text().length();
-        }
-        retain(run.text().length(),
-                Parts.changes(((TextEdit.Insert) contents.get(part)).attributes(), run.attributes()));
-    }
-
-    private void retain(int length, JsonObject changes) {
-        int total = length;
-        if (!edits.isEmpty() && edits.getLast() instanceof TextEdit.Retain last && last.attributes().equals(changes)) {
-            total += last.length();
-            edits.removeLast();
-        }
-        edits.add(new TextEdit.Retain(total, changes));
-        position += length;
-    }
-
-    private void deleteTo(int end) {
-        endInsertion();
-        if (end > position) {
-            edits.add(new TextEdit.Delete(end - position));
-            position = end;
-        }
-    }
-
-    private void endInsertion() {
-        if (!inserted.isEmpty()) {
-            edits.add(new TextEdit.Insert(inserted.toString(), insertedAttributes));
-            inserted.setLength(0);
-        }
     }
 }

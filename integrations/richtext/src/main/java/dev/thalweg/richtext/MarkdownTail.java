@@ -87,7 +87,7 @@ record MarkdownTail(String idPrefix, int from, String context, List<Run> skipped
             plan.add(PlannedBlock.copy(block, block.path));
         }
         List<Run> characters = new ArrayList<>();
-        for (TextEdit edit : EditWriter.write(List.of(), plan)) {
+        for (TextEdit edit : EditWriter.write(List.of(), List.of(), plan)) {
             TextEdit.Insert insert = (TextEdit.Insert) edit;
             for (char unit : insert.text().toCharArray()) {
                 // The first block must not continue a list or a quote that the text has before it.

@@ -156,7 +156,7 @@ public final class RichTextFormat {
         Version before = original == null ? read(format.write(stored), allowed, InputLimits.NONE)
                 : read(original, allowed, stored);
         ExportedLabels versions = new ExportedLabels(format, before.blocks(), after.blocks(), stored);
-        List<TextEdit> edits = EditWriter.write(contents,
+        List<TextEdit> edits = EditWriter.write(contents, stored,
                 new Revision(format, versions.original, versions.revised, stored).plan());
         if (!edits.isEmpty()) {
             text.apply(base.translate(images.withPaths(edits), Editing.DIRECT));

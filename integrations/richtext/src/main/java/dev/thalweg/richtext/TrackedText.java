@@ -1,6 +1,7 @@
 package dev.thalweg.richtext;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.CellKeys;
 import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
@@ -82,7 +83,7 @@ final class TrackedText {
         }
 
         boolean matches(Unit other) {
-            return character == other.character && attributes.equals(other.attributes);
+            return character == other.character && CellKeys.without(attributes).equals(CellKeys.without(other.attributes));
         }
     }
 

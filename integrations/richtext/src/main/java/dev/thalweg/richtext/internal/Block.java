@@ -34,6 +34,10 @@ public final class Block {
     public int newlineAt = Run.NOT_STORED;
     /** The block that it follows in the stored text, if {@link MergedCells} shows it elsewhere. */
     public @Nullable Block storedAfter;
+    /** Whether it is shown before a block that is stored earlier, as a part of one of the {@link DividedRows}. */
+    public boolean displaced;
+    /** Whether it lacks a delimiter, and {@link CellKeys} has placed it. */
+    public boolean inferred;
     /** Those of the text that the block was read from. */
     public ComputedLabels labels = ComputedLabels.NONE;
 
@@ -62,9 +66,10 @@ public final class Block {
         return markerAt != Run.NOT_STORED ? markerAt : runs.isEmpty() ? newlineAt : runs.getFirst().at();
     }
 
-    /** Returns the position after the last stored character of a block without a marker. */
+    /** Returns the position after the last stored character. */
     public int end() {
-        return newlineAt != Run.NOT_STORED ? newlineAt + 1 : runs.getLast().at() + runs.getLast().text().length();
+        return newlineAt != Run.NOT_STORED ? newlineAt + 1
+                : runs.isEmpty() ? markerAt + 1 : runs.getLast().at() + runs.getLast().text().length();
     }
 
     public boolean isCode() {

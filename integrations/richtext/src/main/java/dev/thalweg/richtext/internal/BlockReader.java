@@ -1,8 +1,8 @@
 package dev.thalweg.richtext.internal;
 
-import dev.thalweg.json.JsonArray;
+import static dev.thalweg.richtext.internal.StoredBlock.type;
+
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Container.Kind;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
 public final class BlockReader {
     private final Schema schema;
     private final List<Block> blocks = new ArrayList<>();
-    private @Nullable Block open;
+    private final List<StoredBlock> stored = new ArrayList<>();
+    private @Nullable StoredBlock open;
 
     private BlockReader(Schema schema) {
         this.schema = schema;
@@ -36,7 +37,12 @@ public final class BlockReader {
             reader.read(insert.text(), Parts.combine(insert.attributes()), position);
             position += insert.text().length();
         }
-        reader.blocks.forEach(block -> block.labels = labels);
+        DividedRows.inShownOrder(CellKeys.inOwnCells(reader.stored), 0).forEach(reader::add);
+        for (Block block : reader.blocks.reversed()) {
+            block.labels = labels;
+            block.displaced = block.start() > position;
+            position = Math.min(position, block.start());
+        }
         return Repairs.apply(schema, MergedCells.shown(reader.blocks), InputLimits.NONE, true);
     }
 
@@ -48,20 +54,41 @@ public final class BlockReader {
             while (!isSpecial(first) && to < text.length() && !isSpecial(text.charAt(to))) {
                 to++;
             }
+            Run run = new Run(text.substring(from, to), attributes, position + from);
+            if (open == null || run.startsBlock()) {
+                open = run.startsBlock() ? new StoredBlock(run)
+                        : new StoredBlock(stored.isEmpty() ? List.of() : stored.getLast().entries);
+                stored.add(open);
+            }
             if (first == '\n') {
-                (open == null ? paragraph() : open).newlineAt = position + from;
+                open.newlineAt = run.at();
                 open = null;
-            } else if (first == '\uFFFC' && Attributes.string(attributes, Schema.BLOCK) != null) {
-                open = start(attributes);
-                open.markerAt = position + from;
-            } else {
-                if (open == null || open.isAtom()) {
-                    open = paragraph();
-                }
-                open.runs.add(new Run(text.substring(from, to), attributes, position + from));
+            } else if (!run.startsBlock()) {
+                open.runs.add(run);
             }
             from = to;
         }
+    }
+
+    private void add(StoredBlock source) {
+        Block block;
+        if (source.marker != null) {
+            block = start(CellKeys.without(source.marker.attributes()), source.entries);
+            block.markerAt = source.marker.at();
+        } else if (source.inferred) {
+            block = start(Block.PARAGRAPH, source.entries);
+            block.entries = List.of();
+        } else {
+            block = paragraph();
+        }
+        if (block.isAtom() && !source.runs.isEmpty()) {
+            block = paragraph();
+        }
+        for (Run run : source.runs) {
+            block.runs.add(new Run(run.text(), CellKeys.without(run.attributes()), run.at()));
+        }
+        block.newlineAt = source.newlineAt;
+        block.inferred = source.inferred;
     }
 
     private static boolean isSpecial(char character) {
@@ -79,13 +106,7 @@ public final class BlockReader {
         return block;
     }
 
-    private Block start(JsonObject marker) {
-        List<JsonObject> all = new ArrayList<>();
-        for (JsonValue value : marker.get(Schema.IN) instanceof JsonArray in ? in.values() : List.<JsonValue>of()) {
-            if (value instanceof JsonObject entry && Attributes.string(entry, "type") != null) {
-                all.add(entry);
-            }
-        }
+    private Block start(JsonObject marker, List<JsonObject> all) {
         Iterator<Container> fitting = fitting(all.stream().filter(this::isKnown).limit(Schema.MAX_DEPTH).toList(),
                 Schema.SUMMARY.equals(Attributes.string(marker, Schema.BLOCK))).iterator();
         List<JsonObject> entries = new ArrayList<>();
@@ -133,7 +154,7 @@ public final class BlockReader {
 
     /* Returns a container for each entry. Those outside of a sequence that can hold a block have the kind OTHER. */
     private List<Container> fitting(List<JsonObject> entries, boolean summary) {
-        List<String> types = entries.stream().map(BlockReader::type).toList();
+        List<String> types = entries.stream().map(StoredBlock::type).toList();
         List<Container> containers = new ArrayList<>();
         for (int i = 0, end = 0; i < entries.size(); i++) {
             end = Math.max(end, i + sequenceLength(types.subList(i, types.size()), summary));
@@ -154,9 +175,5 @@ public final class BlockReader {
 
     private static Kind kindAt(List<String> types, int index) {
         return Objects.requireNonNullElse(index < types.size() ? Kind.of(types.get(index)) : null, Kind.OTHER);
-    }
-
-    private static String type(JsonObject entry) {
-        return Attributes.string(entry, "type", "");
     }
 }

@@ -97,8 +97,8 @@ public final class MergedCells {
         return ordered;
     }
 
-    /* Inserts anew what a block has at some stored positions. */
-    private static PlannedBlock without(PlannedBlock planned, BitSet positions) {
+    /** Inserts anew what a block has at some stored positions. */
+    public static PlannedBlock without(PlannedBlock planned, BitSet positions) {
         boolean moves = planned.start() != Run.NOT_STORED && positions.get(planned.start());
         PlannedBlock copy = new PlannedBlock(moves ? null : planned.source, planned.marker, planned.path);
         planned.runs.forEach(run -> copy.runs.add(

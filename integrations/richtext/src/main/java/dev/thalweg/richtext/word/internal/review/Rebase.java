@@ -3,8 +3,10 @@ package dev.thalweg.richtext.word.internal.review;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.CellKeys;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Parts;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.WordFiles;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
@@ -257,7 +259,13 @@ final class Rebase {
                 .sort(Comparator.comparingInt(Insertion::position).thenComparingInt(each -> each.step.returnedFrom()));
         Delta delta = new Delta();
         int from = 0;
+        JsonObject marker = JsonObject.EMPTY;
+        JsonObject neighbour = JsonObject.EMPTY;
         for (Insertion insertion : insertions) {
+            for (int at = from; at < insertion.position; at++) {
+                marker = present.isBoundary(at) ? present.attributes(at) : marker;
+                neighbour = present.attributes(at);
+            }
             retain(from, insertion.position, delta);
             from = insertion.position;
             Insert step = insertion.step;
@@ -269,7 +277,17 @@ final class Rebase {
             }
             String text = words.toString();
             noteRange(insertion.attributes, text.length());
-            delta.add(new TextEdit.Insert(text, insertion.attributes));
+            // Words in an existing cell name it. If its marker is gone, only the words beside them have that name.
+            if (insertion.attributes.has(Schema.BLOCK)) {
+                marker = JsonObject.EMPTY;
+                neighbour = JsonObject.EMPTY;
+            } else if (comparison.returned.startsBlock(step.returnedFrom() - 1)
+                    && comparison.returnedToSent[step.returnedFrom() - 1] != Diff.NONE) {
+                neighbour = from > 0 && Tags.deletion(annotations[from - 1]) != null ? neighbour
+                        : present.attributes(from);
+            }
+            delta.add(new TextEdit.Insert(text, text.equals("\n") ? insertion.attributes
+                    : CellKeys.like(CellKeys.with(insertion.attributes, marker), neighbour)));
             result.add(text, insertion.attributes);
         }
         retain(from, present.length(), delta);

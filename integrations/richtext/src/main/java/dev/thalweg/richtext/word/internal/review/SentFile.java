@@ -3,8 +3,11 @@ package dev.thalweg.richtext.word.internal.review;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
+import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.FileComment;
@@ -71,7 +74,7 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
 
     /** @param snapshot the text when the file was sent, or after it was received */
     static SentFile ofStored(Entry entry, Snapshot snapshot, FileContent content, FileContent returned) {
-        findSources(content.text, withNotesInOrder(snapshot.shown), ChangeOwners.deletions(entry, content.text));
+        findSources(content.text, inOrderOfFile(snapshot.shown), ChangeOwners.deletions(entry, content.text));
         shareIds(snapshot, content, returned);
         ChangedPictures.shareNames(content, returned);
         Map<String, List<CommentThread>> byWords = new HashMap<>();
@@ -90,6 +93,33 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
     private static void shareIds(Snapshot snapshot, FileContent sent, FileContent returned) {
         SharedIds.adopt(sent, snapshot.shown);
         SharedIds.adopt(returned, sent.text);
+    }
+
+    /* A file has each cell in its row and with both delimiters, which concurrent edits can have changed in the text. */
+    private static FlatText inOrderOfFile(FlatText text) {
+        List<Block> blocks = BlockReader.read(Schema.STANDARD, text.contents(Tags::without));
+        if (blocks.stream().noneMatch(block -> block.displaced || block.inferred)) {
+            return withNotesInOrder(text);
+        }
+        FlatText cells = new FlatText();
+        for (Block block : blocks) {
+            cells.add(block.markerAt == Run.NOT_STORED ? Schema.MARKER : "", Block.PARAGRAPH);
+            for (int at = block.start(); at != Run.NOT_STORED && at < block.end(); at++) {
+                append(cells, text, at, at);
+            }
+            cells.add(block.newlineAt == Run.NOT_STORED ? "\n" : "", JsonObject.EMPTY);
+        }
+        FlatText ordered = withNotesInOrder(cells);
+        FlatText result = new FlatText();
+        for (int at = 0; at < ordered.length(); at++) {
+            append(result, ordered, at, cells.source(ordered.source(at)));
+        }
+        return result;
+    }
+
+    private static void append(FlatText target, FlatText text, int at, int source) {
+        target.setSource(target.length(), source);
+        target.add(text.substring(at, at + 1), text.attributes(at));
     }
 
     /* A file has the bodies of notes in the order of their marks. In a text, a body stays when its clause is moved. */
