@@ -14,6 +14,7 @@ import dev.thalweg.bench.load.DatabaseBenchmark;
 import dev.thalweg.bench.load.ScaleBenchmark;
 import dev.thalweg.bench.load.ServiceBenchmark;
 import dev.thalweg.bench.load.TenantsBenchmark;
+import dev.thalweg.bench.merging.MergingBenchmark;
 import dev.thalweg.bench.page.PageBenchmark;
 import dev.thalweg.bench.peers.PeersBenchmark;
 import dev.thalweg.bench.replica.DraftsBenchmark;
@@ -38,7 +39,7 @@ import picocli.CommandLine.Command;
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
     TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class, AttachmentsBenchmark.class,
     OldDocumentsBenchmark.class, WordBenchmark.class,
-    StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class,
+    StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class, MergingBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,
     ClusterBenchmark.class, ScaleBenchmark.class, TenantsBenchmark.class,
