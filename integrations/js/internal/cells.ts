@@ -130,7 +130,7 @@ function joined(runs: readonly Block[][], depth: number): Block[][] {
     const columnsOf = (index: number) => [...new Set(runs[index]!.map(({ containers }) => containers[depth + 1]?.id))];
     const latest = new Map<string, number[]>();
     const groups: number[][] = [];
-    const isAt = (index: number, cellDepth: number) => cellDepths(runs[index]![0]!.containers).includes(cellDepth);
+    const isAt = (index: number, cellDepth: number) => runs[index]!.every(({ containers }) => cellDepths(containers).includes(cellDepth));
     runs.forEach(([block], index) => {
         const { type, id, first } = block!.containers[depth] ?? {};
         const name = `${type} ${id}`;
@@ -142,6 +142,10 @@ function joined(runs: readonly Block[][], depth: number): Block[][] {
         } else {
             groups.push([index]);
             latest.set(name, groups.at(-1)!);
+        }
+        // A block outside of all cells ends its table.
+        if (!isAt(index, depth) && !isAt(index, depth + 1)) {
+            latest.clear();
         }
     });
     // A new row has the columns that the divided row had before, and the part with these is in the right place.

@@ -56,12 +56,16 @@ final class DividedRows {
                 groups.add(new ArrayList<>(List.of(index)));
                 latest.put(name, groups.getLast());
             }
+            // A block outside of all cells ends its table.
+            if (!hasCell(index, depth) && !hasCell(index, depth + 1)) {
+                latest.clear();
+            }
         }
         return groups;
     }
 
     private boolean hasCell(int run, int cellDepth) {
-        return StoredBlock.cellDepths(runs.get(run).getFirst().entries).contains(cellDepth);
+        return runs.get(run).stream().allMatch(block -> StoredBlock.cellDepths(block.entries).contains(cellDepth));
     }
 
     private List<String> columnsOf(int run) {
