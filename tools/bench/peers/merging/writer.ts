@@ -190,7 +190,7 @@ export function* write(session: Session, user: User, random: () => number): Gene
         const step = among(STEPS, random());
         const [a, b, c, pause] = [random(), random(), random(), random()];
         yield 400 - 1500 * Math.log(1 - pause);
-        yield* step(writer, a, b, c) ?? [];
+        yield* (step(writer, a, b, c) as Pauses | undefined) ?? [];
         user.actions += step === type ? 0 : 1;
     }
 }
