@@ -2,9 +2,11 @@ package org.example.customers;
 
 import jakarta.persistence.*;
 import jakarta.validation.constraints.*;
+import org.hibernate.annotations.DynamicUpdate;
 
 /** A person who works for a customer. */
 @Entity
+@DynamicUpdate
 public class Contact {
     @Id
     @GeneratedValue(strategy = GenerationType.IDENTITY)

@@ -8,6 +8,7 @@ import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.metamodel.EntityType;
+import jakarta.persistence.metamodel.SingularAttribute;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -147,6 +148,7 @@ final class JpaStore implements RowStore {
     @Override
     public void write(String tenantId, Merge merge) {
         Rows.Write<?> write = new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), Map.of());
+        Object version = version(merge.root);
         merge.updates.stream().collect(Collectors.groupingBy(Difference.Cell::row))
                 .forEach((row, cells) -> set(find(row), cells, write));
         merge.inserts.forEach(row -> insert(row, find(merge.root), write));
@@ -179,6 +181,15 @@ final class JpaStore implements RowStore {
             children.addAll(ordered);
         }
         entities().flush();
+        // Often only the root has a version. Code that saves it with outdated children must fail, or it reverts this edit.
+        if (version != null && version.equals(version(merge.root))) {
+            entities().lock(find(merge.root), LockModeType.PESSIMISTIC_FORCE_INCREMENT);
+        }
+    }
+
+    private @Nullable Object version(Row row) {
+        return mapping(row.table).entity.type().getSingularAttributes().stream().filter(SingularAttribute::isVersion)
+                .findFirst().map(attribute -> Attributes.get(find(row), attribute.getName())).orElse(null);
     }
 
     private void insert(Row row, Object rootEntity, Rows.Write<?> write) {

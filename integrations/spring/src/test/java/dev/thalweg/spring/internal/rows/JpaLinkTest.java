@@ -197,6 +197,14 @@ abstract class JpaLinkTest {
     }
 
     @Test
+    void eachEditOfAChildRaisesTheVersionOfTheRoot() {
+        save(ada, form -> form.visits(0).get(0).set("note", "done"));
+        assertThat(owner("concat(city, version)")).isEqualTo("Oldtown1");
+        save(ada, form -> form.visits(0).remove(0));
+        assertThat(owner("concat(city, version)")).isEqualTo("Oldtown2");
+    }
+
+    @Test
     void anEditKeepsWhatSqlHasWrittenAlthoughTheEntitiesAreCached() {
         save(ada, form -> form.pets().get(0).set("name", "Lea"));
         assertThat(application.getBean(EntityManagerFactory.class).getCache().contains(Owner.class, key)).isTrue();
@@ -207,7 +215,7 @@ abstract class JpaLinkTest {
             form.pets().get(0).set("name", "Lia");
             form.visits(0).get(0).set("note", "done");
         });
-        assertThat(owner("concat(city, phone, unmapped, version, editor)")).isEqualTo("Newtown222job1ada[ROLE_VET]");
+        assertThat(owner("concat(city, phone, unmapped, version, editor)")).isEqualTo("Newtown222job2ada[ROLE_VET]");
         assertThat(pets("concat(name, unmapped)")).containsExactly("Liajob", "Maxjob");
     }
 
