@@ -42,7 +42,7 @@ class AffectedTestsTest {
 
     @ParameterizedTest
     @CsvSource({"stores/work.ts, PagesIT", "word/commands.ts, ClausesIT", "elements/threads/margin.ts, ReviewIT",
-            "comments/internal.ts, InternalNotesIT", "internal/binding.ts, ProseMirrorIT"})
+        "comments/internal.ts, InternalNotesIT", "internal/binding.ts, ProseMirrorIT"})
     void anIntegrationSelectsTheTestsOfItsPages(String file, String test) throws Exception {
         assertThat(testsOf("integrations/js/" + file)).contains(test);
     }

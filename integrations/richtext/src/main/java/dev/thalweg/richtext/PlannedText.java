@@ -90,7 +90,8 @@ final class PlannedText {
 
         private void retain(int length, JsonObject changes) {
             int total = length;
-            if (!edits.isEmpty() && edits.getLast() instanceof TextEdit.Retain last && last.attributes().equals(changes)) {
+            if (!edits.isEmpty() && edits.getLast() instanceof TextEdit.Retain last
+                    && last.attributes().equals(changes)) {
                 total += last.length();
                 edits.removeLast();
             }

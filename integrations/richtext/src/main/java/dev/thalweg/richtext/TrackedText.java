@@ -83,7 +83,8 @@ final class TrackedText {
         }
 
         boolean matches(Unit other) {
-            return character == other.character && CellKeys.without(attributes).equals(CellKeys.without(other.attributes));
+            return character == other.character
+                    && CellKeys.without(attributes).equals(CellKeys.without(other.attributes));
         }
     }
 

@@ -50,7 +50,8 @@ final class DividedRows {
             String id = StoredBlock.id(entries, depth);
             String name = id.isEmpty() ? "" : StoredBlock.type(entries.get(depth)) + " " + id;
             List<Integer> group = id.isEmpty() || Container.first(entries.get(depth)) ? null : latest.get(name);
-            if (group != null && (hasCell(index, depth) || hasCell(index, depth + 1) && !repeats(group.getLast(), index))) {
+            if (group != null
+                    && (hasCell(index, depth) || hasCell(index, depth + 1) && !repeats(group.getLast(), index))) {
                 group.add(index);
             } else {
                 groups.add(new ArrayList<>(List.of(index)));

@@ -242,7 +242,8 @@ class ChangeOwnersTest extends RedlineFixture {
     @Test
     void aDeclinedDeletionKeepsTheWordsThatWeThenEdit() {
         String words = "The tenant cleans the stall every evening before the gates close.";
-        open(file(START + line(run("Rules. ") + tracked("del", "Bo", "<w:r><w:delText>" + words + "</w:delText></w:r>"))));
+        open(file(START
+                + line(run("Rules. ") + tracked("del", "Bo", "<w:r><w:delText>" + words + "</w:delText></w:r>"))));
         decideAll(false);
         replace("evening", "Friday");
         receive(redline());

@@ -66,7 +66,8 @@ class LinkBenchmark {
                         "spring.jpa.properties.hibernate.cache.use_second_level_cache=false");
                 ThalwegClient user = application.getBean(TestClients.class).of("ada")) {
             JdbcTemplate sql = new JdbcTemplate(application.getBean(DataSource.class));
-            sql.execute("create index on pet (owner_id); create index on visit (pet_id); create index on task (pet_id)");
+            sql.execute(
+                    "create index on pet (owner_id); create index on visit (pet_id); create index on task (pet_id)");
             for (int key = 0; key <= 1000; key++) {
                 Clinic.insert(sql, key);
             }

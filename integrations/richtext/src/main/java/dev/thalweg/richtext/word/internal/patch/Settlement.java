@@ -72,7 +72,8 @@ final class Settlement {
 
     /* Editing the words that a declined deletion has given back accepts no part of it. */
     private void holdDeclined(List<Unit> passage) {
-        List<Unit> struck = passage.stream().filter(unit -> unit.isDeletedBy(Owner.THEIRS) && !unit.isInserted()).toList();
+        List<Unit> struck = passage.stream().filter(unit -> unit.isDeletedBy(Owner.THEIRS) && !unit.isInserted())
+                .toList();
         Set<Unit.Changes> declined = struck.stream()
                 .filter(unit -> !unit.endsLine() && unit.partner != null && !unit.partner.isDeleted())
                 .map(unit -> unit.traits.changes()).collect(Collectors.toSet());

@@ -97,7 +97,7 @@ final class WrittenChanges {
                 && (!change.author().equals(Tags.name(tag)) || change.time() != Tags.time(tag)))) {
             return Owner.OURS;
         }
-        boolean declined = kind == ChangeKind.DELETION 
+        boolean declined = kind == ChangeKind.DELETION
                 && (unit.partner == null ? !unit.isInserted() : !unit.partner.isDeleted());
         return declined && change.owner() == Owner.THEIRS ? Owner.DISPUTED : change.owner();
     }
