@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ class GuideClassesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"agents.md", "comments.md", "forms.md", "internal-notes.md", "many-documents.md",
-        "operating/object-storage.md", "quotas.md", "tenants.md", "word.md"})
+        "operating/object-storage.md", "quotas.md", "tenants.md", "word.md", "existing-application.md",
+        "reference/linked-rows.md"})
     void compile(String guide, @TempDir Path folder) throws IOException {
         String text = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", guide));
         List<String> blocks = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
@@ -29,7 +31,7 @@ class GuideClassesTest {
             Path source = Files.writeString(folder.resolve("Guide.java"), block);
             ByteArrayOutputStream errors = new ByteArrayOutputStream();
             int status = ToolProvider.getSystemJavaCompiler().run(null, errors, errors, "-proc:none", "-cp",
-                    System.getProperty("java.class.path"), source.toString());
+                    folder + File.pathSeparator + System.getProperty("java.class.path"), source.toString());
             assertThat(status).as(errors.toString(StandardCharsets.UTF_8)).isZero();
         }
     }
