@@ -1,27 +1,19 @@
 package dev.thalweg.agents;
 
-import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.platform.Failure;
-import dev.thalweg.protocol.Scopes;
-import dev.thalweg.protocol.internal.ReservedIds;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 /** One of the {@link AgentTools}, in the form that MCP servers and the libraries of language models need. Thread-safe. */
 public final class AgentTool {
-    private static final int MAX_RESULT = 10_000;
-    private static final int MAX_ERROR = 2000;
-
     /**
      * What a user may do in one document.
      *
@@ -44,20 +36,25 @@ public final class AgentTool {
         }
     }
 
-    /** What a tool does. It throws an {@link IllegalArgumentException} with a message for the model. */
+    /**
+     * The user for whom an agent searches.
+     *
+     * @param user     as in the user's token
+     * @param tenantId the tenant in which the agent works
+     */
+    public record Caller(JsonObject user, String tenantId) {}
+
+    /** What a tool does. It throws a {@link ServiceException} with a message for the model. */
     interface Action {
-        String run(Call call, JsonObject arguments) throws ProtocolException;
+        String run(JsonObject arguments, Supplier<Caller> caller, Function<String, Optional<Access>> access)
+                throws ProtocolException;
     }
 
     private final Definitions.Definition definition;
-    private final Predicate<String> documents;
-    private final Layout layout;
     private final Action action;
 
-    AgentTool(Definitions.Definition definition, Predicate<String> documents, Layout layout, Action action) {
+    AgentTool(Definitions.Definition definition, Action action) {
         this.definition = definition;
-        this.documents = documents;
-        this.layout = layout;
         this.action = action;
     }
 
@@ -76,55 +73,48 @@ public final class AgentTool {
         return definition.inputSchema();
     }
 
+    /** Returns whether it never changes a document. This is the {@code readOnlyHint} of MCP. */
+    public boolean readOnly() {
+        return definition.effect() == Definitions.Effect.READS;
+    }
+
+    /** Returns whether it can overwrite or remove content, and not only propose that: the {@code destructiveHint}. */
+    public boolean destructive() {
+        return definition.effect() == Definitions.Effect.EDITS;
+    }
+
+    /** Returns whether repeating a call has no further effect: the {@code idempotentHint}. */
+    public boolean idempotent() {
+        return true;
+    }
+
     /**
      * Runs the tool for a user, and blocks until it has ended.
      *
      * @param arguments the JSON from the model
      * @param access    returns the user's access to the document with an id, or nothing. It is called on this thread, and
      *                  never for the id of an internal document or for a URL
-     * @return at most 10,000 characters for the model
+     * @return the result for the model: at most 10,000 characters, unless it has asked for a larger page
      * @throws ServiceException with a message for the model. Nothing has been stored, unless the code is 0
+     * @throws IllegalStateException if this is the tool of {@link AgentTools#finder}, which needs a {@link Caller}
      */
     public String call(String arguments, Function<String, Optional<Access>> access) {
-        JsonObject given;
-        String id;
+        return call(arguments, () -> {
+            throw new IllegalStateException(name() + " needs the user; use call(arguments, caller, access)");
+        }, access);
+    }
+
+    /**
+     * Like {@link #call(String, Function)}, for all tools.
+     *
+     * @param caller is called on this thread, and only by the tool of {@link AgentTools#finder}
+     */
+    public String call(String arguments, Supplier<Caller> caller, Function<String, Optional<Access>> access) {
         try {
-            given = JsonValue.parse(arguments) instanceof JsonObject object ? object : JsonObject.EMPTY;
-            id = given.string("id");
+            return action.run(JsonValue.parse(arguments) instanceof JsonObject object ? object : JsonObject.EMPTY,
+                    caller, access);
         } catch (ProtocolException e) {
-            throw failure(400, String.valueOf(e.getMessage()));
+            throw Errors.failure(400, String.valueOf(e.getMessage()));
         }
-        // A client would send its token to the service that a URL names.
-        if (id.isEmpty() || DocumentUrl.isUrl(id) || ReservedIds.isReserved(id) || !documents.test(id)) {
-            throw failure(400, Errors.quote(id) + " is not the id of a document of this kind.");
-        }
-        Access granted = access.apply(id).filter(each -> each.scopes().contains(Scopes.READ))
-                .orElseThrow(() -> failure(403, "You have no access to this document."));
-        Author agent = agentOf(granted.user());
-        List<String> scopes = layout.scopesOfAgent(granted.scopes());
-        try (ThalwegClient client = granted.clients()
-                .apply(granted.user().with("name", JsonValue.of(agent.name())), scopes)) {
-            return run(new Call(layout, client, id, agent, scopes), given);
-        }
-    }
-
-    private String run(Call call, JsonObject arguments) {
-        try {
-            return Errors.cut(action.run(call, arguments), MAX_RESULT);
-        } catch (ServiceException e) {
-            throw failure(e.failure().code(), e.failure().message());
-        } catch (ProtocolException | IllegalArgumentException | IllegalStateException e) {
-            throw failure(400, String.valueOf(e.getMessage()));
-        }
-    }
-
-    /* With an id of its own, an agent would pass rules such as "nobody approves their own order". */
-    private static Author agentOf(JsonObject user) {
-        String id = user.get("id") instanceof JsonString text ? text.value() : "";
-        return new Author(id, "Assistant for " + (user.get("name") instanceof JsonString name ? name.value() : id));
-    }
-
-    private static ServiceException failure(int code, String message) {
-        return new ServiceException(Failure.permanent(code, Errors.cut(message, MAX_ERROR)));
     }
 }

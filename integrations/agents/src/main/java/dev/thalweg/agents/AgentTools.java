@@ -4,11 +4,14 @@ import static dev.thalweg.agents.Errors.require;
 
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.schema.DocumentType;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns a type of documents into three tools for a language model: {@code read_NAME}, {@code change_NAME} and
@@ -24,16 +27,27 @@ import java.util.function.Predicate;
  * <p>By default an agent only proposes: it suggests changes of rich texts, comments, and proposes values for fields.
  */
 public final class AgentTools {
+    /**
+     * A result of the application's {@linkplain #finder search}.
+     *
+     * @param tenantId that of the document. With only one tenant, pass that of the caller
+     * @param title    helps the model to choose. It sees the first 200 characters
+     */
+    public record Found(String tenantId, String id, String title) {}
+
     private final String name;
     private final Predicate<String> documents;
     private final String description;
     private final Layout layout;
+    private final @Nullable BiFunction<AgentTool.Caller, String, List<Found>> finder;
 
-    private AgentTools(String name, Predicate<String> documents, String description, Layout layout) {
+    private AgentTools(String name, Predicate<String> documents, String description, Layout layout,
+            @Nullable BiFunction<AgentTool.Caller, String, List<Found>> finder) {
         this.name = name;
         this.documents = documents;
         this.description = description;
         this.layout = layout;
+        this.finder = finder;
     }
 
     /**
@@ -49,12 +63,12 @@ public final class AgentTools {
                 "the name of tools must have 1 to 50 ASCII letters, digits, _ and -, was \"%s\"", name);
         require(Layout.TYPES.parts(type) != null, "the type must declare its parts, but has only a container's schema");
         return new AgentTools(name, Objects.requireNonNull(documents, "documents"), "",
-                new Layout(type, null, Set.of(), Set.of()));
+                new Layout(type, null, Set.of(), Set.of()), null);
     }
 
     /** Returns a copy that tells the model what these documents are, and what else it should know about them. */
     public AgentTools describe(String text) {
-        return new AgentTools(name, documents, text.strip(), layout);
+        return new AgentTools(name, documents, text.strip(), layout, finder);
     }
 
     /**
@@ -91,16 +105,32 @@ public final class AgentTools {
         return with(new Layout(layout.type(), layout.comments(), layout.richTexts(), union(layout.editable(), parts)));
     }
 
-    /** Returns the tools for reading, changing and undoing, in this order. */
+    /**
+     * Returns a copy with the further tool {@code find_NAME}. The model gets the first 20 results that are of this type
+     * and of the caller's tenant, that exist, and that the user may read.
+     *
+     * @param search gets the user and up to 1,000 characters from the model, which can be empty. It runs on the thread
+     *               of the call, and returns the best results first. Access is checked for each, so limit their number
+     */
+    public AgentTools finder(BiFunction<AgentTool.Caller, String, List<Found>> search) {
+        return new AgentTools(name, documents, description, layout, Objects.requireNonNull(search, "search"));
+    }
+
+    /** Returns the tools for reading, changing and undoing, in this order, and then that of {@link #finder}. */
     public List<AgentTool> tools() {
         Definitions definitions = new Definitions(name, description, layout);
-        return List.of(new AgentTool(definitions.read(), documents, layout, Reading::run),
-                new AgentTool(definitions.change(), documents, layout, Changes::run),
-                new AgentTool(definitions.undo(), documents, layout, Undo::run));
+        Documents all = new Documents(documents, layout);
+        List<AgentTool> tools = new ArrayList<>(List.of(new AgentTool(definitions.read(), all.action(Reading::run)),
+                new AgentTool(definitions.change(), all.action(Changes::run)),
+                new AgentTool(definitions.undo(), all.action(Undo::run))));
+        if (finder != null) {
+            tools.add(new AgentTool(definitions.find(), new Finding(all, finder)));
+        }
+        return List.copyOf(tools);
     }
 
     private AgentTools with(Layout other) {
-        return new AgentTools(name, documents, description, other);
+        return new AgentTools(name, documents, description, other, finder);
     }
 
     private static Set<String> union(Set<String> names, String... more) {

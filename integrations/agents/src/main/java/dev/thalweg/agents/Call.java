@@ -53,10 +53,15 @@ record Call(Layout layout, ThalwegClient client, String id, Author agent, List<S
         return DocumentType.of(parts -> Comments.in(parts, part)).in(document);
     }
 
+    /** Returns the point of the last edit, or 0. */
+    int lastEdit() {
+        return await(client.history(id, null, 1)).periods().stream().mapToInt(EditingPeriod::sequenceNumber).max()
+                .orElse(0);
+    }
+
     /** Returns the edits after a point. */
     List<StoredEdit> editsSince(int point) {
-        int latest = await(client.history(id, null, 1)).periods().stream().mapToInt(EditingPeriod::sequenceNumber).max()
-                .orElse(point);
+        int latest = lastEdit();
         return latest <= point ? List.of() : await(client.changes(id, point, latest));
     }
 

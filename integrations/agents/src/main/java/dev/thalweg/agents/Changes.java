@@ -80,7 +80,7 @@ final class Changes {
         int point = Call.merge(draft, checkLaterEdits().isEmpty(), this::checkLaterEdits);
         require(point != base, "These changes change nothing.");
         report.addFirst("stored as edit " + point);
-        return String.join("\n", report);
+        return Errors.cut(String.join("\n", report), Page.MAX_RESULT);
     }
 
     /** Returns the edits since the version, unless they conflict with the changes. */

@@ -1,10 +1,13 @@
 package dev.thalweg.agents;
 
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.platform.Failure;
 
 /** Makes short messages. */
 final class Errors {
     private static final int MAX_QUOTE = 100;
+    private static final int MAX_ERROR = 2000;
 
     private Errors() {}
 
@@ -17,6 +20,10 @@ final class Errors {
     @SuppressWarnings("AnnotateFormatMethod")
     static IllegalArgumentException invalid(String format, Object... values) {
         return new IllegalArgumentException(format.formatted(values));
+    }
+
+    static ServiceException failure(int code, String message) {
+        return new ServiceException(Failure.permanent(code, cut(message, MAX_ERROR)));
     }
 
     /** Returns the beginning of a text as a JSON string. */

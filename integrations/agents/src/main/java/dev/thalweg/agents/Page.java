@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Selects the lines of a result, and cuts out one page of their characters. */
 final class Page {
+    /** The most characters of any result, unless the call asks for a larger page. */
+    static final int MAX_RESULT = 10_000;
     private static final int SIZE = 8000;
     /* Of a longer line, a search returns only the surroundings of the words. */
     private static final int WHOLE_LINE = 2000;

@@ -90,7 +90,7 @@ final class Undo {
         int point = after.sequenceNumber();
         int stored = Call.merge(after, later.edits().isEmpty(), () -> require(call.editsSince(point).isEmpty(),
                 "The document has just been edited. Repeat this call."));
-        return ("taken back in edit " + stored + "\n" + String.join("\n", kept)).strip();
+        return Errors.cut(("taken back in edit " + stored + "\n" + String.join("\n", kept)).strip(), Page.MAX_RESULT);
     }
 
     private void requireUnchanged(Part part, Change own) {
