@@ -92,6 +92,7 @@ const sidebar = [
       page("Accounts", "accounts"),
     ], true),
     section("Without a Java service", [
+      page("Local-first documents", "local-first"),
       page("Local-first texts", "data/text"),
       page("Local-first tables", "data/table"),
       page("Local-first lists", "data/list"),
@@ -154,6 +155,7 @@ const sidebar = [
       page("Erasure", "reference/erasure"),
       page("Tokens and revocation", "reference/access"),
       page("Accounts", "reference/accounts"),
+      page("Local-first documents", "reference/local-first-documents"),
     ], true),
     section("About Thalweg", [
       page("Release notes", "release-notes"),
