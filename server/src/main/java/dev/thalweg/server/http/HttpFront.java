@@ -28,6 +28,7 @@ import io.vertx.core.http.ServerWebSocketHandshake;
 import io.vertx.core.net.HostAndPort;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
@@ -293,9 +294,16 @@ final class HttpFront {
         }
         if (response == null && (request.method().equals("GET") || request.method().equals("HEAD"))) {
             String path = exchange.request().path();
-            StaticPages.Page page = pages.find(request.path(), path == null || path.endsWith("/"));
+            boolean folder = path == null || path.endsWith("/");
+            StaticPages.Page page = pages.find(request.path(), folder);
             if (page != null) {
                 exchange.respond(page);
+                return;
+            }
+            // The manual is an optional part of the demo's site. This page opens it, or says how to get it.
+            if (request.path().equals(List.of("docs")) && pages.find(List.of("docs.html"), false) != null) {
+                exchange.response().putHeader("location", folder ? "../docs.html" : "docs.html");
+                exchange.end(302);
                 return;
             }
         }

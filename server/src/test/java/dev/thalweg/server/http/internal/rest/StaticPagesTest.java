@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.TestServer;
 import dev.thalweg.server.storage.MemoryStore;
+import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
@@ -41,6 +42,21 @@ class StaticPagesTest {
         assertThat(pages.find(List.of("../secret.txt"), false)).isNull();
         assertThat(pages.find(List.of("app", "none"), false)).isNull();
         assertThat(new StaticPages(null).find(List.of("no-such-page.html"), false)).isNull();
+    }
+
+    @Test
+    void leadsFromAMissingManualToThePageThatExplainsIt() throws Exception {
+        try (TestServer server = TestServer.start(new MemoryStore(), ServerOptions.DEFAULT.withPages(directory));
+                HttpClient browser = HttpClient.newBuilder().followRedirects(HttpClient.Redirect.NORMAL).build()) {
+            HttpRequest manual = HttpRequest.newBuilder(server.uri("/docs/")).build();
+            assertThat(browser.send(manual, BodyHandlers.ofString()).statusCode()).isEqualTo(404);
+            write("docs.html", "explanation");
+            for (HttpRequest request : List.of(manual, HttpRequest.newBuilder(server.uri("/docs")).build())) {
+                assertThat(browser.send(request, BodyHandlers.ofString()).body()).isEqualTo("explanation");
+            }
+            write("docs/index.html", "manual");
+            assertThat(browser.send(manual, BodyHandlers.ofString()).body()).isEqualTo("manual");
+        }
     }
 
     @Test
