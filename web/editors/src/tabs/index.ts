@@ -17,6 +17,8 @@ const OPENERS: Record<string, Opener> = { document: openReport, history: openRep
 document.head.prepend(element("link", { rel: "stylesheet", href: new URL("elements.css", import.meta.url).href }));
 
 const opened = new Map<Opener, Promise<Tab>>();
+/* Earlier tabs stay in the page. Otherwise thalweg-status would show their notices in the present one. */
+const earlier = document.body.appendChild(element("div", { hidden: "" }));
 let wanted = "";
 
 /**
@@ -33,6 +35,7 @@ export async function show(place: HTMLElement, name: string, server: string, lat
         opening = findService(server).then((service) => open(service, latency));
         opened.set(open, opening);
     }
+    earlier.append(...place.querySelectorAll(".tab"));
     place.replaceChildren(element("p", { role: "status" }, "Loading …"));
     try {
         const tab = await opening;

@@ -320,6 +320,7 @@ class DemoTabsIT {
                 for (Locator client : List.of(a, b)) {
                     assertThat(client.locator(".tiptap")).isInViewport(new IsInViewportOptions().setRatio(1));
                 }
+                assertThat(threadsOf(a).button("Add comment")).isInViewport(new IsInViewportOptions().setRatio(1));
             }
             if (name.equals("document") || name.equals("rule")) {
                 control(tab, "race").tap();
@@ -333,6 +334,18 @@ class DemoTabsIT {
             tab.evaluate("tab => tab.scrollIntoView()");
             screenshot(name + "-phone");
         }
+        for (int width : new int[] {320, 1024, 1280, PHONE_WIDTH}) {
+            page.setViewportSize(width, PHONE_HEIGHT);
+            BoundingBox status = a.locator(".thalweg-state").boundingBox();
+            BoundingBox link = control(a, "link").boundingBox();
+            Assertions.assertThat(status.x + status.width <= link.x || status.y + status.height <= link.y)
+                    .as("the status is clear of the button at %d pixels", width).isTrue();
+        }
+        select("document");
+        threadsOf(a).suggestions().tap();
+        assertThat(tab).not().containsText("Only B");
+        threadsOf(a).button("Accept").tap();
+        assertThat(threadsOf(b).suggestions()).hasCount(0);
     }
 
     @Test
