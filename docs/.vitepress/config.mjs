@@ -73,6 +73,7 @@ const sidebar = [
       page("Internal notes", "internal-notes"),
       page("Word files", "word"),
       page("AI agents", "agents"),
+      page("Login of MCP clients", "mcp-login"),
       page("History", "history"),
     ], true),
     section("Backends", [

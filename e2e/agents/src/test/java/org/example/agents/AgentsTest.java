@@ -127,7 +127,7 @@ class AgentsTest {
     @Test
     void anAgentHasTheRightsOfItsUser() {
         assertThat(client("ada").listTools().tools()).extracting(McpSchema.Tool::name)
-                .containsExactlyInAnyOrder("read_order", "change_order", "undo_order");
+                .containsExactlyInAnyOrder("read_order", "change_order", "undo_order", "find_order");
         assertThat(stored("vic")).containsExactly(false, false, false);
         assertThat(stored("cleo")).containsExactly(true, false, false);
         assertThat(stored("sue")).containsExactly(false, true, false);
@@ -151,6 +151,28 @@ class AgentsTest {
         assertThat(call("ada", "undo_order", Map.of("id", id, "edit", number(stored)))).contains("not one of your edits");
         assertThat(call("grace", "undo_order", Map.of("id", id, "edit", number(stored)))).startsWith("taken back");
         assertThat(read("ada")).contains("{\"amount\":2,\"approved\":false");
+    }
+
+    @Test
+    void toolsHaveAnnotations() {
+        assertThat(client("ada").listTools().tools()).allSatisfy(tool -> {
+            boolean reads = tool.name().matches("(read|find)_order");
+            assertThat(tool.annotations().readOnlyHint()).isEqualTo(reads);
+            assertThat(tool.annotations().destructiveHint()).isEqualTo(!reads);
+            assertThat(tool.annotations().openWorldHint()).isFalse();
+        });
+    }
+
+    @Test
+    void aSearchHasTheUserAndTheTenantOfItsCall() {
+        Map<String, Object> words = Map.of("words", id);
+        assertThat(call("zoe", "find_order", words)).contains("south for zoe").doesNotContain("north");
+        assertThat(call("nils", "find_order", words)).contains("nothing found");
+        assertThat(call("", "find_order", words)).startsWith("ERROR You are not logged in");
+
+        application.guests.add("ada");
+        var inSouth = List.of(agents.actingFor(login("ada"), "south").getToolCallbacks()).getLast();
+        assertThat(inSouth.call("{\"words\":\"" + id + "\"}")).contains("south for ada").doesNotContain("north");
     }
 
     @Test

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
 import org.springframework.security.config.Customizer;
@@ -46,7 +47,9 @@ class Orders {
 
     @Bean
     AgentTools tools() {
-        return AgentTools.of("order", TYPE, id -> true).comments("comments").richText("terms").mayEdit("order");
+        return AgentTools.of("order", TYPE, id -> true).comments("comments").richText("terms").mayEdit("order")
+                .finder((caller, words) -> Stream.of("north", "south").map(tenant -> new AgentTools.Found(tenant, words,
+                        tenant + " for " + SecurityContextHolder.getContext().getAuthentication().getName())).toList());
     }
 
     @Bean

@@ -26,10 +26,12 @@ public class AssistantApplication {
 
     /** The tools for MCP clients and for the application's own model. They suggest, comment and propose, and edit nothing. */
     @Bean
-    AgentTools contractTools() {
+    AgentTools contractTools(Contracts contracts) {
         return AgentTools.of("contract", Contract.TYPE, id -> true)
                 .describe("A contract under negotiation with a customer, and its key terms")
-                .comments("comments").richText("text");
+                .comments("comments").richText("text")
+                .finder((caller, words) -> contracts.named(words)
+                        .map(id -> new AgentTools.Found(caller.tenantId(), id, Contract.nameOf(id))).toList());
     }
 
     /** Replace these users by your own. */

@@ -6,6 +6,7 @@ import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
 import java.math.BigDecimal;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
@@ -25,6 +26,11 @@ record Contract(TypedTree<Terms> terms, SharedString text, Comments comments) {
     /** An id is ASCII without spaces and percent signs. */
     static String idOf(String customer, String title) {
         return customer + ":" + URLEncoder.encode(title, StandardCharsets.UTF_8).replace('%', '~');
+    }
+
+    /** Returns the customer and the title. */
+    static String nameOf(String id) {
+        return URLDecoder.decode(id.replaceAll("~(?=\\p{XDigit}{2})", "%"), StandardCharsets.UTF_8);
     }
 
     static String customerOf(String id) {

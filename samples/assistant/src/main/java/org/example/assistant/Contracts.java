@@ -8,7 +8,9 @@ import dev.thalweg.richtext.word.OpenChangesException;
 import dev.thalweg.richtext.word.WordFiles;
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.security.core.Authentication;
@@ -42,8 +44,14 @@ record Contracts(ThalwegClient thalweg, Access access) {
 
     @GetMapping("/contracts")
     List<String> list(Authentication user) {
+        return named("").filter(id -> access.roleOf(user, id).isPresent()).toList();
+    }
+
+    /** Returns the ids of all customers' contracts whose names have these words. The agent's tool checks the rights itself. */
+    Stream<String> named(String words) {
+        List<String> wanted = List.of(words.toLowerCase(Locale.ROOT).split(" "));
         return thalweg.documents(null, 1000).join().documents().stream().map(document -> document.id())
-                .filter(id -> access.roleOf(user, id).isPresent()).toList();
+                .filter(id -> wanted.stream().allMatch(Contract.nameOf(id).toLowerCase(Locale.ROOT)::contains));
     }
 
     @PostMapping("/staff/contracts")

@@ -19,7 +19,13 @@ public final class AgentBeans {
     @Bean
     @ConditionalOnBean(AgentTools.class)
     AgentToolProvider thalwegAgentTools(List<AgentTools> beans, ObjectProvider<DocumentTokens> tokens,
-            ObjectProvider<Service> service) {
-        return new AgentCallbacks(beans, tokens::getObject, service::getObject);
+            ObjectProvider<Service> service, ThalwegProperties properties) {
+        return new AgentCallbacks(beans, tokens::getObject, service::getObject, properties.tenant());
+    }
+
+    @Bean
+    @ConditionalOnBean(AgentTools.class)
+    static McpAnnotations thalwegMcpAnnotations(ObjectProvider<AgentTools> beans) {
+        return new McpAnnotations(() -> beans.stream().flatMap(bean -> bean.tools().stream()));
     }
 }

@@ -28,8 +28,11 @@ final class AgentCallbacks implements AgentToolProvider {
     private final List<AgentTool> tools;
     private final Supplier<DocumentTokens> tokens;
     private final Supplier<Service> service;
+    private final String defaultTenant;
 
-    AgentCallbacks(List<AgentTools> beans, Supplier<DocumentTokens> tokens, Supplier<Service> service) {
+    AgentCallbacks(List<AgentTools> beans, Supplier<DocumentTokens> tokens, Supplier<Service> service,
+            String defaultTenant) {
+        this.defaultTenant = defaultTenant;
         this.tokens = tokens;
         this.service = service;
         tools = beans.stream().flatMap(bean -> bean.tools().stream()).toList();
@@ -62,10 +65,27 @@ final class AgentCallbacks implements AgentToolProvider {
                 tools.stream().map(tool -> new Callback(tool, user, tenantId)).toArray(ToolCallback[]::new));
     }
 
-    private AgentTool.Access access(@Nullable Authentication user, @Nullable String tenantId, String documentId) {
-        // An authorizer or a resolver may look the user up, as it can on the thread of a request.
+    private String run(AgentTool tool, String arguments, @Nullable Authentication user, @Nullable String tenantId) {
+        // An authorizer, a resolver or a finder may look the user up, as it can on the thread of a request.
         SecurityContext outer = SecurityContextHolder.getContext();
         SecurityContextHolder.setContext(user == null ? outer : new SecurityContextImpl(user));
+        try {
+            return tool.call(arguments, () -> caller(user, tenantId), id -> Optional.of(access(user, tenantId, id)));
+        } finally {
+            SecurityContextHolder.setContext(outer);
+        }
+    }
+
+    private AgentTool.Caller caller(@Nullable Authentication user, @Nullable String requested) {
+        try {
+            String tenantId = tokens.get().tenant(user, requested);
+            return new AgentTool.Caller(tokens.get().user(user, tenantId), tenantId == null ? defaultTenant : tenantId);
+        } catch (DocumentTokens.Refusal refusal) {
+            throw new ServiceException(refusal.failure());
+        }
+    }
+
+    private AgentTool.Access access(@Nullable Authentication user, @Nullable String tenantId, String documentId) {
         try {
             Grant grant = tokens.get().grant(user, tenantId, documentId);
             return new AgentTool.Access(grant.user(), grant.scopes(),
@@ -73,8 +93,6 @@ final class AgentCallbacks implements AgentToolProvider {
                             .client(new Grant(grant.tenantId(), agent, scopes, grant.signer())));
         } catch (DocumentTokens.Refusal refusal) {
             throw new ServiceException(refusal.failure());
-        } finally {
-            SecurityContextHolder.setContext(outer);
         }
     }
 
@@ -97,7 +115,7 @@ final class AgentCallbacks implements AgentToolProvider {
         @Override
         public String call(String arguments) {
             try {
-                return tool.call(arguments, id -> Optional.of(access(user.get(), tenantId, id)));
+                return run(tool, arguments, user.get(), tenantId);
             } catch (ServiceException e) {
                 throw new ToolExecutionException(getToolDefinition(), e);
             } catch (RuntimeException e) {

@@ -86,6 +86,19 @@ public final class DocumentTokens {
         return tenants == null ? null : tenants.select(requireLogin(user), requested, 403).id();
     }
 
+    /** Returns what tokens say about a user, in the tenant that {@link #tenant} has returned. */
+    JsonObject user(@Nullable Authentication login, @Nullable String tenantId) throws Refusal {
+        Authentication user = requireLogin(login);
+        return (tenantId == null ? requireAuthorizer() : requireAuthorizer().forTenant(tenantId)).user(user);
+    }
+
+    private DocumentAuthorizer requireAuthorizer() throws Refusal {
+        if (authorizers == null) {
+            throw new Refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
+        }
+        return authorizers;
+    }
+
     /**
      * Returns a token of a user for a document.
      *
@@ -117,9 +130,7 @@ public final class DocumentTokens {
         boolean internal = requested.startsWith(ReservedIds.INTERNAL);
         // The application is asked only about the ids that it knows.
         String documentId = internal ? ReservedIds.shared(requested) : requested;
-        if (authorizers == null) {
-            throw new Refusal(403, "The application issues no tokens, because it has no DocumentAuthorizer bean");
-        }
+        DocumentAuthorizer common = requireAuthorizer();
         if (RESERVED.contains(documentId) || ReservedIds.isReserved(documentId)) {
             throw new Refusal(403, "Tokens are issued for one document, and '" + documentId + "' is not the id of one."
                     + " To create a document, open it with an id that the application permits");
@@ -143,7 +154,7 @@ public final class DocumentTokens {
             throw new Refusal(503, Reasons.suspended());
         }
         TokenIssuer signer = tenant == null ? issuer : tenant.tokenIssuer();
-        DocumentAuthorizer authorizer = tenant == null ? authorizers : authorizers.forTenant(tenant.id());
+        DocumentAuthorizer authorizer = tenant == null ? common : common.forTenant(tenant.id());
         DocumentRole role = authorizer.roleOf(user, documentId)
                 .flatMap(shared -> internal ? authorizer.internalRoleOf(user, documentId) : Optional.of(shared))
                 .orElseThrow(() -> new Refusal(403, "You have no access to this document"));

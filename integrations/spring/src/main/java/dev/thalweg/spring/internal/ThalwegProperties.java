@@ -20,7 +20,7 @@ import org.springframework.boot.convert.DurationUnit;
 record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") String key, @DefaultValue("") String url,
         @DefaultValue("") String publicUrl, @DefaultValue("/thalweg") String path, @DefaultValue("backend") String user,
         @DefaultValue("10m") @DurationUnit(ChronoUnit.SECONDS) Duration tokenLifetime,
-        @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded) {
+        @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded, @DefaultValue Mcp mcp) {
 
     static final int MAX_ID = 256;
     private static final int MIN_KEY = 32;
@@ -28,6 +28,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             + " random characters, such as the output of: openssl rand -base64 32";
     private static final Pattern PATH = Pattern.compile("(/[\\w~-][\\w.~-]*)+");
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[\\w.-]+}");
+    private static final Pattern SCOPE = Pattern.compile("[!-~&&[^\"\\\\]]+");
+    private static final Pattern ORIGIN = Pattern.compile("[\\w+.-]+://[^\\s/*]+/?");
     private static final String CHOICES = "Set one of thalweg.embedded.data (a folder), thalweg.embedded.database.url"
             + " (PostgreSQL), thalweg.embedded.in-memory=true and thalweg.url (a remote service).";
 
@@ -63,6 +65,9 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         }
     }
 
+    record Mcp(@DefaultValue("") String url, @DefaultValue("") String issuer, @DefaultValue("") String audience,
+            @DefaultValue List<String> scopes, @DefaultValue List<String> origins) {}
+
     ThalwegProperties {
         requireResolved("tenant", tenant);
         requireResolved("key", key);
@@ -74,6 +79,7 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         requireResolved("embedded.database.password", embedded.database().password());
         requireResolved("embedded.cluster.host", embedded.cluster().host());
         requireOneService(url, embedded);
+        checkMcp(mcp);
         if (tenant.isBlank()) {
             throw new SetupException("thalweg.tenant is not set.", url.isEmpty()
                     ? "Set it to a name such as acme. Documents are stored under this name, so do not change it later."
@@ -155,6 +161,26 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         // Two processes may share a database during a deployment, and must accept each other's tokens.
         if (!database.isEmpty() && key.isEmpty()) {
             throw new SetupException("thalweg.key is not set.", NEW_KEY);
+        }
+    }
+
+    private static void checkMcp(Mcp mcp) {
+        if (mcp.url().isEmpty() && mcp.issuer().isEmpty()) {
+            return;
+        }
+        requireUrl("mcp.url", mcp.url(), "the address for MCP clients, such as https://app.example.org/mcp");
+        requireUrl("mcp.issuer", mcp.issuer(), "the issuer of your identity provider, as in its tokens");
+        requireResolved("mcp.audience", mcp.audience());
+        requireEach("mcp.scopes", mcp.scopes(), SCOPE, "scopes without spaces or quotation marks");
+        requireEach("mcp.origins", mcp.origins(), ORIGIN, "origins such as https://chat.example.org");
+    }
+
+    private static void requireEach(String name, List<String> values, Pattern valid, String expected) {
+        for (String value : values) {
+            if (!valid.matcher(value).matches()) {
+                throw new SetupException("thalweg." + name + " has '" + value + "'.",
+                        "Set it to " + expected + ", separated by commas.");
+            }
         }
     }
 
