@@ -73,6 +73,12 @@ async function join(url, id, token) {
             map.set(key, { ...comment, proposal });
         },
         suggest: (before, ...edits) => suggestions.suggest([{ retain: rangeOf(before).from }, ...edits]),
+        /** Suggests another first letter of a word, with a given id, as Java does for an agent. */
+        replace(some, insert, suggestion, author = "bob") {
+            const tag = { id: suggestion, author, name: `Assistant for ${author}`, time: Date.now() };
+            text.collaborative().apply([{ retain: rangeOf(some).from }, { retain: 1, attributes: { [`$deletion:${author}`]: tag } },
+                { insert, attributes: { $insertion: tag } }]);
+        },
         remove: (some) => text.removeText(rangeOf(some).from, rangeOf(some).to),
     };
 }

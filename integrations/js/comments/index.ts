@@ -66,6 +66,8 @@ export interface ThreadOptions extends CommentOptions {
 export interface Proposal {
     readonly from: JsonValue;
     readonly to: JsonValue;
+    /** The same for the values that one author has proposed together. */
+    readonly group?: string;
 }
 
 /** A thread at one moment. It is the same object until the thread changes. */
@@ -358,12 +360,12 @@ export class Comments {
         const stored = this.#anchors.store.thread(this.#anchors.url, id);
         if (stored && snapshots.get(stored)?.orphaned !== gone) {
             const { resolved } = stored;
-            const { from, to } = firstOf(stored).proposal ?? {};
+            const { from, to, group } = firstOf(stored).proposal ?? {};
             snapshots.set(stored, {
                 id,
                 quote: firstOf(stored).quote.replaceAll(/\n+/g, "\n"),
                 ...(target && { target }),
-                ...(target && from !== undefined && to !== undefined && { proposal: { from, to } }),
+                ...(target && from !== undefined && to !== undefined && { proposal: { from, to, ...(typeof group === "string" && { group }) } }),
                 orphaned: gone,
                 resolved: resolved && { author: { id: resolved.author, name: resolved.name }, time: resolved.time },
                 comments: stored.comments.map(([commentId, comment]) => {

@@ -29,7 +29,7 @@ export interface StoredComment extends Quotation {
     /** What the suggestion was that the comment has started a thread on. Not checked yet. */
     readonly suggestion?: JsonValue;
     /** Not checked yet. */
-    readonly proposal?: { readonly from?: JsonValue; readonly to?: JsonValue } | null;
+    readonly proposal?: { readonly from?: JsonValue; readonly to?: JsonValue; readonly group?: JsonValue } | null;
 }
 
 export interface StoredResolution {

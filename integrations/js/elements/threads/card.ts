@@ -14,8 +14,9 @@ import { relativeTime } from "../time.js";
 import type { CommonProperties, Person } from "../types.js";
 import { audienceName, setAudience } from "./audience.js";
 import { Composer } from "./composer.js";
-import { apply, decide, decisionButton, resolve, summaryOf, type Decision } from "./decisions.js";
+import { apply, applyAll, decide, decisionButton, resolve, summaryOf, type Decision } from "./decisions.js";
 import { hasWords, type Draft } from "./drafts.js";
+import { tally } from "./groups.js";
 import { BIN, CHECK, PENCIL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
@@ -44,12 +45,18 @@ export interface Context extends CommonProperties {
     update(): void;
     /** Runs a change, shows if it has failed, and updates the element. */
     act(change: () => unknown): void;
-    /** Runs a change after which the item needs no more attention, and goes on to the next one. */
-    finish(card: Card, change: () => Decision | undefined): void;
+    /** Runs a change after which the item and some others need no more attention, and goes on to the next one. */
+    finish(card: Card, change: () => Decision | undefined, others?: readonly Item[]): void;
     /** Opens a draft of a reply, or of a new body for a comment. */
     write(item: Item, comment?: Comment): void;
     send(item: Item, draft: Draft): void;
     cancel(draft: Draft): void;
+}
+
+/** Returns the other suggestions that accepting an item also accepts. */
+function offersOf({ suggestions, suggestion }: Item): Suggestion[] {
+    const ids = suggestions?.acceptedWith(suggestion!.id) ?? [];
+    return ids.length > 0 && suggestions!.canEdit ? suggestions!.list().filter(({ id }) => ids.includes(id)) : [];
 }
 
 export class Card {
@@ -66,6 +73,9 @@ export class Card {
     #proposal: ShownProposal | undefined;
     /* Those of the references and notes that the suggestion deletes, and of those that it inserts. */
     #labels: (string | undefined)[][] = [];
+    /* The members of its group on which the user can decide, and the other suggestions that accepting them also accepts. */
+    #members: readonly Item[] = [];
+    #groupOffers: readonly Suggestion[] = [];
     #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
@@ -74,7 +84,8 @@ export class Card {
     /* The comment whose deletion the user has yet to confirm. */
     #deleting: string | undefined;
 
-    show(item: Item, drafts: readonly Draft[], context: Context): void {
+    /** @param group the items of its group, if this card offers to decide on them */
+    show(item: Item, drafts: readonly Draft[], context: Context, group: readonly Item[] = []): void {
         [this.item, this.#drafts, this.#context] = [item, drafts, context];
         const { thread, suggestion, suggestions, comments, decided } = item;
         const { avatarOf } = context;
@@ -82,8 +93,12 @@ export class Card {
         const proposal = this.#proposal = context.proposalOf(item);
         const labeler = labelers.get(suggesters.get(suggestions!)?.string ?? this);
         this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) => nodes.map((node) => labeler?.node(node, side === 0)));
-        const ids = suggestions?.acceptedWith(suggestion!.id) ?? [];
-        this.offers = ids.length > 0 && suggestions!.canEdit ? suggestions!.list().filter(({ id }) => ids.includes(id)) : [];
+        this.offers = offersOf(item);
+        this.#members = group.filter((each) => {
+            const value = context.proposalOf(each);
+            return each.suggestion ? each.suggestions!.canDecline(each.suggestion.id) : each.comments!.canComment && value?.apply && !value.obstacle;
+        });
+        this.#groupOffers = [...new Set(this.#members.flatMap(offersOf))];
         this.#folded ??= thread && thread.comments.length > MAX_UNFOLDED ? thread.comments.slice(1, -2).map(({ id }) => id) : [];
         this.#whole.begin();
         this.#whole.keep(this, [
@@ -91,6 +106,7 @@ export class Card {
             suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal), String(this.#labels), thread && this.#labelOf(thread),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject, draft.needsAudience, draft.isFollowUp]), context.hasAudiences, ...this.offers,
+            ...this.#members.map((each) => each.suggestion ?? JSON.stringify(context.proposalOf(each))), ...this.#groupOffers,
         ], () => this.#render(drafts, outcome));
     }
 
@@ -201,14 +217,34 @@ export class Card {
             ...comments.map((comment) => (folded.length < 2 || !folded.includes(comment) ? this.#comment(comment, edits.get(comment))
                 : comment === folded[0] && this.#button(texts.moreReplies(folded.length), () => this.unfold()))),
             // Below the next box, "Accept" would be where "Send" has just been.
-            ...replies.every(({ isFollowUp }) => isFollowUp) && !subject ? [...this.offers.map((offer) => this.#offer(offer)), this.#actions()] : [],
+            ...replies.every(({ isFollowUp }) => isFollowUp) && !subject ? [
+                ...this.offers.map((offer) => this.#keep(`offer ${offer.id}`, [offer], () => this.#offer(offer))),
+                this.#actions(), this.#members.length > 1 && this.#together(),
+            ] : [],
             ...replies.map((draft) => this.#box(draft, fresh ? texts.newComment : texts.reply, action)),
         ]);
     }
 
     #offer(offer: Suggestion): HTMLElement {
         const { texts } = this.#context;
-        return this.#keep(`offer ${offer.id}`, [offer], () => h("div", "summary muted", {}, `${texts.alsoAccepts(offer.author.name || texts.unknownUser)} `, summaryOf(offer, texts)));
+        return h("div", "summary muted", {}, `${texts.alsoAccepts(offer.author.name || texts.unknownUser)} `, summaryOf(offer, texts));
+    }
+
+    #together(): HTMLElement {
+        const [{ texts, proposalOf, finish, update }, members] = [this.#context, this.#members];
+        const changes = members.map((each) => {
+            const value = proposalOf(each)!;
+            return each.suggestion ? summaryOf(each.suggestion, texts) : h("span", "", {}, `${value.label}: `, replacementOf(value.from, value.to, texts));
+        });
+        const action = (label: string, change: () => Decision | undefined, classes?: string) => this.#keep(`button ${label}`, [],
+            () => Object.assign(decisionButton(() => finish(this, change, this.#members), classes), { textContent: label }));
+        return this.#group("together", "outcome together", [
+            h("div", "name", {}, texts.suggestedTogether), ...tally(changes, texts.moreInGroup), ...this.#groupOffers.map((offer) => this.#offer(offer)),
+            this.#group("group actions", "actions", this.item.suggestion ? [
+                action(texts.declineGroup(members.length), () => decide(this.#members, "decline", texts, update)),
+                members.every(({ suggestions }) => suggestions!.canEdit) && action(texts.acceptGroup(members.length), () => decide(this.#members, "accept", texts, update), ""),
+            ] : [action(texts.applyGroup(members.length), () => applyAll(this.#members, proposalOf, texts), "")]),
+        ]);
     }
 
     #labelOf({ quote: stored, target }: Pick<Subject, "quote" | "target">): string {

@@ -43,6 +43,12 @@ function without(some: readonly Suggestion[], others: readonly Suggestion[]): Su
     return some.filter(({ id }) => !ids.has(id));
 }
 
+const together = (parts: readonly Reversible[]): Reversible => ({
+    canUndo: () => parts.every((part) => part.canUndo()),
+    undo: () => parts.toReversed().map((part) => part.undo()).every(Boolean),
+    release: all(...parts.map(({ release }) => release)),
+});
+
 /* A decision is an undo step of the editor. If anything else reverted it, the editor's undo would insert its words once more. */
 function decideIn(suggestions: Suggestions, change: () => unknown, changed: () => void): Reversible & { readonly decided: Suggestion[] } {
     const [suggester, before] = [suggesters.get(suggestions)!, suggestions.list()];
@@ -101,9 +107,7 @@ export function decide(items: readonly Item[], kind: "accept" | "decline", texts
         key: items[0]!.key,
         title: kind === "accept" ? texts.decisionAccepted : texts.decisionDeclined,
         detail: decided.length === 1 ? summaryOf(decided[0]!, texts) : texts.suggestionCount(decided.length),
-        canUndo: () => parts.every((part) => part.canUndo()),
-        undo: () => parts.toReversed().map((part) => part.undo()).every(Boolean),
-        release: all(...parts.map(({ release }) => release)),
+        ...together(parts),
     };
 }
 
@@ -130,6 +134,12 @@ export function apply(item: Item, proposalOf: (item: Item) => ShownProposal | un
     const [resolution, { from, to }] = [resolve(item, "", texts), item.thread!.proposal!];
     const opposite = { ...item, thread: { ...item.thread!, proposal: { from: to, to: from } } };
     return { ...resolution, title: texts.decisionApplied, detail: replacementOf(shown.from, shown.to, texts), undo: () => proposalOf(opposite)?.apply?.() === true && resolution.undo() };
+}
+
+/** Applies several values in one turn, so a rule gets them as one edit. */
+export function applyAll(items: readonly Item[], proposalOf: (item: Item) => ShownProposal | undefined, texts: Messages): Decision | undefined {
+    const parts = items.flatMap((item) => apply(item, proposalOf, texts) ?? []);
+    return parts.length > 1 ? { ...parts[0]!, detail: texts.suggestionCount(parts.length), ...together(parts) } : parts[0];
 }
 
 /** Shows the user's latest decision for as long as it can be undone. */

@@ -17,6 +17,7 @@ import { followAvailability } from "./audience.js";
 import { Card, type Context } from "./card.js";
 import { decide, LatestDecision, type Decision } from "./decisions.js";
 import { Drafts, hasWords, type Draft } from "./drafts.js";
+import { groupInId, groupsOf } from "./groups.js";
 import { BUBBLE } from "./icons.js";
 import { hasId, idOf, inPageOrder, itemsOf, type Item } from "./items.js";
 import { Layout } from "./layout.js";
@@ -133,7 +134,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             [list, state] = [suggestions.list(), stateOf()];
             const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
             const card = changed && this.#cards.find(({ item }) => item.suggestion?.id === changed.id);
-            if (card && others.length === 0 && list.length === previous.length && state === previousState
+            if (card && others.length === 0 && list.length === previous.length && state === previousState && !groupInId(changed.id)
                 && !this.#cards.some(({ offers }) => offers.some(({ id }) => id === changed.id))) {
                 card.showSuggestion(changed);
                 this.#layout.cardChanged(card);
@@ -226,7 +227,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
                 (this.users ? this.users(query, signal, { internal }) : knownUsers(this.#places.sources.filter((each) => each.internal || !internal), query)),
             proposalOf: (item) => proposalOf(item, this.#places, texts, this.update),
             act: (change) => this.#act(change),
-            finish: (card, change) => this.#act(() => this.#finish(card, change)),
+            finish: (card, change, others) => this.#act(() => this.#finish(card, change, others)),
             write: (item, comment) => this.#write(item, comment),
             send: (item, draft) => this.#act(() => this.#send(item, draft)),
             cancel: (draft) => this.#act(() => this.#end(draft)),
@@ -234,9 +235,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         // The filter does not hide what the user has selected in the text, or has just written.
         const shown = [...items.values()].filter((item) => draftsOf(item).length > 0
             || (item.resolved === true) === this.#toolbar.showsResolved && (matching.has(item) || item.key === this.#current));
-        return inPageOrder(shown, (item) => this.#places.elementOf(item)).map((item) => {
+        const ordered = inPageOrder(shown, (item) => this.#places.elementOf(item));
+        const groups = groupsOf(ordered);
+        return ordered.map((item) => {
+            const group = groups.get(item) ?? [];
             const card = this.#parts.keep(item.key, [], () => this.#createCard());
-            card.show(item, draftsOf(item), context);
+            card.show(item, draftsOf(item), context, item === group[0] || item.key === this.#current ? group : []);
             setAttributes(card.element, { "aria-current": item.key === this.#current && "true" });
             return card;
         });
@@ -315,9 +319,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#go(cards.at((index >= 0 ? index + by : this.#layout.startIndex() + Math.min(by, 0)) % cards.length), takesFocus);
     }
 
-    #finish(card: Card, change: () => Decision | undefined): void {
-        const index = this.#cards.indexOf(card);
-        const next = this.#cards[index + 1] ?? this.#cards[index - 1];
+    #finish(card: Card, change: () => Decision | undefined, others: readonly Item[] = []): void {
+        const cards = this.#cards.filter((each) => each === card || !others.includes(each.item));
+        const index = cards.indexOf(card);
+        const next = cards[index + 1] ?? cards[index - 1];
         this.#decided.set(change());
         this.#drafts.all.filter((draft) => draft.isFollowUp && !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
         if (card.item.key === this.#current || this.#layout.inMargin) {

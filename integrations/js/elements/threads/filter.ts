@@ -1,13 +1,18 @@
 // Limits the list to comments or suggestions, to an audience, to an author, and to the threads that mention the user.
 
 import { internalsOf } from "../../comments/shared.js";
+import { isAgent } from "../avatar.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { FUNNEL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
 import { Parts } from "./parts.js";
 
-const authorOf = ({ suggestion, thread }: Item) => (suggestion ?? thread?.comments[0])?.author;
+/* Users and their agents are separate choices. */
+function authorOf({ suggestion, thread }: Item) {
+    const author = (suggestion ?? thread?.comments[0])?.author;
+    return author && isAgent(author) ? { ...author, id: `${author.id}\n` } : author;
+}
 
 export class Filter {
     readonly #count = h("span");

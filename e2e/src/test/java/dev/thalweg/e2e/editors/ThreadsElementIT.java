@@ -472,6 +472,62 @@ class ThreadsElementIT {
         await("bob.order.title + bob.order.items[0].price", "T5");
     }
 
+    @Test
+    void aGroupOfSuggestionsIsOneDecision() throws IOException {
+        page.evaluate("""
+                () => {
+                    ['Payment', 'within', 'days', 'delivery', 'supplier', 'liable']
+                        .forEach((word, i) => bob.replace(word, i < 5 ? '<b>' : 'x', `call~${i}`));
+                    bob.replace('damages', 'costs', 'call~6', 'cy');
+                    bob.suggest('cancel', { insert: 'not ' });
+                    threads.avatarOf = () => 'data:image/svg+xml,<svg xmlns="http://www.w3.org/2000/svg"/>';
+                }""");
+        assertThat(cards()).hasCount(8);
+        assertThat(page.locator(".thalweg-together")).containsText("2 × Replace d with <b>Replace s with <b>and 1 more");
+        assertThat(page.locator(".thalweg-folded .thalweg-avatar svg").first()).isVisible();
+        assertThat(cards().locator("img")).hasCount(1);
+        cards().first().click();
+        Axe.findsNothingSerious(page, "a group");
+
+        page.evaluate("bob.suggestions.decline('call~5')");
+        button("Decline these 5").click();
+        await("bob.suggestions.list().map(({ inserted }) => inserted).join()", "costs,not ");
+        assertThat(selected()).containsText("costs");
+        press("ControlOrMeta+z");
+        button("Filter").click();
+        page.getByLabel("Author").selectOption("Assistant for bob");
+        assertThat(cards()).hasCount(5);
+        button("Accept these 5").click();
+        await("bob.suggestions.list().length + editor.getText().slice(0, 28)", "2<b>ayment <b>ithin 30 <b>ays");
+    }
+
+    @Test
+    void aGroupOfValuesIsOneEdit() {
+        String propose = """
+                () => {
+                    bob.propose({ node: bob.order, field: 'title' }, { from: 'Camp', to: 'Trek', group: 'call' });
+                    bob.order.items.forEach((node) => bob.propose({ node, field: 'price' }, { from: 5, to: 6, group: 'call' }));
+                    me.propose({ node: me.order.items[0], field: 'name' }, { from: 'Rope', to: 'Cord', group: 'call' });
+                }""";
+        String state = "[bob.order.title, bob.order.items.map(({ price }) => price),"
+                + " bob.fields.threads().filter(({ resolved }) => resolved).length].join()";
+        page.evaluate(propose);
+        cards().filter(new Locator.FilterOptions().setHasText("Trek")).getByText("Why not?").click();
+        assertThat(page.locator(".thalweg-together")).containsText("Rope · Price: Replace 5 with 6");
+        button("Apply these 2").click();
+        await(state, "Trek,6,90,2");
+        press("ControlOrMeta+z");
+        await(state, "Camp,5,90,0");
+
+        open("fixed" + id, Scopes.ALL);
+        page.evaluate(propose);
+        cards().filter(new Locator.FilterOptions().setHasText("Trek")).getByText("Why not?").click();
+        button("Apply these 2").click();
+        assertThat(page.locator("form").getByRole(AriaRole.ALERT).first()).hasText("The order is fixed.");
+        assertThat(cards().getByText("Apply these 2").first()).isAttached();
+        await(state.replace("bob", "me"), "Camp,5,90,0");
+    }
+
     private void open(String document, List<String> scopes) {
         page.evaluate("options => start(options)", Map.of("url", service.address(), "id", document,
                 "token", token(document, "ada", "Ada", scopes), "tokenOfBob",

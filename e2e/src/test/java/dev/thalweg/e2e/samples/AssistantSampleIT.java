@@ -212,6 +212,11 @@ class AssistantSampleIT {
                  "params": {"name": "read_contract", "arguments": {"id": "%s"}}}""".formatted(ID);
         assertThat(request("carl", "mcp", read).body()).contains("Which port?").doesNotContain("could go", "at least");
         assertThat(request("dora", "mcp", read).body()).contains("\"isError\":true").doesNotContain("Liability");
+        String find = """
+                {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
+                 "params": {"name": "find_contract", "arguments": {"words": "care supply"}}}""";
+        assertThat(request("carl", "mcp", find).body()).contains(ID);
+        assertThat(request("dora", "mcp", find).body()).contains("nothing found");
         assertThat(request("dora", "api/contracts", "").body()).isEqualTo("[]");
     }
 
@@ -255,7 +260,8 @@ class AssistantSampleIT {
 
     private static void decideOn(Page page, String inserted, String decision) {
         page.locator(".tiptap").getByText(inserted).click();
-        page.locator(".thalweg-thread[aria-current]").getByText(decision).click();
+        page.locator(".thalweg-thread[aria-current]").getByText(decision, new Locator.GetByTextOptions().setExact(true))
+                .click();
     }
 
     private static void selectFirstWord(Page page, String clause) {
