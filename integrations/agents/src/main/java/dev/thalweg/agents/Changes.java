@@ -15,16 +15,18 @@ import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.comments.Target;
 import dev.thalweg.protocol.internal.WriteScopes;
-import dev.thalweg.richtext.RichTextFormat;
-import dev.thalweg.richtext.Suggestions;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,13 +40,20 @@ final class Changes {
     private final Call call;
     private final int version;
     private final Fields fields;
-    private final List<String> report = new ArrayList<>();
+    private final Map<Integer, String> report = new TreeMap<>();
+    /* People can decide on the suggestions of one call together, and apply its proposals together. */
+    private final String group = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
+    private int suggestions;
     /* They run last, because replacements take long, and people go on editing meanwhile. */
     private final List<Consumer<Conflicts>> checks = new ArrayList<>();
     /* The checks add these, which run on the latest state, which is then discarded. */
     private final List<Consumer<Container>> trials = new ArrayList<>();
-    /* The replacements in plain texts so far. Their positions are those of the version. */
-    private final Map<SharedString, List<Texts.TextChange>> replaced = new HashMap<>();
+    private final Map<SharedString, PlainEdits> plainTexts = new HashMap<>();
+    /* The changes of each rich text, by their numbers. */
+    private final Map<SharedString, Map<Integer, Rewrite.Request>> richTexts = new LinkedHashMap<>();
+    /* Comments on words that only this call may suggest. */
+    private final Map<Integer, Runnable> lastSteps = new TreeMap<>();
+    private @Nullable Set<String> visibleThreads;
 
     private Changes(Call call, int version) {
         this.call = call;
@@ -74,13 +83,14 @@ final class Changes {
             for (int i = 0; i < steps.size(); i++) {
                 numbered(i, steps.get(i));
             }
+            richTexts.forEach((text, requests) -> suggest(document.handle(text), text, requests));
+            lastSteps.forEach(Changes::numbered);
             fields.requireReadable();
         });
         int base = draft.sequenceNumber();
         int point = Call.merge(draft, checkLaterEdits().isEmpty(), this::checkLaterEdits);
         require(point != base, "These changes change nothing.");
-        report.addFirst("stored as edit " + point);
-        return Errors.cut(String.join("\n", report), Page.MAX_RESULT);
+        return Errors.cut("stored as edit " + point + String.join("", report.values()), Page.MAX_RESULT);
     }
 
     /** Returns the edits since the version, unless they conflict with the changes. */
@@ -104,10 +114,15 @@ final class Changes {
     }
 
     private static void numbered(int number, Runnable step) {
+        numbered(Set.of(number), step);
+    }
+
+    /** Runs a step, and begins its error with the changes that can have caused it. */
+    static void numbered(Collection<Integer> numbers, Runnable step) {
         try {
             step.run();
         } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new IllegalArgumentException("changes[" + number + "]: " + e.getMessage(), e);
+            throw new IllegalArgumentException("changes" + numbers + ": " + e.getMessage(), e);
         }
     }
 
@@ -117,19 +132,33 @@ final class Changes {
         if (op.equals("reply")) {
             Comments comments = comments(document);
             String thread = string(change, "thread");
+            if (visibleThreads == null) {
+                visibleThreads = Threads.visible(call, document);
+            }
+            require(visibleThreads.contains(thread), "There is no thread %s.", Errors.quote(thread));
             return () -> comments.reply(thread, call.agent(), string(change, "body"));
         }
-        List<String> ops = List.of("replace", "set", "clear", "add", "move", "remove", "comment", "reply");
+        List<String> ops = List.of("replace", "replace_all", "append", "set", "clear", "add", "move", "remove", "comment", "reply");
         require(ops.contains(op), "There is no op %s. The ops are %s.", Errors.quote(op), ops);
         Place place = Place.at(document, call.layout(), string(change, "path"));
         check(number, Conflicts.present(place));
         return switch (op) {
-            case "replace" -> replace(number, place, string(change, "find"), string(change, "with"));
+            case "replace" -> write(number, place, change.get("find") instanceof JsonString find && !find.value().isEmpty()
+                    ? new Rewrite.Replace(find.value(), string(change, "with"))
+                    : new Rewrite.Fill(words(change, "with")));
+            case "replace_all" ->
+                write(number, place, new Rewrite.Rename(new Term(string(change, "find"), string(change, "with"))));
+            case "append" -> write(number, place, new Rewrite.Append(words(change, "with"), isEmpty(place.text())));
             case "comment" -> comment(number, place, change);
-            case "set", "clear" -> set(number, place,
-                    op.equals("set") ? Values.accepted(place.type(), value(change)) : null, change);
+            case "set" -> place.text() != null ? write(number, place, new Rewrite.Fill(words(change, "value")))
+                    : set(number, place, Values.accepted(place.type(), value(change)), change);
+            case "clear" -> set(number, place, null, change);
             default -> editRows(number, op, place, change);
         };
+    }
+
+    private static boolean isEmpty(@Nullable SharedString text) {
+        return text != null && text.getText().isBlank();
     }
 
     private Runnable editRows(int number, String op, Place place, JsonObject change) {
@@ -159,7 +188,7 @@ final class Changes {
                 : "Change " + Errors.cut(proposal.from().toJson(), MAX_LABEL) + " to "
                         + Errors.cut(proposal.to().toJson(), MAX_LABEL);
         return () -> report(number, "proposed in thread "
-                + comments.propose(target, label(target), call.agent(), body, proposal.from(), proposal.to()));
+                + comments.propose(target, label(target), call.agent(), body, proposal.from(), proposal.to(), group));
     }
 
     private Runnable comment(int number, Place place, JsonObject change) {
@@ -168,7 +197,15 @@ final class Changes {
         SharedString text = place.text();
         if (text != null && change.get("find") instanceof JsonString find && !find.value().isEmpty()) {
             String words = Texts.spelling(text, find.value());
-            return () -> report(number, "thread " + comments.add(text, words, call.agent(), body));
+            Runnable add = () -> report(number, "thread " + comments.add(text, words, call.agent(), body));
+            if (!call.layout().richTexts().contains(place.field()) || Wording.base(text).text.contains(words)) {
+                return add;
+            }
+            Wording accepted = Wording.accepted(text);
+            List<Words.Range> found = new Words(words).in(accepted.text);
+            return found.size() != 1 ? () -> lastSteps.put(number, add)
+                    : () -> report(number, "thread " + comments.add(text, accepted.position(found.getFirst().from()),
+                            accepted.position(found.getFirst().to() - 1) + 1, call.agent(), body));
         }
         Target target = Fields.target(place);
         return () -> report(number, "thread " + comments.add(target, label(target), call.agent(), body));
@@ -178,50 +215,59 @@ final class Changes {
         return Errors.cut(target.field().isEmpty() ? target.part() : target.field(), MAX_LABEL);
     }
 
-    private Runnable replace(int number, Place place, String find, String with) {
+    private Runnable write(int number, Place place, Rewrite.Request request) {
         SharedString text = place.text();
         if (text == null) {
             throw Errors.invalid("%s is no text. Use set.", place.path());
         }
-        Handle handle = place.document().handle(text);
-        if (!call.layout().richTexts().contains(place.field())) {
-            requireEditable(place);
-            Texts.TextChange edit = Texts.difference(Texts.locate(Texts.plain(text), find), find, with);
-            requireInLatest(number, handle, latest -> Texts.plain(latest).contains(find));
-            return () -> replace(text, edit);
+        if (call.layout().richTexts().contains(place.field())) {
+            require(WriteScopes.allowSuggesting(call.scopes(), place.part().key()),
+                    "Your user may not suggest changes of %s.", place.path());
+            return () -> richTexts.computeIfAbsent(text, key -> new TreeMap<>()).put(number, request);
         }
-        require(WriteScopes.allowSuggesting(call.scopes(), place.part().key()),
-                "Your user may not suggest changes of %s.", place.path());
-        Set<String> earlier = Texts.ids(Suggestions.list(text));
+        requireEditable(place);
+        PlainEdits edits = plainTexts.computeIfAbsent(text, PlainEdits::new);
+        tryInLatest(place.document().handle(text),
+                latest -> requireCurrent(number, edits.applies(request, Texts.plain(latest))));
         return () -> {
-            Texts.Suggested result = Texts.suggest(text, call.agent(), find, with);
-            require(earlier.containsAll(result.replaced()), "An earlier change has the same words. Join both.");
-            requireInLatest(number, handle, latest -> RichTextFormat.MARKDOWN.export(latest.collaborative())
-                    .contains(find) && Texts.suggest(latest, call.agent(), find, with).made().equals(result.made()));
-            report(number, "suggested" + (result.replaced().isEmpty() ? "" : " in place of your earlier suggestion")
-                    + (result.omitted().isEmpty() ? ""
-                            : ", without " + Errors.quote(String.join(" ", result.omitted()))));
+            String result = edits.apply(request);
+            if (!result.isEmpty()) {
+                report(number, result);
+            }
         };
     }
 
-    private void replace(SharedString text, Texts.TextChange edit) {
-        List<Texts.TextChange> earlier = replaced.computeIfAbsent(text, key -> new ArrayList<>());
-        require(earlier.stream().allMatch(other -> other.to() < edit.from() || other.from() > edit.to()),
-                "An earlier change has the same words. Join both.");
-        edit.apply(text, earlier.stream().filter(other -> other.to() < edit.from()).mapToInt(Texts.TextChange::growth)
-                .sum());
-        earlier.add(edit);
+    private void suggest(Handle handle, SharedString text, Map<Integer, Rewrite.Request> requests) {
+        Supplier<String> ids = () -> group + "~" + suggestions++;
+        Rewrite rewrite = new Rewrite(text, call.agent(), ids);
+        requests.forEach((number, request) -> numbered(number, () -> rewrite.add(number, request)));
+        Map<Integer, Rewrite.Outcome> outcomes = rewrite.store();
+        outcomes.forEach((number, outcome) -> report(number, outcome.report()));
+        tryInLatest(handle, latest -> {
+            Rewrite again = new Rewrite(latest, call.agent(), ids);
+            requests.forEach((number, request) -> {
+                try {
+                    again.add(number, request);
+                } catch (IllegalArgumentException e) {
+                    requireCurrent(number, false);
+                }
+            });
+            again.store().forEach((number, outcome) -> requireCurrent(number,
+                    outcome.effects().equals(Objects.requireNonNull(outcomes.get(number)).effects())));
+        });
     }
 
     /* A merge would join the new words with those that another user has written in the same place. */
-    private void requireInLatest(int number, Handle text, Predicate<SharedString> applies) {
+    private void tryInLatest(Handle text, Consumer<SharedString> trial) {
         checks.add(later -> {
             if (later.edited(text)) {
-                trials.add(latest -> numbered(number,
-                        () -> require(applies.test(latest.channel(text.path(), SharedString.TYPE)),
-                                "These words are not in the text any more. Read it again.")));
+                trials.add(latest -> trial.accept(latest.channel(text.path(), SharedString.TYPE)));
             }
         });
+    }
+
+    private static void requireCurrent(int number, boolean applies) {
+        numbered(number, () -> require(applies, "The text has changed at these words. Read it again."));
     }
 
     private void requireEditable(Place place) {
@@ -239,7 +285,7 @@ final class Changes {
     }
 
     private void report(int number, String result) {
-        report.add("changes[" + number + "]: " + result);
+        report.put(number, "\nchanges[" + number + "]: " + result);
     }
 
     private static String string(JsonObject change, String name) {
@@ -247,6 +293,12 @@ final class Changes {
             return text.value();
         }
         throw Errors.invalid("The member \"%s\" must be a string.", name);
+    }
+
+    private static String words(JsonObject change, String name) {
+        String words = string(change, name);
+        require(!words.isBlank(), "The member \"%s\" has no words.", name);
+        return words;
     }
 
     /* Spring AI leaves out members that are null, so clearing is an op of its own. */

@@ -49,7 +49,7 @@ record Conflicts(List<StoredEdit> edits) {
     @Nullable
     String userOf(Predicate<Change> test) {
         return edits.reversed().stream().filter(edit -> edit.changes().stream().anyMatch(test)).findFirst()
-                .map(edit -> edit.user().name()).orElse(null);
+                .map(edit -> Errors.name(edit.user())).orElse(null);
     }
 
     boolean edited(Handle text) {

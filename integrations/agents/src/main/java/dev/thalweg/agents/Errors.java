@@ -1,13 +1,17 @@
 package dev.thalweg.agents;
 
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.platform.Failure;
+import java.util.regex.Pattern;
 
 /** Makes short messages. */
 final class Errors {
     private static final int MAX_QUOTE = 100;
     private static final int MAX_ERROR = 2000;
+    private static final Pattern SIMPLE_NAME = Pattern.compile("[\\p{L}\\p{M}\\p{N} .'@_-]+");
+    private static final Pattern LINE_END = Pattern.compile("[\\x{85}\\x{2028}\\x{2029}]");
 
     private Errors() {}
 
@@ -28,7 +32,21 @@ final class Errors {
 
     /** Returns the beginning of a text as a JSON string. */
     static String quote(String text) {
-        return JsonValue.of(cut(text, MAX_QUOTE)).toJson();
+        return json(cut(text, MAX_QUOTE));
+    }
+
+    static String json(String text) {
+        return oneLine(JsonValue.of(text).toJson());
+    }
+
+    /** Escapes the line ends that JSON permits in a string. */
+    static String oneLine(String json) {
+        return LINE_END.matcher(json).replaceAll(end -> "\\\\u%04x".formatted((int) end.group().charAt(0)));
+    }
+
+    /** Returns the name of an author, as a JSON string if it could be taken for more than a name. */
+    static String name(Author author) {
+        return SIMPLE_NAME.matcher(author.name()).matches() ? cut(author.name(), MAX_QUOTE) : quote(author.name());
     }
 
     /** Returns a text with at most this length, and with an ellipsis if it was longer. */

@@ -35,7 +35,7 @@ record Finding(Documents documents, BiFunction<Caller, String, List<Found>> find
                         && isReadable(each.id(), access))
                 .limit(MAX + 1).map(each -> JsonObject.builder().put("id", each.id())
                         .put("title", Errors.cut(each.title(), MAX_TITLE)).build().toJson())
-                .toList();
+                .map(Errors::oneLine).toList();
         return lines.isEmpty() ? "(nothing found; try fewer or other words)"
                 : Errors.cut(String.join("\n", lines.subList(0, Math.min(MAX, lines.size())))
                         + (lines.size() > MAX ? "\n(there are more; add words)" : ""), Page.MAX_RESULT);

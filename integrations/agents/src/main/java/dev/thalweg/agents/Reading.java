@@ -1,7 +1,6 @@
 package dev.thalweg.agents;
 
 import static dev.thalweg.agents.Layout.TYPES;
-import static java.util.stream.Collectors.joining;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.Handle;
@@ -10,35 +9,35 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.comments.Target;
-import dev.thalweg.richtext.RichTextFormat;
-import dev.thalweg.richtext.Suggestion;
-import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Reviewing;
 import dev.thalweg.schema.TreeType;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tool that reads. Each object has a line with its path, so that a model never counts rows. */
 final class Reading {
-    private static final int CONTEXT = 40;
-
     private final Call call;
     private final Page page;
+    private final boolean outline;
+    private final String section;
     private final @Nullable Comments comments;
     /* The open threads that have not been written, by the handle of their text or by their part and node. */
     private final Map<Object, List<CommentThread>> threads = new LinkedHashMap<>();
 
-    private Reading(Call call, Container document, Page page) {
+    private Reading(Call call, Container document, Page page, boolean outline, String section) {
         this.call = call;
         this.page = page;
+        this.outline = outline;
+        this.section = section;
         comments = call.layout().comments() == null ? null : call.comments(document);
         for (CommentThread thread : comments == null ? List.<CommentThread>of() : comments.threads()) {
             Target target = thread.target();
@@ -52,16 +51,28 @@ final class Reading {
     static String run(Call call, JsonObject arguments) throws ProtocolException {
         String path = Objects.requireNonNullElse(arguments.optionalString("path"), "");
         Page page = new Page(Objects.requireNonNullElse(arguments.optionalString("find"), ""),
-                arguments.optionalInteger("from", 0, Integer.MAX_VALUE, 0));
+                arguments.optionalInteger("from", 0, Integer.MAX_VALUE, 0),
+                arguments.optionalInteger("size", Page.MIN_SIZE, Page.MAX_SIZE, Page.DEFAULT_SIZE));
+        boolean outline = JsonValue.of(true).equals(arguments.get("outline"));
+        String section = Objects.requireNonNullElse(arguments.optionalString("section"), "").strip();
         try (Draft<Container> draft = call.draft()) {
             return "version " + draft.sequenceNumber() + "\n"
-                    + draft.read(document -> new Reading(call, document, page).write(document, path));
+                    + draft.read(document -> new Reading(call, document, page, outline, section).write(document, path));
         }
     }
 
     private String write(Container document, String path) {
-        if (path.isEmpty() || path.equals("/")) {
+        boolean whole = path.isEmpty() || path.equals("/");
+        if (!section.isEmpty()) {
+            List<Place> texts = (whole ? call.layout().parts().stream().map(part -> Place.of(document, part))
+                    : Stream.of(Place.at(document, call.layout(), path)))
+                    .filter(place -> place.text() != null && isRich(place)).toList();
+            Errors.require(texts.size() == 1, "A section needs the path of its rich text.");
+            write(texts.getFirst(), Objects.requireNonNull(texts.getFirst().text()));
+        } else if (whole) {
             call.layout().parts().forEach(part -> write(Place.of(document, part)));
+            // A text that has not been reached can belong to any part.
+            threads.values().removeIf(each -> !Threads.isDeclared(call.layout(), each.getFirst().target()));
             List.copyOf(threads.keySet()).forEach(key -> writeThreads(key, null));
         } else {
             write(Place.at(document, call.layout(), path));
@@ -123,46 +134,34 @@ final class Reading {
                 : Objects.requireNonNull(place.json());
     }
 
+    private boolean isRich(Place place) {
+        return call.layout().richTexts().contains(place.field());
+    }
+
     private void write(Place place, SharedString text) {
-        boolean rich = call.layout().richTexts().contains(place.field());
-        page.heading(place.path() + ":");
-        (rich ? RichTextFormat.MARKDOWN.export(text.collaborative()) : Texts.plain(text)).lines().forEach(page::add);
-        for (Suggestion each : rich ? Suggestions.list(text) : List.<Suggestion>of()) {
-            page.add("pending, by " + name(each.author()) + ": " + json(each.deleted()) + " -> " + json(each.inserted())
-                    + (each.deleted().isEmpty() && each.from() > 0 ? ", after " + json(before(text, each)) : "")
-                    + (each.formats().isEmpty() ? ""
-                            : ", formatting " + Errors.quote(each.formats().getFirst().text())));
+        TextLines lines = new TextLines(text, isRich(place) ? Reviewing.by(call.agent(), text).source() : null,
+                take(place.document().handle(text)));
+        page.heading(place.path() + (lines.isEmpty() ? ": (empty)" : ":"));
+        if (outline) {
+            lines.writeOutline(page, section);
+        } else {
+            lines.write(page, section);
         }
-        writeThreads(place.document().handle(text), place);
-        page.endSection();
+        page.endText();
     }
 
-    /* Without the preceding words, a model cannot tell where an insertion is. */
-    private static String before(SharedString text, Suggestion insertion) {
-        String words = text.getText(Math.max(0, insertion.from() - CONTEXT), insertion.from());
-        return !words.isEmpty() && Character.isLowSurrogate(words.charAt(0)) ? words.substring(1) : words;
+    private List<CommentThread> take(Object key) {
+        return Objects.requireNonNullElse(threads.remove(key), List.of());
     }
 
-    /** @param place the text, or the node of the target; null if the document does not have it */
+    /** @param place the node of the target; null if the document does not have it */
     private void writeThreads(Object key, @Nullable Place place) {
-        for (CommentThread thread : Objects.requireNonNullElse(threads.remove(key), List.<CommentThread>of())) {
-            Target target = thread.target();
-            String subject = target == null || place == null ? json(thread.quote())
-                    : place.path() + (target.field().isEmpty() ? "" : "/" + Place.escape(target.field()));
+        for (CommentThread thread : take(key)) {
+            String field = Objects.requireNonNull(thread.target()).field();
+            String path = place == null ? thread.quote() : place.path() + (field.isEmpty() ? "" : "/" + Place.escape(field));
             String proposal = Objects.requireNonNull(comments).proposal(thread.id())
                     .map(each -> ", proposing " + each.from().toJson() + " -> " + each.to().toJson()).orElse("");
-            page.add("thread " + Place.escape(thread.id()) + " on " + subject + (thread.orphaned() ? " (gone)" : "")
-                    + proposal + ": " + thread.comments().stream()
-                            .map(comment -> name(comment.author()) + ": " + json(comment.body()))
-                            .collect(joining(", ")));
+            page.add(Threads.line(thread, (place == null || path.matches("(?s).*[:\"].*") ? Errors.json(path) : path) + proposal));
         }
-    }
-
-    private static String name(Author author) {
-        return author.name().replaceAll("\\s", " ");
-    }
-
-    private static String json(String text) {
-        return JsonValue.of(text).toJson();
     }
 }

@@ -4,11 +4,7 @@ import static dev.thalweg.agents.Errors.require;
 import static java.util.stream.Collectors.joining;
 
 import dev.thalweg.dds.string.SharedString;
-import dev.thalweg.jvm.Author;
-import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.Suggestion;
-import dev.thalweg.richtext.Suggestions;
-import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
 import java.util.Set;
@@ -17,16 +13,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Replaces words that occur once in a text. */
+/** Locates and compares the words of replacements. */
 final class Texts {
-    /**
-     * What a replacement in a rich text has done.
-     *
-     * @param made     the {@linkplain #effect effects} of the new suggestions
-     * @param replaced the ids of the agent's earlier suggestions that they replace
-     * @param omitted  what the text cannot have of the new Markdown
-     */
-    record Suggested(List<String> made, List<String> replaced, List<String> omitted) {}
+    static final String NOT_EMPTY = "This text has words. Use replace with words to find, or append.";
 
     private static final Pattern REFERENCE = Pattern
             .compile("<span data-type=\"thalweg-reference\"[^>]*>([^<]+)</span>");
@@ -41,30 +30,31 @@ final class Texts {
                 .map(each -> each instanceof TextEdit.Insert insert ? insert.text() : "").collect(joining());
     }
 
-    /** Returns the index of the only occurrence. */
+    /** Returns the index of the only occurrence of words that are not empty. */
     static int locate(String text, String find) {
-        require(!find.isEmpty(), "The member \"find\" is empty. To insert, replace the words next to that place.");
-        int[] places = IntStream.iterate(text.indexOf(find), at -> at >= 0, at -> text.indexOf(find, at + 1)).toArray();
+        int[] places = Words.indexes(text, find).toArray();
         if (places.length == 0) {
             List<Words.Range> similar = new Words(find).in(text);
             require(similar.isEmpty(), "The text does not have %s in this spelling. Copy it from here, and keep its"
                     + " markup:%s", Errors.quote(find), surroundings(text, similar));
-            throw Errors.invalid("The text does not have %s. Copy the words exactly as you have read them; those of a"
-                    + " pending suggestion are not in it yet.", Errors.quote(find));
+            throw Errors.invalid("The text does not have %s. Copy the words exactly as you have read them, without the"
+                    + " \"| \" before each line.", Errors.quote(find));
         } else if (places.length > 1) {
-            throw Errors.invalid("%s occurs several times (%d). Add words around it, in one change for each place:%s",
+            throw Errors.invalid("%s occurs several times (%d). Add words around it, or use replace_all:%s",
                     Errors.quote(find), places.length, surroundings(text,
                             IntStream.of(places).mapToObj(at -> new Words.Range(at, at + find.length())).toList()));
         }
         return places[0];
     }
 
-    private static String surroundings(String text, List<Words.Range> places) {
+    /** Returns a line for each of the first places, each after a line feed. */
+    static String surroundings(String text, List<Words.Range> places) {
         return places.stream().limit(MAX_PLACES).map(place -> {
             int from = Math.max(text.lastIndexOf('\n', place.from() - 1) + 1, place.from() - CONTEXT);
             int lineEnd = text.indexOf('\n', place.to());
             int to = Math.min(lineEnd < 0 ? text.length() : lineEnd, place.to() + CONTEXT);
-            return "\n" + text.substring(Errors.boundary(text, from), Errors.boundary(text, to));
+            return ("\n" + text.substring(Errors.boundary(text, from), Errors.boundary(text, to)))
+                    .replace("\uFFFC", "").replaceAll("\\R", "\n" + Page.TEXT);
         }).collect(joining());
     }
 
@@ -92,7 +82,21 @@ final class Texts {
         return new TextChange(index + start, index + find.length() - end, with.substring(start, with.length() - end));
     }
 
-    /** A replacement of a range in a plain text. */
+    /** Like {@link #difference}, but divides no word. */
+    static TextChange differentWords(int index, String find, String with) {
+        TextChange least = difference(0, find, with);
+        int from = least.from();
+        int to = least.to();
+        while (Words.isInside(find, from) || Words.isInside(with, from)) {
+            from--;
+        }
+        while (Words.isInside(find, to) || Words.isInside(with, to + least.growth())) {
+            to++;
+        }
+        return new TextChange(index + from, index + to, with.substring(from, to + least.growth()));
+    }
+
+    /** A replacement of a range of characters. */
     record TextChange(int from, int to, String with) {
         void apply(SharedString text, int shift) {
             if (!with.isEmpty()) {
@@ -109,31 +113,8 @@ final class Texts {
         }
     }
 
-    static Suggested suggest(SharedString text, Author agent, String find, String with) {
-        CollaborativeText view = Suggestions.by(agent, text);
-        String markdown = RichTextFormat.MARKDOWN.export(view);
-        int index = locate(markdown, find);
-        requireComputedLabels(find, with);
-        List<Suggestion> before = Suggestions.list(text);
-        List<String> omitted = RichTextFormat.MARKDOWN
-                .set(view, markdown, markdown.substring(0, index) + with + markdown.substring(index + find.length()))
-                .stream().map(RichTextFormat.Omission::content).filter(with::contains).toList();
-        List<Suggestion> after = Suggestions.list(text);
-        Set<String> kept = after.stream().map(each -> each.id() + effect(each)).collect(Collectors.toSet());
-        List<Suggestion> replaced = before.stream().filter(each -> !kept.contains(each.id() + effect(each))).toList();
-        // The agent has the id of its user, so its suggestion takes the place of one that the user has made.
-        for (Suggestion lost : replaced) {
-            require(lost.author().equals(agent), "%s has a pending suggestion for these words. Comment instead.",
-                    lost.author().id().equals(agent.id()) ? "Your user" : lost.author().name());
-        }
-        Set<String> earlier = ids(before);
-        List<String> made = after.stream().filter(each -> !earlier.contains(each.id())).map(Texts::effect).toList();
-        require(!made.isEmpty(), "This changes nothing, or has already been suggested.");
-        return new Suggested(made, replaced.stream().map(Suggestion::id).toList(), omitted);
-    }
-
     /* Models like to copy only the label of a reference, which would then no longer follow its clause. */
-    private static void requireComputedLabels(String find, String with) {
+    static void requireComputedLabels(String find, String with) {
         String typed = REFERENCE.matcher(with).replaceAll(" ");
         for (MatchResult reference : REFERENCE.matcher(find).results().toList()) {
             Pattern label = Pattern.compile("(?<![\\w.])" + Pattern.quote(reference.group(1)) + "(?!\\.?\\w)");

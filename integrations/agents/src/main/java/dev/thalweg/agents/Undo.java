@@ -7,8 +7,6 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonString;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.StoredEdit;
@@ -26,7 +24,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** The tool that undoes. It reverts an edit in a draft of the state after that edit, so the merge keeps later work. */
 final class Undo {
@@ -161,27 +158,13 @@ final class Undo {
     }
 
     private void revertPlainText(Handle handle, List<Change> changes) {
-        String now = latest.read(document -> Texts.plain(text(document, handle)));
-        String then = after.read(document -> Texts.plain(text(document, handle)));
-        for (Change change : changes) {
-            String inserted = characters(change.after());
-            String removed = characters(change.before());
-            steps.add(
-                    document -> new Texts.TextChange(change.position(), change.position() + inserted.length(), removed)
-                            .apply(text(document, handle), 0));
-        }
-        String old = before.read(document -> Texts.plain(text(document, handle)));
-        if (later.edited(handle)) {
-            // The range of all its replacements must still be there, with a character on each side.
-            Texts.TextChange range = Texts.difference(0, then, old);
-            require(now
-                    .contains(then.substring(Math.max(0, range.from() - 1), Math.min(then.length(), range.to() + 1))),
-                    "The words of this edit have been changed since. Read them, and use replace instead.");
-        }
-    }
-
-    private static String characters(@Nullable JsonValue segment) {
-        return segment instanceof JsonObject json && json.get("text") instanceof JsonString text ? text.value() : "";
+        ChangedWords words = new ChangedWords(changes.reversed(),
+                after.read(document -> Texts.plain(text(document, handle))));
+        require(later.edits().stream().flatMap(edit -> edit.changes().stream())
+                .filter(change -> handle.equals(change.structure()) && !change.listsContent()).allMatch(words::survive)
+                && words.areWhole(),
+                "The words of this edit have been changed or taken back since. Read them, and use replace instead.");
+        ChangedWords.inverse(changes).forEach(edit -> steps.add(document -> edit.apply(text(document, handle), 0)));
     }
 
     private static List<Suggestion> suggestions(Draft<Container> state, Handle handle) {

@@ -72,7 +72,7 @@ class ChangesTest {
                 thread on /order/status: Assistant for Ada: 'Really?'
                 /order/items/0 {'amount':1,'article':'Net','price':'4.20'}
                 /order/items/0/note:
-                A **fine** one
+                | A **fine** one
                 /order/items/1 {'amount':1,'article':'Anchor','price':'1'}
                 /order/items/2 {'amount':3,'article':'Lamp','price':'10'}
                 /order/payments/0 {'$type':'Cash','amount':7}
@@ -85,16 +85,16 @@ class ChangesTest {
                 /limits/rope {'most':60,'unit':'m'}
                 /title 'Summer'
                 /terms:
-                # Terms
+                | # Terms
 
-                Full payment is due within **90 days**.
-
-                Delivery is on Monday at the north gate.
+                | Full payment is due within **90 days**.
                 pending, by Assistant for Ada: '90' -> '30'
+
+                | Delivery is on Monday at the north gate.
                 thread on 'Delivery': Assistant for Ada: 'By whom?'
                 /script:
-                load the rest
-                sail south
+                | load the rest
+                | sail south
                 """);
     }
 
@@ -123,7 +123,7 @@ class ChangesTest {
         assertThat(shop.undo(stored)).startsWith("taken back");
 
         assertThat(shop.content()).contains("/order/items/2 {'amount':9,'article':'Lamp'", "/order/spare []",
-                "Full payment", "first load *all*\nsail north").doesNotContain("pending");
+                "Full payment", "first load *all*\n| sail north").doesNotContain("pending");
     }
 
     @Test
@@ -210,6 +210,7 @@ class ChangesTest {
         shop.change(replace("/terms", "north", "south"));
         assertThat(shop.change(replace("/terms", "north", "west"))).contains("in place of your earlier suggestion");
         assertThat(shop.read(",'find':'pending'").lines().skip(1)).containsExactly("/terms:",
+                "| Delivery is on Monday at the north gate.",
                 "pending, by Ada: 'Monday' -> 'Tuesday'", "pending, by Assistant for Ada: 'north' -> 'west'");
     }
 
@@ -258,7 +259,7 @@ class ChangesTest {
             {move("/order/items/0", "/order/tags"), "Item"}, {op("remove", "/order/due"), "use clear"},
             {replace("/terms", "is", "was"), "several times"},
             {replace("/terms", "x".repeat(50_000), ""), "does not have"},
-            {replace("/terms", "", "x"), "is empty"}, {replace("/terms", "gate", "gate"), "changes nothing"},
+            {replace("/terms", "", "x"), "has words"}, {replace("/terms", "gate", "gate"), "changes nothing"},
             {replace("/terms", "on Monday", "on Sunday"), "Join both"}, {replace("/title", "S", "x"), "Use set"},
             {"{'op':'reply','thread':'none','body':'x'}", "no thread"}, {op("burn", "/order"), "The ops are"},
             {"7", "\"op\" must be a string"}};

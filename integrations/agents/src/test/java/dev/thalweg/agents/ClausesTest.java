@@ -42,7 +42,7 @@ class ClausesTest {
     @Test
     void labelsAndReferencesInsideAReplacementStayComputed() {
         assertThat(accepted("1.2 Despite " + REFERENCE + " we wait", "1.2 Under " + REFERENCE + " we sue"))
-                .contains("1.1 Rent is due.\n\n1.2 Under " + REFERENCE.replace("\\", "") + " we sue.");
+                .contains("1.1 Rent is due.\n\n| 1.2 Under " + REFERENCE.replace("\\", "") + " we sue.");
         shop.bob(parts -> assertThat(parts.terms().getText()).doesNotContain("1"));
     }
 
@@ -51,6 +51,12 @@ class ClausesTest {
         assertThat(accepted("1.1 Rent", "1.1 Keys are lent.\\n\\n1.2 Rent")).contains("1.1 Keys are lent.",
                 "1.2 Rent is due.", "1.3 Despite", ">1.2</span>");
         shop.bob(parts -> assertThat(parts.terms().getText()).doesNotContain("1"));
+    }
+
+    @Test
+    void aClauseIsReadByItsNumber() {
+        assertThat(shop.read(",'section':'1.1'")).endsWith("/terms:\n| 1.1 Rent is due.\n");
+        assertThat(shop.read(",'section':'9'")).startsWith("ERROR There is no section '9'");
     }
 
     @Test

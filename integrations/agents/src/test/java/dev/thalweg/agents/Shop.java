@@ -3,6 +3,7 @@ package dev.thalweg.agents;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.InMemoryService;
 import dev.thalweg.jvm.RecordCodecs;
 import dev.thalweg.jvm.ServiceException;
@@ -13,6 +14,7 @@ import dev.thalweg.jvm.tree.Identifier;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.Codecs;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A service with one order that Bob has open, and the agent of Ada. Single quotes in JSON stand for double ones. */
@@ -55,6 +58,7 @@ final class Shop implements AutoCloseable {
     record Parts(TypedTree<Order> order, TypedTree<Window> window, TypedMap<Limit> limits, TypedCell<String> title,
             SharedString terms, SharedString script, Comments comments, DocumentObjects objects) {}
 
+    static final Author CARL = new Author("carl", "Carl");
     static final String ID = "order-1";
     static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
             parts.tree("order", TreeTypes.of("shop", Order.class)),
@@ -93,6 +97,26 @@ final class Shop implements AutoCloseable {
         service.settled().join();
     }
 
+    void terms(String markdown) {
+        bob(parts -> RichTexts.setMarkdown(parts.terms().collaborative(), markdown));
+    }
+
+    /** Lets Carl suggest a change of the Markdown of the terms. */
+    void carl(String words, String with) {
+        bob(parts -> RichTexts.setMarkdown(Suggestions.by(CARL, parts.terms()),
+                RichTexts.toMarkdown(parts.terms().collaborative()).replace(words, with)));
+    }
+
+    <T> T get(Function<Parts, T> reader) {
+        service.settled().join();
+        return bob.read(reader);
+    }
+
+    /** Returns the terms with all suggestions accepted. */
+    String accepted() {
+        return get(parts -> RichTexts.toMarkdown(Suggestions.accepted(parts.terms())).strip());
+    }
+
     /** Returns the result, or the message after "ERROR ". */
     String call(int tool, String arguments) {
         JsonObject ada = JsonObject.builder().put("id", "ada").put("name", "Ada").build();
@@ -114,7 +138,7 @@ final class Shop implements AutoCloseable {
     }
 
     int version() {
-        return number(read(",'path':'/title'"));
+        return number(read(",'size':100"));
     }
 
     String change(String... changes) {
@@ -152,6 +176,14 @@ final class Shop implements AutoCloseable {
 
     static String replace(String path, String find, String with) {
         return "{'op':'replace','path':'" + path + "','find':'" + find + "','with':'" + with + "'}";
+    }
+
+    static String replaceAll(String path, String find, String with) {
+        return replace(path, find, with).replaceFirst("replace", "replace_all");
+    }
+
+    static String append(String path, String with) {
+        return "{'op':'append','path':'" + path + "','with':'" + with + "'}";
     }
 
     @Override

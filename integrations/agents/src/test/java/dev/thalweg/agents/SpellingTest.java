@@ -44,10 +44,19 @@ class SpellingTest {
 
     @Test
     void aFailedReplacementShowsWhatToCopy() {
-        assertThat(shop.change(replace("/terms", "Seller packs", "Seller ships")))
-                .startsWith("ERROR").contains("\nThe **Seller** packs ropes");
+        assertThat(shop.change(replace("/terms", "Seller packs", "crew ships")))
+                .startsWith("ERROR").contains("\n| The **Seller** packs ropes");
         assertThat(shop.change(replace("/terms", "ropes", "lines")))
-                .startsWith("ERROR").contains("(2)", "oars.\nThe buyer", "loads the ropes.");
+                .startsWith("ERROR").contains("(2)", "oars.\n| The buyer", "loads the ropes.");
+    }
+
+    @Test
+    void theWordsAroundAChangeNeedNoMarkupOrTypography() {
+        shop.change(replace("/terms", "The Seller packs ropes & oars", "The Vendor packs ropes & oars"),
+                replace("/terms", "buyer\\u0027s crew loads", "buyer\\u0027s crew never loads"));
+
+        assertThat(shop.accepted())
+                .isEqualTo("The **Vendor** packs ropes \\& oars.\n\nThe buyer’s\u00a0crew never loads the ropes.");
     }
 
     @Test
@@ -61,7 +70,7 @@ class SpellingTest {
     void aPendingInsertionHasItsPlace() {
         shop.change(replace("/terms", "packs ropes", "packs new ropes"));
 
-        assertThat(shop.read(",'find':'pending'")).contains("'' -> 'new ', after 'The Seller packs '");
+        assertThat(shop.read(",'find':'pending'")).contains("'' -> 'new ', giving 'The Seller packs new ropes & oars.'");
     }
 
     @Test

@@ -8,7 +8,11 @@ import dev.thalweg.richtext.internal.Container.Kind;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Run;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.regex.Pattern;
 import org.commonmark.ext.gfm.tables.TableBlock;
 import org.commonmark.ext.gfm.tables.TableBody;
@@ -28,6 +32,10 @@ import org.commonmark.node.OrderedList;
 import org.commonmark.node.Paragraph;
 import org.commonmark.node.Text;
 import org.commonmark.node.ThematicBreak;
+import org.commonmark.renderer.NodeRenderer;
+import org.commonmark.renderer.markdown.CoreMarkdownNodeRenderer;
+import org.commonmark.renderer.markdown.MarkdownNodeRendererContext;
+import org.commonmark.renderer.markdown.MarkdownNodeRendererFactory;
 import org.commonmark.renderer.markdown.MarkdownRenderer;
 
 /**
@@ -42,25 +50,71 @@ final class MarkdownWriter {
     /* The number of an item has at most nine digits. */
     private static final int MAX_START = 900_000_000;
 
+    /* The blocks of the nodes that have lines of their own. */
+    private final Map<Node, List<Block>> sources = new HashMap<>();
+
     private MarkdownWriter() {}
 
     static String write(List<Block> blocks) {
         Document document = new Document();
-        children(blocks, 0, document);
+        new MarkdownWriter().children(blocks, 0, document);
         return document.getFirstChild() == null ? "" : RENDERER.render(document);
     }
 
-    private static void children(List<Block> blocks, int depth, Node parent) {
+    /** @param lastLines receives the blocks that have lines of their own, by an index in the last of these */
+    static String write(List<Block> blocks, Map<Integer, List<Block>> lastLines) {
+        Document document = new Document();
+        MarkdownWriter writer = new MarkdownWriter();
+        writer.children(blocks, 0, document);
+        Positions positions = new Positions(writer.sources.keySet(), new StringBuilder(), new HashMap<>());
+        if (document.getFirstChild() != null) {
+            MarkdownRenderer.builder().extensions(MarkdownReader.EXTENSIONS).nodeRendererFactory(positions).build()
+                    .render(document, positions.output);
+        }
+        positions.ends.forEach((node, end) -> lastLines.put(end - 1, Objects.requireNonNull(writer.sources.get(node))));
+        return positions.output.toString();
+    }
+
+    /** Notes where the output of some nodes ends. An extension renders the rows of tables, so their content counts. */
+    private record Positions(Set<Node> nodes, StringBuilder output, Map<Node, Integer> ends)
+            implements MarkdownNodeRendererFactory {
+        @Override
+        public NodeRenderer create(MarkdownNodeRendererContext context) {
+            return new CoreMarkdownNodeRenderer(context) {
+                @Override
+                public void render(Node node) {
+                    super.render(node);
+                    for (Node each = node; each != null; each = each.getParent()) {
+                        if (nodes.contains(each)) {
+                            ends.put(each, output.length());
+                        }
+                    }
+                }
+            };
+        }
+
+        @Override
+        public Set<Character> getSpecialCharacters() {
+            return Set.of();
+        }
+    }
+
+    private Node showing(List<Block> blocks, Node node) {
+        sources.put(node, blocks);
+        return node;
+    }
+
+    private void children(List<Block> blocks, int depth, Node parent) {
         for (List<Block> child : Block.children(blocks, depth)) {
             Block first = child.getFirst();
             if (first.path.size() == depth) {
                 if (!first.isBlank()) {
-                    parent.appendChild(block(first));
+                    parent.appendChild(showing(child, block(first)));
                 }
             } else if (first.path.get(depth).kind == Kind.TABLE) {
                 parent.appendChild(table(child, depth));
             } else if (first.path.get(depth).kind == Kind.DETAILS) {
-                parent.appendChild(html(child, depth));
+                parent.appendChild(showing(child, html(child, depth)));
             } else {
                 Node container = container(first.path.get(depth), parent);
                 parent.appendChild(container);
@@ -162,7 +216,7 @@ final class MarkdownWriter {
         return heading;
     }
 
-    private static Node table(List<Block> blocks, int depth) {
+    private Node table(List<Block> blocks, int depth) {
         List<List<Block>> rows = Block.children(blocks, depth + 1);
         boolean simple = blocks.stream().allMatch(block -> block.path.size() == depth + 3
                 && !block.path.getLast().spans() && (block.type.equals("paragraph") || block.type.equals("image")))
@@ -176,13 +230,13 @@ final class MarkdownWriter {
                 if (!header && table.getLastChild() instanceof TableHead) {
                     table.appendChild(new TableBody());
                 }
-                table.getLastChild().appendChild(row(row, header, new MarkdownInline(attempt > 0, true)));
+                table.getLastChild().appendChild(showing(row, row(row, header, new MarkdownInline(attempt > 0, true))));
             }
             if (readsAs(table, blocks, 3)) {
                 return table;
             }
         }
-        return html(blocks, depth);
+        return showing(blocks, html(blocks, depth));
     }
 
     private static TableRow row(List<Block> blocks, boolean header, MarkdownInline inline) {

@@ -6,7 +6,13 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.PendingSuggestions.Tagged;
 import dev.thalweg.richtext.ShownText.Step;
 import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.BlockReader;
 import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.MarkdownSource;
+import dev.thalweg.richtext.internal.MarkdownSource.Passage;
+import dev.thalweg.richtext.internal.Reviewing;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.internal.Delta;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -16,35 +22,79 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The view of {@link Suggestions#by}. */
-final class SuggestingText extends TextView {
+final class SuggestingText extends TextView implements Reviewing {
     /* A space, groups of digits, or characters without a space in a script that separates its words by spaces. */
     private static final Pattern INSIDE_A_VALUE = Pattern.compile("[ \\d]+|[^\\s\\u2028\\uFFFC\\u3000-\\u303F"
             + "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}\\p{IsLao}\\p{IsKhmer}\\p{IsMyanmar}]+");
 
     private final Author author;
     private final SharedString string;
-    /* The ids of the suggestions that this view shows. */
+    /* The ids of the suggestions that this view has made or repeated, which it shows and edits directly. */
     private final Set<String> own = new HashSet<>();
-    private final Editing reading = new Suggesting(JsonObject.EMPTY, own);
+    /* Those of others that it shows. */
+    private final Set<String> accepted;
+    private final Supplier<String> ids;
+    private final boolean counters;
 
     SuggestingText(Author author, SharedString string) {
+        this(author, string, Set.of(), Container::newId, false);
+    }
+
+    private SuggestingText(Author author, SharedString string, Set<String> accepted, Supplier<String> ids,
+            boolean counters) {
         super(string.collaborative());
         this.author = author;
         this.string = string;
+        this.accepted = accepted;
+        this.ids = ids;
+        this.counters = counters;
+    }
+
+    @Override
+    public Reviewing countering(Set<String> shownIds, Supplier<String> newIds) {
+        return new SuggestingText(author, string, shownIds, newIds, true);
+    }
+
+    @Override
+    public MarkdownSource source() {
+        ShownText shown = shown();
+        AttachedImages images = new AttachedImages(path -> path);
+        List<TextEdit> contents = images.withAddresses(shown.contents());
+        Map<Integer, List<Block>> lastLines = new TreeMap<>();
+        String markdown = MarkdownWriter.write(
+                Format.MARKDOWN.expressible(BlockReader.read(images.allowedIn(Schema.STANDARD), contents)), lastLines);
+        List<Passage> passages = new ArrayList<>();
+        lastLines.forEach((index, blocks) -> {
+            int from = blocks.stream().mapToInt(Block::start).filter(start -> start >= 0).min().orElse(-1);
+            if (from >= 0) {
+                int to = blocks.stream().mapToInt(Block::end).max().orElseThrow();
+                passages.add(new Passage(blocks.getFirst(), markdown.indexOf('\n', index) + 1,
+                        shown.storedPosition(from), shown.storedPosition(to - 1) + 1));
+            }
+        });
+        return new MarkdownSource(markdown, passages);
     }
 
     @Override
     ShownText shown() {
-        return new ShownText(stored.contents(), reading);
+        return new ShownText(stored.contents(), new Suggesting(JsonObject.EMPTY, shownIds()));
+    }
+
+    private Set<String> shownIds() {
+        Set<String> all = new HashSet<>(own);
+        all.addAll(accepted);
+        return all;
     }
 
     private Suggesting newSuggestion() {
-        String id = Container.newId();
+        String id = ids.get();
         own.add(id);
         return new Suggesting(JsonObject.builder().put("id", id).put("author", author.id()).put("name", author.name())
                 .put("time", System.currentTimeMillis()).build(), own);
@@ -60,8 +110,12 @@ final class SuggestingText extends TextView {
         edits.forEach(SuggestingText::requireNoReservedKey);
         ShownText shown = shown();
         List<Step> steps = shown.steps(joined(edits, shown));
+        Set<String> seen = shownIds();
+        if (counters && accepted.isEmpty()) {
+            steps = new Countering(author.id(), steps, seen).steps();
+        }
         int[] stretches = Stretches.number(steps, own);
-        EarlierSuggestions earlier = new EarlierSuggestions(author.id(), Set.copyOf(own));
+        EarlierSuggestions earlier = new EarlierSuggestions(author.id(), seen);
         Map<Integer, String> repeated = earlier.repeated(steps, stretches);
         Map<Integer, Suggesting> suggestions = continued(steps, stretches);
         Set<String> replaced = earlier.reworded(steps, stretches, repeated.keySet());

@@ -187,7 +187,21 @@ public final class Comments {
      *                                  characters
      */
     public String propose(Target target, String quote, Author author, String body, JsonValue from, JsonValue to) {
-        JsonObject proposal = JsonObject.of("from", from, "to", to);
+        return propose(target, quote, author, body, JsonObject.of("from", from, "to", to));
+    }
+
+    /**
+     * Like {@link #propose(Target, String, Author, String, JsonValue, JsonValue)}, for one of several values.
+     *
+     * @param group a random id. People can apply all proposals of the author that have it with one click
+     */
+    public String propose(Target target, String quote, Author author, String body, JsonValue from, JsonValue to,
+            String group) {
+        return propose(target, quote, author, body,
+                JsonObject.of("from", from, "to", to).with("group", JsonValue.of(group)));
+    }
+
+    private String propose(Target target, String quote, Author author, String body, JsonObject proposal) {
         String reason = Proposals.invalid(target, proposal);
         if (reason != null) {
             throw new IllegalArgumentException(reason);

@@ -1,0 +1,68 @@
+package dev.thalweg.agents;
+
+import static dev.thalweg.agents.Errors.require;
+import static java.util.stream.Collectors.joining;
+
+import dev.thalweg.agents.Texts.TextChange;
+import dev.thalweg.agents.Words.Range;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Whole words that are replaced everywhere. They are not Markdown, so neither links nor computed labels change. */
+record Term(String find, String with) {
+    private static final int MAX_LENGTH = 1000;
+    private static final int MAX_PLACES = 2000;
+    private static final int MAX_FORMS = 10;
+
+    Term {
+        require(!find.isBlank(), "The member \"find\" is empty.");
+        require(!find.equals(with), "This changes nothing.");
+        for (String words : List.of(find, with)) {
+            require(words.length() <= MAX_LENGTH && words.matches("[^\\v\\x{FFFC}]*"),
+                    "%s must be one line of at most %d characters.", Errors.quote(words), MAX_LENGTH);
+        }
+    }
+
+    /** Returns the occurrences, except for those that are already a part of the new words. */
+    List<Range> in(String text) {
+        String typed = Words.typed(text);
+        String longer = Words.typed(with);
+        int offset = with.length() > find.length() ? longer.indexOf(Words.typed(find)) : -1;
+        List<Range> places = Pattern.compile(Words.typed(find), Pattern.LITERAL).matcher(typed).results()
+                .map(each -> new Range(each.start(), each.end())).filter(each -> Words.whole(text, each).equals(each)
+                        && (offset < 0 || !typed.startsWith(longer, each.from() - offset)))
+                .toList();
+        require(places.size() <= MAX_PLACES, "%s occurs %d times, the limit is %d.", Errors.quote(find), places.size(),
+                MAX_PLACES);
+        return places;
+    }
+
+    TextChange at(Range place) {
+        return Texts.differentWords(place.from(), find, with);
+    }
+
+    void requireFound(int count, String hints) {
+        require(count > 0, "The text has no %s to replace. Give whole words in their case, without Markdown.%s",
+                Errors.quote(find), hints);
+    }
+
+    static String places(int count) {
+        return count + (count == 1 ? " place" : " places");
+    }
+
+    /** Returns a sentence about the plurals, capitals and other forms that a text has, or the empty string. */
+    String otherForms(String text) {
+        String typed = Words.typed(text);
+        Map<String, Long> forms = Pattern
+                .compile(Words.typed(find), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .matcher(typed).results().map(each -> Words.whole(text, new Range(each.start(), each.end())).of(typed))
+                .filter(form -> !form.equals(Words.typed(find)) && !form.equals(Words.typed(with)))
+                .collect(Collectors.groupingBy(form -> form, LinkedHashMap::new, Collectors.counting()));
+        return forms.isEmpty() ? "" : forms.entrySet().stream().limit(MAX_FORMS)
+                .map(each -> Errors.quote(each.getKey()) + " (" + each.getValue() + ")")
+                .collect(joining(", ", " Other forms are unchanged: ", forms.size() > MAX_FORMS ? ", and more." : "."));
+    }
+}

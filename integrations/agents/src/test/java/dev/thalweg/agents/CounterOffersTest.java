@@ -1,0 +1,103 @@
+package dev.thalweg.agents;
+
+import static dev.thalweg.agents.Shop.replace;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
+import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Reviewing;
+import dev.thalweg.text.TextEdit;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Replacements of words for which there is a pending suggestion. */
+class CounterOffersTest {
+    private final Shop shop = new Shop();
+
+    @AfterEach
+    void close() {
+        shop.close();
+    }
+
+    private void acceptThoseOfTheAgent() {
+        shop.bob(parts -> Suggestions.accept(parts.terms(), Suggestions.list(parts.terms()).stream()
+                .filter(each -> each.author().id().equals("ada")).map(Suggestion::id).toList()));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"90 days, 90 days, 45 days", "90 days, 30 days, 45 days", "three months, 30 days, 45 days",
+        "90 days, 30 days, a week", "30 working days, 30 days, a week", "90 days, 90 days, 30 days",
+        "30 working days, 30 working days, 30 calendar days"})
+    void theOldAndTheNewWordsBothGiveACounterOffer(String offer, String find, String with) {
+        shop.terms("Pay in **30 days** net.");
+        shop.carl("30 days", offer);
+        String before = shop.content();
+        String change = replace("/terms", "in " + find, "in " + with);
+
+        shop.undo(shop.change(change));
+        assertThat(shop.content()).isEqualTo(before);
+        assertThat(shop.change(change)).endsWith("suggested as a counter-offer");
+
+        acceptThoseOfTheAgent();
+        assertThat(shop.content()).contains("| Pay in **" + with + "** net.").doesNotContain("pending");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"8, 1, 9, 90, 30", "8, 1, 9, 90, 90", "10, 0, 0, 300, 30", "8, 0, 1, 130, 30", "9, 1, 5, 35, 30"})
+    void singleTypedDigitsCountAsWholeNumbers(int at, int deleted, String typed, String offer, String find) {
+        shop.terms("Pay in 30 days.");
+        shop.bob(parts -> Suggestions.by(Shop.CARL, parts.terms()).apply(List.of(new TextEdit.Retain(at),
+                new TextEdit.Delete(deleted), new TextEdit.Insert(typed, JsonObject.EMPTY))));
+
+        assertThat(shop.content()).contains("pending, by Carl: '30' -> '" + offer + "'");
+        shop.change(replace("/terms", find + " days", "45 days"));
+
+        assertThat(shop.accepted()).isEqualTo("Pay in 45 days.");
+    }
+
+    @Test
+    void laterRoundsBuildOnTheLastOffer() {
+        shop.terms("Pay in 30 days.");
+        shop.change(replace("/terms", "30", "20"));
+        shop.bob(parts -> RichTexts.setMarkdown(Reviewing.by(Shop.CARL, parts.terms())
+                .countering(Texts.ids(Suggestions.list(parts.terms())), () -> "answer"), "Pay in 90 days."));
+
+        assertThat(shop.change(replace("/terms", "30", "90"))).contains("already been suggested");
+        assertThat(shop.change(replace("/terms", "30", "1"), replace("/terms", "90", "2"))).contains("Join both");
+        for (String round : List.of("30 45", "45 50", "30 60")) {
+            assertThat(shop.change(replace("/terms", round.substring(0, 2), round.substring(3)))).startsWith("stored");
+            assertThat(shop.accepted()).isEqualTo("Pay in " + round.substring(3) + " days.");
+        }
+        acceptThoseOfTheAgent();
+        assertThat(shop.content()).contains("| Pay in 60 days.").doesNotContain("pending");
+    }
+
+    @Test
+    void theQuotedWordsAddressThePlaceAlsoInAComment() {
+        shop.terms("Pay in 30 days.\n\nLeave in 90 days.\n\nShip in 30 days.");
+        shop.carl("Pay in 30", "Pay in 90");
+
+        assertThat(shop.content()).contains("giving 'Pay in 90 days.'");
+        String mistaken = shop.change(replace("/terms", "90 days", "45 days"));
+        assertThat(mistaken).contains("A pending suggestion elsewhere");
+        shop.undo(mistaken);
+        assertThat(shop.change(replace("/terms", "Pay in 90 days.", "Pay in 45 days."), replace("/terms", "Ship", "Send"),
+                "{'op':'comment','path':'/terms','find':'Pay in 90 days','body':'Too long'}")).startsWith("stored");
+
+        assertThat(shop.accepted()).isEqualTo("Pay in 45 days.\n\nLeave in 90 days.\n\nSend in 30 days.");
+        assertThat(shop.read(",'find':'Too long'")).contains("| Pay in 30", "(countered)", "'90' -> '45'");
+    }
+
+    @Test
+    void anOfferThatItHasNotReadIsAConflict() {
+        int version = shop.version();
+        shop.carl("90", "120");
+
+        assertThat(shop.change(version, replace("/terms", "90", "45"))).endsWith("Read it again.");
+    }
+}
