@@ -37,6 +37,8 @@ final class Outline {
     private static final int CLAUSE = 8;
     private static final int ITEM = 20;
     private static final int NONE = Integer.MAX_VALUE;
+    /* It ends an entry of a table of contents. */
+    private static final Pattern PAGE_NUMBER = Pattern.compile("\\t\\d{1,3}$");
     private static final Pattern TYPED = Pattern
             .compile("(?:§\\h*(?=\\d)|(?=\\d{1,3}\\.))(\\d{1,3}(?:\\.\\d{1,3}){0,8})\\.?\\h");
 
@@ -76,7 +78,7 @@ final class Outline {
         Clause clause = Clause.of(block.marker);
         if (block.isInNote()) {
             return previous != null && previous.isInNote() ? NONE : NOTES;
-        } else if (block.plainText().isBlank() || block.isCode()) {
+        } else if (block.plainText().isBlank() || block.isCode() || PAGE_NUMBER.matcher(block.plainText()).find()) {
             return NONE;
         } else if (block.type.equals("heading")) {
             return Attributes.integer(block.attributes(), "level", 1);
