@@ -26,7 +26,8 @@ final class ChangedWords {
             words.replaceAll(range -> moved(range, edit));
             words.add(new Range(edit.from(), edit.from() + edit.with().length()));
         }
-        words.stream().filter(range -> words.stream().noneMatch(other -> other.from() < other.to() && other.touches(range)))
+        words.stream()
+                .filter(range -> words.stream().noneMatch(other -> other.from() < other.to() && other.touches(range)))
                 .forEach(gaps::add);
         words.replaceAll(range -> Words.whole(result, range));
     }
@@ -89,6 +90,7 @@ final class ChangedWords {
     private static Range moved(Range range, TextChange edit) {
         int from = range.from() >= edit.to() ? range.from() + edit.growth() : Math.min(range.from(), edit.from());
         return new Range(from,
-                Math.max(from, range.to() > edit.to() ? range.to() + edit.growth() : Math.min(range.to(), edit.from())));
+                Math.max(from,
+                        range.to() > edit.to() ? range.to() + edit.growth() : Math.min(range.to(), edit.from())));
     }
 }

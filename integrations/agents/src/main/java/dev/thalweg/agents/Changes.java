@@ -42,7 +42,8 @@ final class Changes {
     private final Fields fields;
     private final Map<Integer, String> report = new TreeMap<>();
     /* People can decide on the suggestions of one call together, and apply its proposals together. */
-    private final String group = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
+    private final String group = Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(),
+            Character.MAX_RADIX);
     private int suggestions;
     /* They run last, because replacements take long, and people go on editing meanwhile. */
     private final List<Consumer<Conflicts>> checks = new ArrayList<>();
@@ -138,16 +139,18 @@ final class Changes {
             require(visibleThreads.contains(thread), "There is no thread %s.", Errors.quote(thread));
             return () -> comments.reply(thread, call.agent(), string(change, "body"));
         }
-        List<String> ops = List.of("replace", "replace_all", "append", "set", "clear", "add", "move", "remove", "comment", "reply");
+        List<String> ops = List.of("replace", "replace_all", "append", "set", "clear", "add", "move", "remove",
+                "comment", "reply");
         require(ops.contains(op), "There is no op %s. The ops are %s.", Errors.quote(op), ops);
         Place place = Place.at(document, call.layout(), string(change, "path"));
         check(number, Conflicts.present(place));
         return switch (op) {
-            case "replace" -> write(number, place, change.get("find") instanceof JsonString find && !find.value().isEmpty()
-                    ? new Rewrite.Replace(find.value(), string(change, "with"))
-                    : new Rewrite.Fill(words(change, "with")));
+            case "replace" -> write(number, place,
+                    change.get("find") instanceof JsonString find && !find.value().isEmpty()
+                            ? new Rewrite.Replace(find.value(), string(change, "with"))
+                            : new Rewrite.Fill(words(change, "with")));
             case "replace_all" ->
-                write(number, place, new Rewrite.Rename(new Term(string(change, "find"), string(change, "with"))));
+                    write(number, place, new Rewrite.Rename(new Term(string(change, "find"), string(change, "with"))));
             case "append" -> write(number, place, new Rewrite.Append(words(change, "with"), isEmpty(place.text())));
             case "comment" -> comment(number, place, change);
             case "set" -> place.text() != null ? write(number, place, new Rewrite.Fill(words(change, "value")))

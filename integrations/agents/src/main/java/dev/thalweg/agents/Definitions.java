@@ -85,7 +85,8 @@ final class Definitions {
         ops.add("Parts that you edit directly: "
                 + (layout.editable().isEmpty() ? "none" : String.join(", ", new TreeSet<>(layout.editable()))));
         Effect effect = layout.editable().isEmpty() ? Effect.PROPOSES : Effect.EDITS;
-        return definition("change_", effect, "Stores up to " + Changes.MAX + " changes as one edit, or none of them. All paths"
+        return definition("change_", effect, "Stores up to " + Changes.MAX
+                + " changes as one edit, or none of them. All paths"
                 + " and words mean the version that you have read. Read again before your next call. People can"
                 + " accept the suggestions of one call together, so use one call for each purpose. Each change has"
                 + " an op:\n" + String.join("\n", ops), """

@@ -52,8 +52,9 @@ final class Notes {
         Map<String, Set<String>> found = new HashMap<>();
         for (TextEdit piece : text.collaborative().contents()) {
             JsonObject stored = ((TextEdit.Insert) piece).attributes();
-            Wording.tags(stored, SuggestionKeys.INSERTION).forEach(offer -> Wording.tags(stored, SuggestionKeys.DELETION)
-                    .forEach(other -> found.computeIfAbsent(offer, key -> new HashSet<>()).add(other)));
+            Wording.tags(stored, SuggestionKeys.INSERTION)
+                    .forEach(offer -> Wording.tags(stored, SuggestionKeys.DELETION)
+                            .forEach(other -> found.computeIfAbsent(offer, key -> new HashSet<>()).add(other)));
         }
         return found;
     }

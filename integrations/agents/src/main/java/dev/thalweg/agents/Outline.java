@@ -70,7 +70,8 @@ final class Outline {
         String title = number.isEmpty() ? block.plainText()
                 : number + " " + block.plainText().substring(block.prefix().length());
         Matcher typed = TYPED.matcher(title);
-        sections.add(new Section("s" + (sections.size() + 1), number.isEmpty() && typed.lookingAt() ? typed.group(1) : number,
+        sections.add(new Section("s" + (sections.size() + 1),
+                number.isEmpty() && typed.lookingAt() ? typed.group(1) : number,
                 Errors.cut(title.replaceAll("[\\h\\v]+", " ").strip(), MAX_TITLE), depth, from, to));
     }
 

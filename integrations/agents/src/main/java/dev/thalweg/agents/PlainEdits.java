@@ -23,7 +23,7 @@ final class PlainEdits {
     String apply(Rewrite.Request request) {
         switch (request) {
             case Rewrite.Replace(String find, String with) ->
-                replace(Texts.difference(Texts.locate(original, find), find, with));
+                    replace(Texts.difference(Texts.locate(original, find), find, with));
             case Rewrite.Fill(String with) -> {
                 require(original.isBlank(), "%s", Texts.NOT_EMPTY);
                 replace(Texts.difference(0, original, with));

@@ -158,10 +158,12 @@ final class Reading {
     private void writeThreads(Object key, @Nullable Place place) {
         for (CommentThread thread : take(key)) {
             String field = Objects.requireNonNull(thread.target()).field();
-            String path = place == null ? thread.quote() : place.path() + (field.isEmpty() ? "" : "/" + Place.escape(field));
+            String path = place == null ? thread.quote()
+                    : place.path() + (field.isEmpty() ? "" : "/" + Place.escape(field));
             String proposal = Objects.requireNonNull(comments).proposal(thread.id())
                     .map(each -> ", proposing " + each.from().toJson() + " -> " + each.to().toJson()).orElse("");
-            page.add(Threads.line(thread, (place == null || path.matches("(?s).*[:\"].*") ? Errors.json(path) : path) + proposal));
+            page.add(Threads.line(thread,
+                    (place == null || path.matches("(?s).*[:\"].*") ? Errors.json(path) : path) + proposal));
         }
     }
 }

@@ -54,7 +54,7 @@ final class Rewrite {
     private final Author agent;
     private final Supplier<String> ids;
     private final Wording wording;
-    private final String acceptedWords;
+    private final Wording offered;
     private final List<Placed> before;
     private final Set<String> earlier;
     private final Revised base;
@@ -70,7 +70,7 @@ final class Rewrite {
         this.agent = agent;
         this.ids = ids;
         wording = Wording.base(text);
-        acceptedWords = Wording.accepted(text).text;
+        offered = Wording.accepted(text);
         before = pending();
         earlier = Texts.ids(before.stream().map(Placed::suggestion).toList());
         base = new Revised(view(Set.of()));
@@ -92,8 +92,7 @@ final class Rewrite {
         switch (request) {
             case Replace(String find, String with) -> {
                 Texts.requireComputedLabels(find, with);
-                boolean pending = !base.markdown().contains(find) && (accepted.markdown().contains(find)
-                        || (!base.resembles(find) && accepted.resembles(find)));
+                boolean pending = !before.isEmpty() && meansPendingWords(find);
                 Revised view = pending ? accepted : base;
                 plan(number, view, view.replacement(find, with), with, pending ? "" : ambiguity(find));
             }
@@ -115,9 +114,29 @@ final class Rewrite {
         }
     }
 
+    private boolean meansPendingWords(String find) {
+        if (base.markdown().contains(find)) {
+            return isRetyped(find.replace("*", "")) && accepted.resembles(find);
+        }
+        return accepted.markdown().contains(find) || (!base.resembles(find) && accepted.resembles(find));
+    }
+
+    /* If a suggestion rewrites a sentence and keeps these words, a change of the old ones would undo all the rest. */
+    private boolean isRetyped(String words) {
+        int old = wording.text.indexOf(words);
+        if (old < 0 || words.isEmpty() || Words.indexes(offered.text, words).limit(2).count() != 1) {
+            return false;
+        }
+        int kept = offered.text.indexOf(words);
+        Range place = wording.range(offered.position(kept), offered.position(kept + words.length() - 1));
+        List<String> deleting = wording.tags(new Range(old, old + words.length()), SuggestionKeys.DELETION).toList();
+        return before.stream()
+                .anyMatch(each -> deleting.contains(each.suggestion().id()) && each.range().touches(place));
+    }
+
     /* The words of the base count first, but the model may have meant the pending ones. */
     private String ambiguity(String find) {
-        return Words.indexes(acceptedWords, find).count() <= Math.max(1,
+        return Words.indexes(offered.text, find).count() <= Math.max(1,
                 Words.indexes(wording.text, find).count()) ? ""
                         : ". A pending suggestion elsewhere has the same words. If you meant those, undo this and"
                                 + " add words around them";

@@ -9,8 +9,13 @@ import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Reviewing;
 import dev.thalweg.text.TextEdit;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -61,6 +66,17 @@ class CounterOffersTest {
     }
 
     @Test
+    void aRetypedSentenceKeepsItsOtherChanges() {
+        shop.terms("Pay in 30 days.");
+        shop.bob(parts -> Suggestions.by(Shop.CARL, parts.terms()).apply(List.of(new TextEdit.Retain(1),
+                new TextEdit.Delete(15), new TextEdit.Insert("Settle within 30 days net.", JsonObject.EMPTY))));
+
+        shop.change(replace("/terms", "30 days", "45 days"));
+
+        assertThat(shop.accepted()).isEqualTo("Settle within 45 days net.");
+    }
+
+    @Test
     void laterRoundsBuildOnTheLastOffer() {
         shop.terms("Pay in 30 days.");
         shop.change(replace("/terms", "30", "20"));
@@ -86,11 +102,61 @@ class CounterOffersTest {
         String mistaken = shop.change(replace("/terms", "90 days", "45 days"));
         assertThat(mistaken).contains("A pending suggestion elsewhere");
         shop.undo(mistaken);
-        assertThat(shop.change(replace("/terms", "Pay in 90 days.", "Pay in 45 days."), replace("/terms", "Ship", "Send"),
-                "{'op':'comment','path':'/terms','find':'Pay in 90 days','body':'Too long'}")).startsWith("stored");
+        assertThat(
+                shop.change(replace("/terms", "Pay in 90 days.", "Pay in 45 days."), replace("/terms", "Ship", "Send"),
+                        "{'op':'comment','path':'/terms','find':'Pay in 90 days','body':'Too long'}"))
+                .startsWith("stored");
 
         assertThat(shop.accepted()).isEqualTo("Pay in 45 days.\n\nLeave in 90 days.\n\nSend in 30 days.");
         assertThat(shop.read(",'find':'Too long'")).contains("| Pay in 30", "(countered)", "'90' -> '45'");
+    }
+
+    @Test
+    @Tag("deep")
+    void randomRoundsNeverJoinWordsOrChangeTheBase() {
+        for (int seed = 0; seed < 60; seed++) {
+            try (Shop fresh = new Shop()) {
+                negotiate(fresh, new Random(seed));
+            }
+        }
+    }
+
+    private static void negotiate(Shop shop, Random random) {
+        String base = "a0 a1 a2 a3 a4 a5.\n\nb0 b1 b2 b3.";
+        shop.terms(base);
+        List<String> log = new ArrayList<>();
+        for (int round = 0; round < 6; round++) {
+            String before = shop.accepted();
+            String source = round % 2 == 1 && random.nextBoolean() ? base : before;
+            List<MatchResult> words = Pattern.compile("\\w+").matcher(source).results().toList();
+            int first = random.nextInt(words.size());
+            String find = source.substring(words.get(first).start(),
+                    words.get(Math.min(words.size() - 1, first + random.nextInt(3))).end())
+                    .replaceFirst("(?s)\\..*", "");
+            String word = "n" + round;
+            String with = List.of(word, word + " m" + round, find + " " + word, word + " " + find)
+                    .get(random.nextInt(4));
+            log.add(before + ": " + find + " -> " + with);
+            if (round % 2 == 0) {
+                shop.bob(parts -> RichTexts.setMarkdown(Reviewing.by(Shop.CARL, parts.terms())
+                        .countering(Texts.ids(Suggestions.list(parts.terms())), () -> word),
+                        before.replace(find, with)));
+            } else if (shop.change(replace("/terms", find, with)).startsWith("stored")) {
+                String after = shop.accepted();
+                assertThat(after).as("%s", log).containsOnlyOnce(word).doesNotContainPattern("\\w{3}");
+                if (before.contains(find) && base.contains(find)) {
+                    // An insertion into the base follows the pending ones at its place.
+                    assertThat(after.split("\\W+", -1)).as("%s", log)
+                            .containsExactlyInAnyOrder(before.replace(find, with).split("\\W+", -1));
+                } else if (before.contains(find)) {
+                    assertThat(after).as("%s", log).isEqualTo(before.replace(find, with));
+                }
+            } else {
+                assertThat(before).as("%s", log).doesNotContain(find);
+            }
+        }
+        assertThat(shop.<String>get(parts -> RichTexts.toMarkdown(parts.terms().collaborative())))
+                .isEqualTo(base + "\n");
     }
 
     @Test

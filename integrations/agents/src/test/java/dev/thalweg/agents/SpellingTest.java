@@ -70,7 +70,8 @@ class SpellingTest {
     void aPendingInsertionHasItsPlace() {
         shop.change(replace("/terms", "packs ropes", "packs new ropes"));
 
-        assertThat(shop.read(",'find':'pending'")).contains("'' -> 'new ', giving 'The Seller packs new ropes & oars.'");
+        assertThat(shop.read(",'find':'pending'"))
+                .contains("'' -> 'new ', giving 'The Seller packs new ropes & oars.'");
     }
 
     @Test

@@ -67,12 +67,14 @@ class WritingTest {
 
     @Test
     void aTermIsReplacedAsWholeWordsWithItsFormats() {
-        shop.terms("The **Seller** is a Seller.\n\n[Seller’s site](https://example.org/Seller) lists Sellers.\n\nSELLER");
+        shop.terms(
+                "The **Seller** is a Seller.\n\n[Seller’s site](https://example.org/Seller) lists Sellers.\n\nSELLER");
         String before = shop.content();
 
         String result = shop.change(replaceAll("/terms", "Seller", "Owner"), replace("/terms", "a Seller", "an Owner"));
 
-        assertThat(result).contains("suggested in 2 places", "\"Sellers\" (1), \"SELLER\" (1)").doesNotContain("pending");
+        assertThat(result).contains("suggested in 2 places", "\"Sellers\" (1), \"SELLER\" (1)")
+                .doesNotContain("pending");
         assertThat(shop.accepted()).isEqualTo(
                 "The **Owner** is an Owner.\n\n[Owner’s site](https://example.org/Seller) lists Sellers.\n\nSELLER");
         shop.undo(result);
@@ -88,7 +90,8 @@ class WritingTest {
         shop.change(replaceAll("/terms", "Buyer", "Client"));
 
         assertThat(shop.accepted()).isEqualTo("Seller pays Client a Base Fee, the Base Fee.");
-        assertThat(shop.change(replaceAll("/terms", "fee", "x"))).startsWith("ERROR changes[0]").contains("\"Fee\" (2)");
+        assertThat(shop.change(replaceAll("/terms", "fee", "x"))).startsWith("ERROR changes[0]")
+                .contains("\"Fee\" (2)");
     }
 
     @Test

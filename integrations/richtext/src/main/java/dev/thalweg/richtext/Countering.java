@@ -89,7 +89,8 @@ final class Countering {
         JsonObject insertion = SuggestionKeys.tag(run.get(index).stored(), SuggestionKeys.INSERTION);
         return insertion != null
                 && (run.get(other).stored().has(SuggestionKeys.DELETION + SuggestionKeys.author(insertion))
-                        || (Words.isLetter(left.codePointBefore(left.length())) && Words.isLetter(right.codePointAt(0))));
+                        || (Words.isLetter(left.codePointBefore(left.length()))
+                                && Words.isLetter(right.codePointAt(0))));
     }
 
     private void counter(List<Step> range) {

@@ -77,7 +77,8 @@ final class MarkdownWriter {
 
     /** Notes where the output of some nodes ends. An extension renders the rows of tables, so their content counts. */
     private record Positions(Set<Node> nodes, StringBuilder output, Map<Node, Integer> ends)
-            implements MarkdownNodeRendererFactory {
+            implements
+                MarkdownNodeRendererFactory {
         @Override
         public NodeRenderer create(MarkdownNodeRendererContext context) {
             return new CoreMarkdownNodeRenderer(context) {
