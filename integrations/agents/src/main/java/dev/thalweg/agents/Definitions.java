@@ -45,11 +45,12 @@ final class Definitions {
                 A text is shown without its pending suggestions. These follow their paragraph as `pending, by NAME: \
                 "old" -> "new"`, where `giving` quotes the place with all suggestions accepted. Open threads follow as \
                 `thread ID on ...`. To list them, find "pending, by" or "thread". In a long document, begin with the \
-                outline or with find.
+                outline or with find. The version also grows without edits.
                 %s
                 %s""".formatted(description, parts, String.join("\n", objects.values())), """
                 "path":{"type":"string","description":"Returns only what is below this path"},\
                 "find":{"type":"string","description":"Returns only the lines with these words, in any case"},\
+                "context":{"type":"integer","description":"With find: only this many characters around each place"},\
                 "outline":{"type":"boolean","description":"Returns the headings and clauses of texts in place of their \
                 words, with their lengths and their numbers of suggestions and threads"},\
                 "section":{"type":"string","description":"Returns only this section of the text at path: an id from the \
@@ -80,7 +81,8 @@ final class Definitions {
         }
         if (layout.comments() != null) {
             ops.add("comment(path, find?, body): starts a thread on a field, on a row, or on words of a text, given"
-                    + " without Markdown and computed numbers.\nreply(thread, body): answers a thread.");
+                    + " without Markdown and computed numbers. They can be old or pending words. All readers of the"
+                    + " document see it at once.\nreply(thread, body): answers a thread.");
         }
         ops.add("Parts that you edit directly: "
                 + (layout.editable().isEmpty() ? "none" : String.join(", ", new TreeSet<>(layout.editable()))));
@@ -93,8 +95,9 @@ final class Definitions {
                 "version":{"type":"integer"},"changes":{"type":"array","items":{"type":"object","properties":{\
                 "op":{"type":"string"},"path":{"type":"string"},"find":{"type":"string"},"with":{"type":"string"},\
                 "value":{"type":["string","number","boolean","object","array","null"],"items":{},\
-                "description":"JSON of the type of the field or row"},"to":{"type":"string"},\
-                "thread":{"type":"string"},"body":{"type":"string"}},"required":["op"]}}""",
+                "description":"JSON of the type of the field or row"},%s\
+                "thread":{"type":"string"},"body":{"type":"string"}},"required":["op"]}}"""
+                .formatted(layout.editable().isEmpty() ? "" : "\"to\":{\"type\":\"string\"},"),
                 ",\"version\",\"changes\"");
     }
 

@@ -23,6 +23,7 @@ final class Page {
     private final @Nullable Words find;
     private final int from;
     private final int size;
+    private final int around;
     private final StringBuilder lines = new StringBuilder();
     /* Each is written before the first line below it that is found. */
     private @Nullable String heading;
@@ -32,11 +33,13 @@ final class Page {
      * @param find empty for all lines
      * @param from the number of characters to skip
      * @param size the most characters to return
+     * @param around the characters on each side of found words, or 0 to let the length of their line decide
      */
-    Page(String find, int from, int size) {
+    Page(String find, int from, int size, int around) {
         this.find = find.isEmpty() ? null : new Words(find);
         this.from = from;
         this.size = size;
+        this.around = around;
     }
 
     boolean isFull() {
@@ -58,6 +61,11 @@ final class Page {
     /** Names the section of the next paragraphs in the result of a search. */
     void section(@Nullable String line) {
         section = find == null ? null : line;
+    }
+
+    /* A paragraph without a number need not belong to the last clause, as in a list of definitions. */
+    void afterFirstParagraph() {
+        section = section == null ? null : "after " + section;
     }
 
     void endText() {
@@ -98,7 +106,7 @@ final class Page {
     }
 
     private void excerpts(String prefix, String line, List<Words.Range> found) {
-        int context = line.length() <= WHOLE_LINE ? WHOLE_LINE : CONTEXT;
+        int context = around > 0 ? around : line.length() <= WHOLE_LINE ? WHOLE_LINE : CONTEXT;
         int next = 0;
         while (next < found.size()) {
             int start = Errors.boundary(line, Math.max(0, found.get(next).from() - context));

@@ -52,7 +52,8 @@ final class Reading {
         String path = Objects.requireNonNullElse(arguments.optionalString("path"), "");
         Page page = new Page(Objects.requireNonNullElse(arguments.optionalString("find"), ""),
                 arguments.optionalInteger("from", 0, Integer.MAX_VALUE, 0),
-                arguments.optionalInteger("size", Page.MIN_SIZE, Page.MAX_SIZE, Page.DEFAULT_SIZE));
+                arguments.optionalInteger("size", Page.MIN_SIZE, Page.MAX_SIZE, Page.DEFAULT_SIZE),
+                arguments.optionalInteger("context", 0, Page.MAX_SIZE, 0));
         boolean outline = JsonValue.of(true).equals(arguments.get("outline"));
         String section = Objects.requireNonNullElse(arguments.optionalString("section"), "").strip();
         try (Draft<Container> draft = call.draft()) {
@@ -141,7 +142,8 @@ final class Reading {
     private void write(Place place, SharedString text) {
         TextLines lines = new TextLines(text, isRich(place) ? Reviewing.by(call.agent(), text).source() : null,
                 take(place.document().handle(text)));
-        page.heading(place.path() + (lines.isEmpty() ? ": (empty)" : ":"));
+        page.heading(place.path()
+                + (!lines.isEmpty() ? ":" : text.getText().isBlank() ? ": (empty)" : ": (only suggestions)"));
         if (outline) {
             lines.writeOutline(page, section);
         } else {

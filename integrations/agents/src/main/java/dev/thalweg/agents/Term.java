@@ -53,16 +53,18 @@ record Term(String find, String with) {
         return count + (count == 1 ? " place" : " places");
     }
 
-    /** Returns a sentence about the plurals, capitals and other forms that a text has, or the empty string. */
+    /** Returns the numbers and first places of the plurals, capitals and other forms that a text has, or the empty string. */
     String otherForms(String text) {
         String typed = Words.typed(text);
-        Map<String, Long> forms = Pattern
+        List<Range> places = Pattern
                 .compile(Words.typed(find), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
-                .matcher(typed).results().map(each -> Words.whole(text, new Range(each.start(), each.end())).of(typed))
-                .filter(form -> !form.equals(Words.typed(find)) && !form.equals(Words.typed(with)))
-                .collect(Collectors.groupingBy(form -> form, LinkedHashMap::new, Collectors.counting()));
+                .matcher(typed).results().map(each -> Words.whole(text, new Range(each.start(), each.end())))
+                .filter(place -> !List.of(Words.typed(find), Words.typed(with)).contains(place.of(typed))).toList();
+        Map<String, Long> forms = places.stream()
+                .collect(Collectors.groupingBy(place -> place.of(typed), LinkedHashMap::new, Collectors.counting()));
         return forms.isEmpty() ? "" : forms.entrySet().stream().limit(MAX_FORMS)
                 .map(each -> Errors.quote(each.getKey()) + " (" + each.getValue() + ")")
-                .collect(joining(", ", " Other forms are unchanged: ", forms.size() > MAX_FORMS ? ", and more." : "."));
+                .collect(joining(", ", " Other forms are unchanged: ", forms.size() > MAX_FORMS ? ", and more." : "."))
+                + Texts.surroundings(text, places);
     }
 }

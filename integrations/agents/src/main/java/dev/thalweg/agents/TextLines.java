@@ -74,6 +74,9 @@ final class TextLines {
                 page.section(start.line());
             }
             page.paragraph(paragraphs.get(i).text(), lines(paragraphs.get(i).notes()));
+            if (start != null) {
+                page.afterFirstParagraph();
+            }
         }
         page.section(null);
         page.paragraph("", lines(section.isEmpty() ? trailing : List.of()));

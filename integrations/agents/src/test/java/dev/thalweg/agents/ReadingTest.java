@@ -100,12 +100,12 @@ class ReadingTest {
         shop.bob(parts -> parts.comments().add(parts.terms(), "Leave", new Author("bob", "bob"), "Why, Carl?"));
 
         assertThat(shop.read(",'find':'Carl'").replaceAll("thread \\S+", "thread")).endsWith("""
-                section s1 'Fees'
+                after section s1 'Fees'
                 | - Pay in 30 days
                 pending, by Carl: '30' -> '90', giving 'Pay in 90 days'
                 | - Leave in 30 days
                 thread on 'Leave': bob: 'Why, Carl?'
-                section s2 'Table'
+                after section s2 'Table'
                 | |---|---|
                 | |rent|30|
                 pending, by Carl: '30' -> '40', after 'Fees\\nPay in 90 days\\nLeave in 30 days\\nTable\\na\\nb\\nrent\\n'
@@ -171,6 +171,7 @@ class ReadingTest {
                 "| Blue if possible.");
         assertThat(shop.read(",'path':'/order/stock/a%2Fb'")).endsWith("/order/stock/a%2Fb 1\n");
         assertThat(shop.read(",'path':'order/due'")).endsWith("/order/due has no value\n");
+        assertThat(shop.read(",'find':'monday','context':3")).endsWith("| …on Monday at…\n");
         assertThat(shop.read(",'find':'.*'")).endsWith("(nothing found)");
     }
 }

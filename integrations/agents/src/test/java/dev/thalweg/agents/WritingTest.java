@@ -38,7 +38,7 @@ class WritingTest {
             assertThat(shop.change(change.replace("X", words + "\\n\\n- always"))).startsWith("stored");
             assertThat(shop.accepted()).isEqualTo(words + "\n\n- always");
         }
-        assertThat(shop.content()).contains("/terms: (empty)\npending, by Assistant for Ada: '' -> 'Yes");
+        assertThat(shop.content()).contains("/terms: (only suggestions)\npending, by Assistant for Ada: '' -> 'Yes");
         shop.change(replace("/terms", "always", "often"));
         assertThat(shop.accepted()).endsWith("- often");
     }
@@ -73,7 +73,7 @@ class WritingTest {
 
         String result = shop.change(replaceAll("/terms", "Seller", "Owner"), replace("/terms", "a Seller", "an Owner"));
 
-        assertThat(result).contains("suggested in 2 places", "\"Sellers\" (1), \"SELLER\" (1)")
+        assertThat(result).contains("suggested in 2 places", "\n| SELLER", "\"Sellers\" (1), \"SELLER\" (1)")
                 .doesNotContain("pending");
         assertThat(shop.accepted()).isEqualTo(
                 "The **Owner** is an Owner.\n\n[Owner’s site](https://example.org/Seller) lists Sellers.\n\nSELLER");
