@@ -69,7 +69,8 @@ final class Definitions {
                 + " To answer a pending suggestion with a counter-offer, find the words as they read with it accepted.");
         ops.add("replace_all(path, find, with): replaces a term everywhere in a text, and keeps its formatting. Both are"
                 + " plain words, not Markdown. It matches whole words in the same case, also before 's, and skips what"
-                + " other changes of the call replace. The result names what it has left, such as plurals.");
+                + " other changes of the call replace. The result names what it has left, such as plurals."
+                + " To correct your own renaming, find the original term again.");
         ops.add("append(path, with): adds paragraphs at the end of a text, or writes into an empty one. In a rich text"
                 + " they are Markdown, and people see a suggestion.");
         ops.add("set(path, value, body?), clear(path, body?): change a field or an entry."
@@ -91,13 +92,14 @@ final class Definitions {
                 + " changes as one edit, or none of them. All paths"
                 + " and words mean the version that you have read. Read again before your next call. People can"
                 + " accept the suggestions of one call together, so use one call for each purpose. Each change has"
-                + " an op:\n" + String.join("\n", ops), """
+                + " an op:\n" + String.join("\n", ops),
+                """
                 "version":{"type":"integer"},"changes":{"type":"array","items":{"type":"object","properties":{\
                 "op":{"type":"string"},"path":{"type":"string"},"find":{"type":"string"},"with":{"type":"string"},\
                 "value":{"type":["string","number","boolean","object","array","null"],"items":{},\
                 "description":"JSON of the type of the field or row"},%s\
                 "thread":{"type":"string"},"body":{"type":"string"}},"required":["op"]}}"""
-                .formatted(layout.editable().isEmpty() ? "" : "\"to\":{\"type\":\"string\"},"),
+                        .formatted(layout.editable().isEmpty() ? "" : "\"to\":{\"type\":\"string\"},"),
                 ",\"version\",\"changes\"");
     }
 

@@ -28,11 +28,13 @@ final class Notes {
 
     private final Wording base;
     private final Wording accepted;
+    private final Wording undisputed;
     private final Set<String> countered;
 
     private Notes(SharedString text) {
         base = Wording.base(text);
         accepted = Wording.accepted(text);
+        undisputed = Wording.undisputed(text);
         countered = countered(text).keySet();
     }
 
@@ -68,8 +70,10 @@ final class Notes {
         Range range = accepted.range(suggestion.from(), suggestion.to());
         // An editor stores only the characters that were typed, such as 3 -> 9 for 30 -> 90.
         Range old = base.range(suggestion.from(), suggestion.to());
-        String left = base.text.substring(Math.max(0, old.from() - CONTEXT), old.from());
-        String right = base.text.substring(old.to(), Math.min(base.text.length(), old.to() + CONTEXT));
+        Wording around = old.from() < old.to() && old.of(base.text).equals(suggestion.deleted()) ? base : undisputed;
+        Range gap = around.range(suggestion.from(), suggestion.to());
+        String left = around.text.substring(Math.max(0, gap.from() - CONTEXT), gap.from());
+        String right = around.text.substring(gap.to(), Math.min(around.text.length(), gap.to() + CONTEXT));
         int start = left.length();
         int end = 0;
         boolean isolated = range.of(accepted.text).equals(suggestion.inserted())
@@ -86,7 +90,7 @@ final class Notes {
                 + Errors.json(inserted) + (suggestion.formats().isEmpty() ? ""
                         : ", formatting " + Errors.quote(suggestion.formats().getFirst().text()));
         if (countered.contains(suggestion.id())) {
-            return line + after(base, suggestion.from()) + " (countered)";
+            return line + after(accepted, suggestion.from()) + " (countered)";
         }
         boolean distinct = count(base, deleted) == 1 && (inserted.isEmpty() || isUnique(inserted));
         return distinct ? line : line + place(suggestion, range);

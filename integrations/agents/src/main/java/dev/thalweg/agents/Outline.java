@@ -67,7 +67,7 @@ final class Outline {
 
     private void add(Block block, int depth, int from, int to) {
         String number = block.labels.fullNumber(block.markerAt);
-        String title = number.isEmpty() ? block.plainText()
+        String title = block.isInNote() ? "Notes" : number.isEmpty() ? block.plainText()
                 : number + " " + block.plainText().substring(block.prefix().length());
         Matcher typed = TYPED.matcher(title);
         sections.add(new Section("s" + (sections.size() + 1),
@@ -101,9 +101,14 @@ final class Outline {
 
     /** @param name an id, or the number of a clause */
     Section section(String name) {
+        String number = name.replaceAll("(?i)^(section|clause|article|§)\\h*(?=.)|(?<=.)\\.$", "");
         List<Section> found = sections.stream()
-                .filter(each -> each.id().equals(name) || each.number().equals(name.replaceFirst("(?<=.)\\.$", "")))
+                .filter(each -> each.id().equals(name) || each.number().equals(name) || each.number().equals(number))
                 .toList();
+        if (found.isEmpty()) {
+            // Contracts cite a clause without the numbers of its article and part.
+            found = sections.stream().filter(each -> each.number().endsWith("." + number)).toList();
+        }
         require(!found.isEmpty(), "There is no section %s. Read the outline.", Errors.quote(name));
         require(found.size() == 1, "Several clauses have this number. Name one by its id:\n%s",
                 found.stream().map(Section::line).collect(joining("\n")));

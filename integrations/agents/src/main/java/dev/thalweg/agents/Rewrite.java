@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -221,6 +222,14 @@ final class Rewrite {
     private void rename() {
         Set<String> own = Texts
                 .ids(before.stream().map(Placed::suggestion).filter(each -> each.author().equals(agent)).toList());
+        Set<Integer> corrections = new HashSet<>();
+        terms.forEach((number, term) -> Changes.numbered(Set.of(number), () -> {
+            if (term.in(offered.text).stream()
+                    .noneMatch(place -> offered.tags(place, SuggestionKeys.INSERTION).anyMatch(own::contains))
+                    && withdraw(term, own)) {
+                corrections.add(number);
+            }
+        }));
         Wording shown = Wording.accepted(text);
         BitSet taken = new BitSet();
         TreeMap<Integer, TextChange> edits = new TreeMap<>();
@@ -245,19 +254,33 @@ final class Rewrite {
             next = edit.to();
         }
         view(Texts.ids(Suggestions.list(text))).apply(delta.build());
-        // What other changes of this call have replaced is no news.
-        Predicate<String> foreign = id -> earlier.contains(id) && !own.contains(id);
         String result = Wording.accepted(text).text;
         terms.forEach((number, term) -> Changes.numbered(Set.of(number), () -> {
             int count = counts.getOrDefault(number, 0);
             String rest = term.otherForms(result)
                     + skipped("insert", shown, term, place -> !taken.get(place.from()))
                     + skipped("delete", wording, term, place -> wording.tags(place, SuggestionKeys.DELETION)
-                            .anyMatch(id -> count == 0 || foreign.test(id)));
+                            .anyMatch(id -> count == 0 || earlier.contains(id)));
             term.requireFound(count, rest);
-            outcomes.put(number, new Outcome("suggested in " + Term.places(count) + "." + rest,
+            outcomes.put(number, new Outcome("suggested in " + Term.places(count)
+                    + (corrections.contains(number) ? ", in place of your earlier suggestions." : ".") + rest,
                     List.of(Integer.toString(count))));
         }));
+    }
+
+    /** Withdraws what the agent has suggested for exactly this term, and returns whether there was any. */
+    private boolean withdraw(Term term, Set<String> own) {
+        Set<String> withdrawn = new HashSet<>();
+        List<Placed> pending = pending();
+        for (Range place : term.in(wording.text)) {
+            List<Placed> there = pending.stream().filter(each -> each.range().touches(place)).toList();
+            if (wording.tags(place, SuggestionKeys.DELETION).findAny().isPresent() && there.stream().allMatch(
+                    each -> own.contains(each.suggestion().id()) && each.range().from() >= place.from()
+                            && each.range().to() <= place.to() && !each.suggestion().deleted().isEmpty())) {
+                there.forEach(each -> withdrawn.add(each.suggestion().id()));
+            }
+        }
+        return !withdrawn.isEmpty() && Suggestions.declineAlone(text, withdrawn) > 0;
     }
 
     private static String skipped(String verb, Wording words, Term term, Predicate<Range> test) {

@@ -42,7 +42,16 @@ final class Wording {
     }
 
     static Wording accepted(SharedString string) {
-        return new Wording(string, stored -> tags(stored, SuggestionKeys.DELETION).findAny().isPresent());
+        return new Wording(string, Wording::isStruck);
+    }
+
+    /** Returns the characters that no suggestion inserts or deletes. */
+    static Wording undisputed(SharedString string) {
+        return new Wording(string, stored -> SuggestionKeys.isInserted(stored) || isStruck(stored));
+    }
+
+    private static boolean isStruck(JsonObject stored) {
+        return tags(stored, SuggestionKeys.DELETION).findAny().isPresent();
     }
 
     /** Returns the ids of the suggestions whose keys in some attributes have a prefix. */

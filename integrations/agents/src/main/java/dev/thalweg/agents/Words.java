@@ -63,6 +63,10 @@ final class Words {
             return index > 0 && index + 1 < text.length() && Character.isDigit(text.charAt(index - 1))
                     && Character.isDigit(text.charAt(index + 1));
         }
+        if (character == '_') {
+            return index > 0 && index + 1 < text.length() && Character.isLetterOrDigit(text.charAt(index - 1))
+                    && Character.isLetterOrDigit(text.charAt(index + 1));
+        }
         int type = Character.getType(character);
         return (Character.isLetterOrDigit(character) || type == Character.NON_SPACING_MARK
                 || type == Character.COMBINING_SPACING_MARK) && switch (Character.UnicodeScript.of(character)) {

@@ -55,7 +55,8 @@ class ClausesTest {
 
     @Test
     void aClauseIsReadByItsNumber() {
-        assertThat(shop.read(",'section':'1.1'")).endsWith("/terms:\n| 1.1 Rent is due.\n");
+        assertThat(shop.read(",'section':'Clause 1.1'")).endsWith("/terms:\n| 1.1 Rent is due.\n");
+        assertThat(shop.read(",'section':'2'")).contains("1.2 Despite").doesNotContain("Rent");
         assertThat(shop.read(",'section':'9'")).startsWith("ERROR There is no section '9'");
     }
 

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Replacements of words for which there is a pending suggestion. */
 class CounterOffersTest {
@@ -65,6 +66,21 @@ class CounterOffersTest {
         assertThat(shop.accepted()).isEqualTo("Pay in 45 days.");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"in part", "in the full"})
+    void aChangeOfStruckWordsBringsTheirPhraseBack(String with) {
+        shop.terms("Pay now and in full today.\n\nShip it all.");
+        shop.carl(" and in full", "");
+        shop.carl("Ship it all.", "");
+
+        assertThat(shop.change(replace("/terms", "Ship", "Send"))).contains("deletes the paragraph");
+        shop.change(replace("/terms", "in full", with));
+
+        assertThat(shop.accepted()).isEqualTo("Pay now and " + with + " today.");
+        acceptThoseOfTheAgent();
+        assertThat(shop.content()).contains("| Pay now and " + with + " today.");
+    }
+
     @Test
     void aRetypedSentenceKeepsItsOtherChanges() {
         shop.terms("Pay in 30 days.");
@@ -89,6 +105,8 @@ class CounterOffersTest {
             assertThat(shop.change(replace("/terms", round.substring(0, 2), round.substring(3)))).startsWith("stored");
             assertThat(shop.accepted()).isEqualTo("Pay in " + round.substring(3) + " days.");
         }
+        assertThat(shop.content()).contains("'20' -> '90', after 'Pay in ' (countered)", "'90' -> '45'",
+                "'50' -> '60'");
         acceptThoseOfTheAgent();
         assertThat(shop.content()).contains("| Pay in 60 days.").doesNotContain("pending");
     }

@@ -95,6 +95,18 @@ class WritingTest {
     }
 
     @Test
+    void aRenamingIsCorrectedWithTheOriginalTerm() {
+        shop.terms("Seller packs. Seller signs as Seller_name.");
+        shop.change(replaceAll("/terms", "Seller", "Vendr"));
+        shop.change(replaceAll("/terms", "Vendr", "Vendor"));
+
+        assertThat(shop.change(replaceAll("/terms", "Seller", "Owner"))).contains("2 places, in place of your earlier");
+
+        assertThat(shop.accepted()).isEqualTo("Owner packs. Owner signs as Seller\\_name.");
+        assertThat(shop.content()).doesNotContain("Vend");
+    }
+
+    @Test
     void acceptingATermAcceptsNothingOfOthers() {
         shop.terms("Seller packs.\n\nOnly Seller insures it.\n\nWe sail.");
         shop.carl("sail.", "sail. Seller pays all.");

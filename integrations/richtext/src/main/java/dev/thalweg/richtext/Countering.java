@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Turns an edit of the base into a counter-offer where others have suggested new words for the same place. Otherwise,
+ * Turns an edit of the base into a counter-offer where others have suggested a change of the same words. Otherwise,
  * accepting both would join their words, as in "4590 days".
  */
 final class Countering {
@@ -52,12 +52,13 @@ final class Countering {
 
     /** @param run adjacent characters that the edit or pending suggestions insert or delete */
     private void add(List<Step> run) {
-        int[] deleted = IntStream.range(0, run.size()).filter(i -> run.get(i).action() == Action.DELETE).toArray();
+        int[] deleted = IntStream.range(0, run.size()).filter(i -> run.get(i).action() == Action.DELETE
+                || isInsideDeletion(run, i)).toArray();
         if (deleted.length == 0) {
             result.addAll(run);
             return;
         }
-        int first = deleted[0];
+        int first = deleted[0] - (run.get(deleted[0]).action() == Action.INSERT ? 1 : 0);
         int last = deleted[deleted.length - 1];
         // The range grows until it has all of each suggestion that it touches, and no part of a word is outside.
         for (int length = -1; length < last - first;) {
@@ -78,6 +79,12 @@ final class Countering {
         result.addAll(run.subList(last + 1, run.size()));
     }
 
+    private static boolean isInsideDeletion(List<Step> run, int index) {
+        return index > 0 && run.get(index).action() == Action.INSERT
+                && ids(run.get(index - 1), Tagged::deletes).stream()
+                        .anyMatch(ids(run.subList(index, run.size()), Tagged::deletes)::contains);
+    }
+
     /* Returns whether a step is a pending insertion that replaces the characters on one side, or extends their word. */
     private static boolean continues(List<Step> run, int index, int side) {
         int other = index + side;
@@ -94,7 +101,9 @@ final class Countering {
     }
 
     private void counter(List<Step> range) {
-        if (ids(range, tagged -> tagged.inserts() && !SuggestionKeys.author(tagged.tag()).equals(author)).isEmpty()) {
+        boolean inserts = range.stream().anyMatch(step -> step.action() == Action.INSERT);
+        if (ids(range, tagged -> (tagged.inserts() || (inserts && tagged.deletes()))
+                && !SuggestionKeys.author(tagged.tag()).equals(author)).isEmpty()) {
             result.addAll(range);
             return;
         }
@@ -105,8 +114,9 @@ final class Countering {
                 .filter(step -> step.action() != Action.INSERT && ids(step, Tagged::deletes).isEmpty()).toList();
         if (wanted.stream().anyMatch(step -> stays(step)
                 && (step.text().contains("\n") || step.shown().has(Schema.BLOCK)))) {
-            throw new IllegalArgumentException("A pending suggestion replaces the paragraphs with these words."
-                    + " For a counter-offer, replace the words that it inserts.");
+            throw new IllegalArgumentException(
+                    "A pending suggestion deletes the paragraph with these words. Comment, or"
+                            + " replace the words that it inserts.");
         }
         boolean agrees = text(wanted).equals(text(offered));
         for (Step step : range) {
