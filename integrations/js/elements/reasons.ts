@@ -47,8 +47,8 @@ const PATTERNS = Object.entries(SENTENCES).map(([key, sentences]): [RegExp, Reas
 // Without its code, the check of types is recognized by a part with a path, and by details in parentheses.
 PATTERNS.push([/^[\w-]+\.\S+ (must have a value|cannot be .+ \(.+\))$/s, "reasonInvalid"]);
 
-/** Returns a reason without the words that a call such as `synced` puts before it. */
-export const bareReason = (message: string): string => message.replace(/^the edit was rejected: /, "");
+/** Returns a reason without the words that a call such as `synced` or `restore` puts before it. */
+export const bareReason = (message: string): string => message.replace(/^(the edit was rejected|\w+ \S+ gave \d+): /, "");
 
 /** Returns whether an omission of a restore is that of comments. */
 export const isAboutComments = (omission: string): boolean => omission.endsWith(": comments, which stay as they are");

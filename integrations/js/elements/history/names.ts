@@ -82,7 +82,7 @@ export class Names {
         if (choice) {
             return this.quote((choice.labels?.[0] ?? choice).textContent || text);
         }
-        if (typeof value === "number" || /^-?\d+\.\d+$/.test(text) && controls[0]?.matches("[inputmode=decimal], [type=number]")) {
+        if (typeof value === "number" || /^-?\d+(\.\d+)?$/.test(text) && controls[0]?.matches("[inputmode=decimal], [type=number]")) {
             // As in the controls of forms, digits are not grouped: the number may be a year.
             return text.replace(".", (1.5).toLocaleString(this.language).charAt(1));
         }

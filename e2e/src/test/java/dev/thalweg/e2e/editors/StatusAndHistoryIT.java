@@ -300,6 +300,12 @@ class StatusAndHistoryIT extends OrderForms {
         button("Restore").click();
         assertThat(latest.getByRole(AriaRole.ALERT)).hasText("This needs a connection to the server.");
         run("ada.container.connect(); await ada.container.connected()");
+        browser.expect(".*403.*");
+        page.route("**/history/restore", route -> route.fulfill(new Route.FulfillOptions().setStatus(403)
+                .setContentType("application/json").setBody("{\"message\":\"Only the owner changes the status\"}")));
+        button("Restore").click();
+        assertThat(latest.getByRole(AriaRole.ALERT)).hasText("Only the owner changes the status");
+        page.unroute("**/history/restore");
         button("Restore").click();
         assertThat(page.locator(".thalweg-result")).hasText("The version was restored. Comments were kept.");
         assertThat(control(page, "budget")).hasValue("12.50");

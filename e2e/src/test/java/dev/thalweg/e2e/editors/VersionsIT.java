@@ -117,7 +117,7 @@ class VersionsIT extends OrderForms {
     void comparesAnyTwoVersionsInAllTextsAndFields() throws IOException {
         visit();
         run("ada.editor.view.dispatch(ada.editor.state.tr.insertText('Deliver in May'))",
-                "bob.order.budget = '9.00'");
+                "bob.order.budget = '9'");
         String first = save("First");
         run("bob.order.budget = '8.00'", "bob.order.budget = '7.50'", "bob.order.title = 'Saws'",
                 "bob.order.title = 'Tools'", "bob.order.priority = 'HIGH'", "bob.order.lines[0].count = 2",
@@ -137,7 +137,7 @@ class VersionsIT extends OrderForms {
         yields("differences()", List.of("Lines Removed: “saw”"));
         from.selectOption(first);
         to.selectOption(second);
-        List<String> differences = List.of("Gate side Added: “north”", "Spending limit Removed: 9.00 Added: 7.50",
+        List<String> differences = List.of("Gate side Added: “north”", "Spending limit Removed: 9 Added: 7.50",
                 "Lines Added: “<b>file”", "Quantity of “<b>file” Added: 1", "Quantity of Lines 2 Removed: 1 Added: 3",
                 "Priority Removed: “Can wait” Added: “Pressing”", "Notes Do ring first", "Text Deliver in MayJune");
         yields("differences()", differences);
