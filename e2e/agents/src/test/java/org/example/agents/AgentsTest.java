@@ -121,7 +121,8 @@ class AgentsTest {
 
     /** Returns which of a comment, a suggestion and a value the agent of a user can store. */
     private List<Boolean> stored(String user) {
-        return Stream.of(COMMENT, SUGGEST, set("amount", 5)).map(each -> change(user, each).startsWith("stored")).toList();
+        Map<String, Object> offer = Map.of("op", "replace", "path", "/terms", "find", "Monday", "with", user + "day");
+        return Stream.of(COMMENT, offer, set("amount", 5)).map(each -> change(user, each).startsWith("stored")).toList();
     }
 
     @Test
@@ -256,14 +257,15 @@ class AgentsTest {
     }
 
     private ChatClient.ChatClientRequestSpec ask(ToolCallbackProvider tools) {
-        return ChatClient.create(new ScriptedModel()).prompt(id).tools(tools);
+        return ChatClient.create(new ScriptedModel()).prompt().user(id).tools(tools);
     }
 
     @Test
     void aModelActsForTheNamedUserAlsoWhileStreaming() {
         assertThat(ask(agents.actingFor(login("zoe"))).call().content()).startsWith("stored as edit");
-        var answers = Stream.of("ada", "vic", "nils", "sue").map(user -> ask(agents.actingFor(login(user))).stream()
-                .content().collect(Collectors.joining()).toFuture()).toList();
+        var answers = Stream.of("ada", "vic", "nils", "sue").map(user -> ask(agents.actingFor(login(user)))
+                .user(id + (user.equals("sue") ? " north" : "")).stream().content()
+                .collect(Collectors.joining()).toFuture()).toList();
 
         assertThat(answers.stream().map(CompletableFuture::join)).satisfiesExactly(
                 ada -> assertThat(ada).startsWith("stored"), vic -> assertThat(vic).contains("may only read"),

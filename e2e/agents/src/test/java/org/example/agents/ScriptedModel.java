@@ -31,14 +31,16 @@ final class ScriptedModel implements ChatModel {
     }
 
     private static AssistantMessage answer(Prompt prompt) {
-        String id = prompt.getUserMessage().getText();
+        // The prompt is the id, and optionally another word to replace.
+        String[] words = (prompt.getUserMessage().getText() + " Monday").split(" ");
+        String id = words[0];
         if (!(prompt.getInstructions().getLast() instanceof ToolResponseMessage message)) {
             return tool("read_order", "{\"id\":\"" + id + "\"}");
         }
         String result = message.getResponses().getFirst().responseData();
         return !result.startsWith("version ") ? new AssistantMessage(result) : tool("change_order", """
-                {"id":"%s","version":%s,"changes":[{"op":"replace","path":"/terms","find":"Monday","with":"Friday"}]}"""
-                .formatted(id, result.split("\\s")[1]));
+                {"id":"%s","version":%s,"changes":[{"op":"replace","path":"/terms","find":"%s","with":"Friday"}]}"""
+                .formatted(id, result.split("\\s")[1], words[1]));
     }
 
     private static AssistantMessage tool(String name, String arguments) {
