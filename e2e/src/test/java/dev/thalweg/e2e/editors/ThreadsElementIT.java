@@ -483,7 +483,8 @@ class ThreadsElementIT {
                     threads.avatarOf = () => 'data:image/svg+xml,<svg xmlns="http://www.w3.org/2000/svg"/>';
                 }""");
         assertThat(cards()).hasCount(8);
-        assertThat(page.locator(".thalweg-together")).containsText("2 × Replace d with <b>Replace s with <b>and 1 more");
+        assertThat(page.locator(".thalweg-together"))
+                .containsText("2 × Replace d with <b>Replace s with <b>and 1 more");
         assertThat(page.locator(".thalweg-folded .thalweg-avatar svg").first()).isVisible();
         assertThat(cards().locator("img")).hasCount(1);
         cards().first().click();

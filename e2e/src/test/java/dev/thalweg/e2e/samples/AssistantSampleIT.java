@@ -175,6 +175,7 @@ class AssistantSampleIT {
         assertThat(report(ada)).containsText("stored as edit");
         assertThat(ada.locator(".tiptap .thalweg-insertion")).hasText(new String[] {"thirty", "capped", "yearly"});
         assertThat(threadsOf(ada).suggestions().first()).hasAttribute("aria-label", "Suggestion by Assistant for ada");
+        assertThat(threadsOf(ada).suggestions().first()).containsText("Accept these 3");
         ada.getByLabel("Days for payment").click();
         check(ada, "staff");
     }

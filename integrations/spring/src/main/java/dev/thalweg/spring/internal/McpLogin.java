@@ -42,6 +42,7 @@ final class McpLogin {
 
     private final ThalwegProperties.Mcp settings;
     private final RequestMatcher endpoint;
+    private final RequestMatcher withSlash;
     private final RequestMatcher metadata;
     private final String metadataUrl;
     private final CorsConfiguration origins = new CorsConfiguration();
@@ -62,6 +63,7 @@ final class McpLogin {
                     "Set it to the address that users enter in their clients, which ends with " + path + ".");
         }
         endpoint = PathPatternRequestMatcher.withDefaults().matcher(servlet + path);
+        withSlash = PathPatternRequestMatcher.withDefaults().matcher(servlet + path + "/");
         metadata = PathPatternRequestMatcher.withDefaults().matcher(servlet + METADATA + path);
         metadataUrl = settings.url().substring(0, settings.url().length() - path.length()) + METADATA + path;
 
@@ -74,7 +76,7 @@ final class McpLogin {
 
     SecurityFilterChain chain(ApplicationContext context) throws Exception {
         McpTokens tokens = new McpTokens(settings, context);
-        return context.getBean(HttpSecurity.class).securityMatcher(new OrRequestMatcher(endpoint, metadata))
+        return context.getBean(HttpSecurity.class).securityMatcher(new OrRequestMatcher(endpoint, withSlash, metadata))
                 .cors(cors -> cors.disable())
                 .addFilterAt(new OriginAndMetadata(), CorsFilter.class)
                 .authorizeHttpRequests(requests -> requests.anyRequest().authenticated())
@@ -141,6 +143,8 @@ final class McpLogin {
             }
             if (metadata.matches(request)) {
                 send(response, 200, description());
+            } else if (withSlash.matches(request)) {
+                refuse(response, 404, "invalid_request", "Use " + settings.url() + ", without a final slash");
             } else {
                 rest.doFilter(request, response);
             }

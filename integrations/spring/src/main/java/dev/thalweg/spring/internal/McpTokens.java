@@ -17,6 +17,7 @@ import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.oauth2.core.DelegatingOAuth2TokenValidator;
 import org.springframework.security.oauth2.core.OAuth2AuthenticationException;
+import org.springframework.security.oauth2.jose.jws.SignatureAlgorithm;
 import org.springframework.security.oauth2.jwt.BadJwtException;
 import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
@@ -62,6 +63,8 @@ final class McpTokens implements AuthenticationManager {
         requests.setReadTimeout(PROVIDER_TIMEOUT);
         // Spring's default validators refuse the type at+jwt, which RFC 9068 gives to access tokens.
         NimbusJwtDecoder decoder = NimbusJwtDecoder.withIssuerLocation(issuer)
+                // Otherwise only the algorithms of the provider's first keys would count, until a restart.
+                .jwsAlgorithms(algorithms -> algorithms.addAll(List.of(SignatureAlgorithm.values())))
                 .restOperations(new RestTemplate(requests)).validateType(false).build();
         decoder.setJwtValidator(
                 new DelegatingOAuth2TokenValidator<>(new JwtIssuerValidator(issuer), new JwtTimestampValidator()));
@@ -83,8 +86,8 @@ final class McpTokens implements AuthenticationManager {
         if (token.hasClaim("cnf")) {
             throw new InvalidBearerTokenException("Tokens that are bound to a key of the client are not supported");
         }
-        if (!scopesOf(token).containsAll(settings.scopes())) {
-            String scopes = String.join(" ", settings.scopes());
+        if (!scopesOf(token).containsAll(settings.required())) {
+            String scopes = String.join(" ", settings.required());
             throw new OAuth2AuthenticationException(
                     BearerTokenErrors.insufficientScope("The token needs the scopes " + scopes, scopes));
         }

@@ -66,7 +66,13 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
     }
 
     record Mcp(@DefaultValue("") String url, @DefaultValue("") String issuer, @DefaultValue("") String audience,
-            @DefaultValue List<String> scopes, @DefaultValue List<String> origins) {}
+            @DefaultValue List<String> scopes, @Nullable List<String> requiredScopes,
+            @DefaultValue List<String> origins) {
+        /** Returns the scopes that a token must have. */
+        List<String> required() {
+            return requiredScopes == null ? scopes : requiredScopes;
+        }
+    }
 
     ThalwegProperties {
         requireResolved("tenant", tenant);
@@ -172,6 +178,7 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         requireUrl("mcp.issuer", mcp.issuer(), "the issuer of your identity provider, as in its tokens");
         requireResolved("mcp.audience", mcp.audience());
         requireEach("mcp.scopes", mcp.scopes(), SCOPE, "scopes without spaces or quotation marks");
+        requireEach("mcp.required-scopes", mcp.required(), SCOPE, "scopes without spaces or quotation marks");
         requireEach("mcp.origins", mcp.origins(), ORIGIN, "origins such as https://chat.example.org");
     }
 

@@ -70,8 +70,8 @@ class McpLoginTest {
                 "--server.servlet.context-path=/shop", "--thalweg.url=", "--thalweg.key=",
                 "--thalweg.embedded.in-memory=true", "--thalweg.embedded.port=0",
                 "--spring.ai.mcp.server.protocol=STATELESS", "--thalweg.mcp.url=" + IdentityProvider.AUDIENCE,
-                "--thalweg.mcp.issuer=" + provider.issuer, "--thalweg.mcp.scopes=documents",
-                "--thalweg.mcp.origins=" + CHAT);
+                "--thalweg.mcp.issuer=" + provider.issuer, "--thalweg.mcp.scopes=documents,offline",
+                "--thalweg.mcp.required-scopes=documents", "--thalweg.mcp.origins=" + CHAT);
         port = application.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         assertThat(call(valid).statusCode()).isEqualTo(503);
         provider.status = 200;
@@ -99,7 +99,9 @@ class McpLoginTest {
 
         assertThat(refusal.statusCode()).isEqualTo(401);
         assertThat(refusal.headers().firstValue("WWW-Authenticate")).hasValue(
-                "Bearer resource_metadata=\"https://app.example.org/shop" + METADATA + "\", scope=\"documents\"");
+                "Bearer resource_metadata=\"https://app.example.org/shop" + METADATA
+                        + "\", scope=\"documents offline\"");
+        assertThat(send("POST", "/mcp/", "Accept", "text/html").body()).contains("without a final slash");
         assertThat(send("GET", METADATA, "Authorization", "Bearer old").body())
                 .contains(IdentityProvider.AUDIENCE, "\"authorization_servers\":[\"" + provider.issuer + "\"]");
     }
