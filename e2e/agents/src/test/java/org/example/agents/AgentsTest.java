@@ -121,8 +121,7 @@ class AgentsTest {
 
     /** Returns which of a comment, a suggestion and a value the agent of a user can store. */
     private List<Boolean> stored(String user) {
-        Map<String, Object> offer = Map.of("op", "replace", "path", "/terms", "find", "Monday", "with", user + "day");
-        return Stream.of(COMMENT, offer, set("amount", 5)).map(each -> change(user, each).startsWith("stored")).toList();
+        return Stream.of(COMMENT, SUGGEST, set("amount", 5)).map(each -> change(user, each).startsWith("stored")).toList();
     }
 
     @Test

@@ -5,18 +5,21 @@ import static dev.thalweg.agents.Errors.require;
 import dev.thalweg.agents.Texts.TextChange;
 import dev.thalweg.agents.Words.Range;
 import dev.thalweg.richtext.RichTextFormat;
+import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.MarkdownSource;
 import dev.thalweg.richtext.internal.MarkdownSource.Passage;
 import dev.thalweg.richtext.internal.Reviewing;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Markdown of one view of a rich text, and the replacements that it gets in one pass. */
 final class Revised {
     private static final Pattern MARKUP = Pattern.compile("[*<>`|\\n]|~~|\\]\\(");
+    private static final Pattern TOKEN = Pattern.compile("(?s)[\\p{L}\\p{M}\\p{N}]+|.");
 
     private final Reviewing view;
     private final List<TextChange> edits = new ArrayList<>();
@@ -93,10 +96,13 @@ final class Revised {
 
     /** Adds an edit, and returns the positions of the string between the passages that it leaves as they are. */
     Range add(TextChange edit) {
-        require(edits.stream().noneMatch(
-                other -> other.equals(edit) || (other.from() < edit.to() && edit.from() < other.to())),
-                "An earlier change has the same words. Join both.");
-        edits.add(edit);
+        List<TextChange> pieces = pieces(edit);
+        for (TextChange piece : pieces) {
+            require(edits.stream().noneMatch(
+                    other -> other.equals(piece) || (other.from() < piece.to() && piece.from() < other.to())),
+                    "An earlier change has the same words. Join both.");
+        }
+        edits.addAll(pieces);
         int from = 0;
         int start = 0;
         for (Passage passage : source().passages()) {
@@ -107,6 +113,34 @@ final class Revised {
             start = passage.end();
         }
         return new Range(from, Integer.MAX_VALUE);
+    }
+
+    /* Leaves out the words that stay, because another edit may change them. */
+    private List<TextChange> pieces(TextChange edit) {
+        List<String> old = tokens(markdown().substring(edit.from(), edit.to()));
+        List<String> wanted = tokens(edit.with());
+        int[] matching = Diff.unmatched(old.size());
+        Diff.matchEqual(old, wanted, matching);
+        Diff.matchEnds(old, wanted, matching);
+        List<TextChange> pieces = new ArrayList<>();
+        int from = edit.from();
+        int position = from;
+        int next = 0;
+        for (int i = 0; i < old.size(); i++) {
+            if (matching[i] != Diff.NONE) {
+                pieces.add(new TextChange(from, position, String.join("", wanted.subList(next, matching[i]))));
+                from = position + old.get(i).length();
+                next = matching[i] + 1;
+            }
+            position += old.get(i).length();
+        }
+        pieces.add(new TextChange(from, position, String.join("", wanted.subList(next, wanted.size()))));
+        pieces.removeIf(piece -> piece.from() == piece.to() && piece.with().isEmpty());
+        return pieces;
+    }
+
+    private static List<String> tokens(String text) {
+        return TOKEN.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** Suggests the edits, and returns what a text cannot have of the new Markdown. */

@@ -93,15 +93,23 @@ class CounterOffersTest {
     }
 
     @Test
+    void oneReplacementMayEncloseAnother() {
+        shop.terms("Pay 10 euros to the bank in 30 days.");
+
+        assertThat(shop.change(replace("/terms", "10 euros to the bank in 30", "20 euros to the bank in 45"),
+                replace("/terms", "bank", "seller"))).startsWith("stored");
+        assertThat(shop.accepted()).isEqualTo("Pay 20 euros to the seller in 45 days.");
+    }
+
+    @Test
     void laterRoundsBuildOnTheLastOffer() {
         shop.terms("Pay in 30 days.");
         shop.change(replace("/terms", "30", "20"));
         shop.bob(parts -> RichTexts.setMarkdown(Reviewing.by(Shop.CARL, parts.terms())
                 .countering(Texts.ids(Suggestions.list(parts.terms())), () -> "answer"), "Pay in 90 days."));
 
-        assertThat(shop.change(replace("/terms", "30", "90"))).contains("already been suggested");
         assertThat(shop.change(replace("/terms", "30", "1"), replace("/terms", "90", "2"))).contains("Join both");
-        for (String round : List.of("30 45", "45 50", "30 60")) {
+        for (String round : List.of("30 90", "30 45", "45 50", "30 60")) {
             assertThat(shop.change(replace("/terms", round.substring(0, 2), round.substring(3)))).startsWith("stored");
             assertThat(shop.accepted()).isEqualTo("Pay in " + round.substring(3) + " days.");
         }

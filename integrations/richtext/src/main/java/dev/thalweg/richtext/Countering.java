@@ -118,17 +118,20 @@ final class Countering {
                     "A pending suggestion deletes the paragraph with these words. Comment, or"
                             + " replace the words that it inserts.");
         }
-        boolean agrees = text(wanted).equals(text(offered));
+        // The same words as another author's are a counter-offer, too, so that accepting both gives them once.
+        boolean repeats = text(wanted).equals(text(offered))
+                && ids(offered, tagged -> tagged.inserts() && !SuggestionKeys.author(tagged.tag()).equals(author))
+                        .isEmpty();
         for (Step step : range) {
             if (step.action() != Action.INSERT) {
                 // Without new words this builds on nothing, so it must delete the old ones itself.
                 boolean gone = ids(step, Tagged::deletes).stream().anyMatch(offers::contains)
                         && (!wanted.isEmpty() || step.stored().has(SuggestionKeys.DELETION + author));
-                result.add(new Step(agrees || gone ? Action.SKIP : Action.DELETE, step.at(), step.text(), step.stored(),
+                result.add(new Step(repeats || gone ? Action.SKIP : Action.DELETE, step.at(), step.text(), step.stored(),
                         step.shown(), JsonObject.EMPTY));
             }
         }
-        for (Step step : agrees ? List.<Step>of() : wanted) {
+        for (Step step : repeats ? List.<Step>of() : wanted) {
             result.add(new Step(Action.INSERT, range.getLast().at(), step.text(), JsonObject.EMPTY,
                     Attributes.changed(step.shown(), step.changes()), JsonObject.EMPTY));
         }
