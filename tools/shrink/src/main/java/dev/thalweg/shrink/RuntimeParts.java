@@ -13,6 +13,7 @@ import java.util.Set;
 final class RuntimeParts {
     private static final String TABLE = "$$instead";
     private static final String JAVA_LANG = "jl_";
+    private static final String HASH_FIELD = "$hashCode";
     private static final Set<String> DEBUGGED = Set.of("toString", "__teavm_class__");
 
     private RuntimeParts() {}
@@ -36,6 +37,7 @@ final class RuntimeParts {
                 Node value = instead.remove(node.getString());
                 value = value != null || !isJava(node) ? value : instead.remove(signature(node));
                 if (value != null) {
+                    renameHashField(node, value);
                     node.removeChildren();
                     node.addChildToBack(value);
                 } else if (node.getString().equals("$rt_newClassMetadata")) {
@@ -43,6 +45,19 @@ final class RuntimeParts {
                 }
             } else if ((Trees.parent(node).isScript() || Trees.parent(node).isBlock()) && forDebuggers(node)) {
                 node.detach();
+            }
+        });
+    }
+
+    /* TeaVM appends a number to the name of that field, which differs between programs. */
+    private static void renameHashField(Node original, Node replacement) {
+        Trees.walk(original, field -> {
+            if (field.isGetProp() && field.getString().startsWith(HASH_FIELD)) {
+                Trees.walk(replacement, use -> {
+                    if (use.isGetProp() && use.getString().equals(HASH_FIELD)) {
+                        use.setString(field.getString());
+                    }
+                });
             }
         });
     }

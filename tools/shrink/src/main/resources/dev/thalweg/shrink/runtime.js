@@ -97,10 +97,26 @@ const $$instead = {
     $this.$nativeString < $other.$nativeString ? -1 : $this.$nativeString > $other.$nativeString ? 1 : 0,
   String_indexOf$this$ch$fromIndex: ($this, $ch, $fromIndex) =>
     $this.$nativeString.indexOf(String.fromCodePoint($ch), $fromIndex),
+  String_indexOf$this$str$fromIndex: ($this, $str, $fromIndex) => $this.$nativeString.indexOf($str.$nativeString, $fromIndex),
+  String_lastIndexOf$this$str$fromIndex: ($this, $str, $fromIndex) =>
+    $fromIndex < 0 ? -1 : $this.$nativeString.lastIndexOf($str.$nativeString, $fromIndex),
+  String_lastIndexOf$this$str: ($this, $str) => $this.$nativeString.lastIndexOf($str.$nativeString),
   String_startsWith$this$prefix$toffset: ($this, $prefix, $toffset) =>
     $this.$nativeString.startsWith($prefix.$nativeString, $toffset) ? 1 : 0,
   String_replace$this$oldChar$newChar: ($this, $oldChar, $newChar) =>
     $rt_str($this.$nativeString.replaceAll(String.fromCharCode($oldChar), String.fromCharCode($newChar))),
+  // TeaVM's loop multiplies doubles, and writes the field for each character. A summary is hashed as one string.
+  String_hashCode$this: $this => {
+    let hash = $this.$hashCode;
+    if (!hash) {
+      for (let text = $this.$nativeString, length = text.length, i = 0; i < length; i++) {
+        // Looking up the method is slow where the engine has seen many representations of strings.
+        hash = Math.imul(hash, 31) + String.prototype.charCodeAt.call(text, i) | 0;
+      }
+      $this.$hashCode = hash;
+    }
+    return hash;
+  },
   jl_Class_getName: $this => $rt_str($this.$classInfo[$rt_meta].name ?? "java.lang.Object"),
   jl_Class_toString: $this => jl_Class_getName($this),
 };

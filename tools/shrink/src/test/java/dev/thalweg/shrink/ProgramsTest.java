@@ -48,6 +48,21 @@ class ProgramsTest {
         assertThat(run("small.mjs", calls.toString()).lines()).containsExactlyElementsOf(expected);
     }
 
+    @Test
+    void stringsAreSearchedAndHashedAsOnTheJvm() throws Exception {
+        String text = "ebb, flood \uD83C\uDF0A and ebb again";
+        List<String> expected = new ArrayList<>();
+        StringBuilder calls = new StringBuilder();
+        for (String part : List.of("ebb", "again", "surge", "", text + "!")) {
+            for (int from : new int[] {-1, 0, 1, 18, text.length(), Integer.MAX_VALUE}) {
+                expected.add(Tides.search(text, part, from));
+                calls.append("console.log(tides.search('" + text + "', '" + part + "', " + from + "));");
+            }
+        }
+        assertThat(run("small.mjs", calls.toString()).lines()).containsExactlyElementsOf(expected);
+        assertThat(folder.resolve("small.mjs")).content().contains(".lastIndexOf(", ".charCodeAt.call(");
+    }
+
     /* A known failure of Initializers. This test fails once it is fixed. */
     @Test
     void anInitializerReadsAMutableStaticFieldTooEarly() throws Exception {

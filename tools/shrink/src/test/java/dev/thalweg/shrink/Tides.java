@@ -67,6 +67,13 @@ public final class Tides {
     }
 
     @JSExport
+    public static String search(String text, String part, int from) {
+        // TeaVM inlines a method that has only one caller.
+        return text.indexOf(part, from) + " " + text.indexOf(part) + " " + text.lastIndexOf(part, from) + " "
+                + text.lastIndexOf(part) + " " + text.hashCode() + " " + (text.hashCode() ^ part.hashCode());
+    }
+
+    @JSExport
     public static int callsBeforeFirstUse() {
         return FirstUse.CALLS;
     }
