@@ -232,3 +232,13 @@ for (const [name, binding] of Object.entries({ present: Collaboration, released:
         assert.deepEqual(valuesOf(ada, "$.thalwegId"), ["a", "b"]);
     });
 }
+
+test("adding and deleting a note does not compare the characters between it and its body", async (t) => {
+    const { ada, settle } = await openContract(t, LEASE);
+    const visits = t.mock.method(ada.state.doc.child(3).content, "forEach");
+    select(ada, "Rent|").commands.insertNote();
+    assert.equal(await settle(), "1. Rent^1 / 1.1 Pay monthly^2 despite <3> / 2. Pets / 3. Keys / See <2> and <1.1> / 1 / 2 By transfer");
+    await input.press(ada, "Backspace");
+    assert.equal(await settle(), START);
+    assert.equal(visits.mock.callCount(), 0);
+});

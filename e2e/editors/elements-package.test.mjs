@@ -24,6 +24,10 @@ test("the sizes stay within their limits", (t) => {
     }
 });
 
+test("no selector is about the siblings of any element, which would make Enter restyle all blocks of an editor", () => {
+    assert.deepEqual(bundle('@import "thalweg/elements.css";', "css").outputFiles[0].text.match(/[^{};]*\*[+~][^{]*/g), null);
+});
+
 test("a page with only a form loads no editor, no library and no further client", () => {
     const { inputs } = bundle(["elements", "forms", "comments"].map((name) => `export * from "thalweg/${name}";`).join("")).metafile;
     assert.deepEqual(Object.keys(inputs).filter((file) => /prosemirror/.test(file) || !/^node_modules\/thalweg\/\w+\//.test(file)), ["<stdin>"]);

@@ -16,7 +16,7 @@ import type { Drag } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { taggedUnits, type Excerpt, type Paste } from "./moves.js";
 import { replaceChildren } from "./steps.js";
-import { storedUnits } from "./units.js";
+import { storedLines, unitsOf } from "./units.js";
 import { write, writeSimple } from "./write.js";
 
 export interface PluginState {
@@ -103,7 +103,8 @@ export class Connection {
         }
         const ends = ranges.flatMap(({ $from, $to }) => [$from.pos, $to.pos]).sort((one, other) => one - other);
         const region = mirror.around(mirror.leafAt(ends[0]!), mirror.leafAt(ends.at(-1)!));
-        const units = storedUnits(mirror, region).units.filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
+        const units = unitsOf(mirror.vocabulary, storedLines(mirror, region))
+            .filter(({ position }) => ranges.some(({ $from, $to }) => $from.pos <= position && position < $to.pos));
         return { units, tagged: taggedUnits(region, units, this.binding.text.contents(region.start.offset, region.end.offset) as Span[]) };
     }
 

@@ -24,10 +24,17 @@ export interface Paste {
 }
 
 /** Returns the stored attributes of the units with tags. The mirror lacks most tags that its own editor has written. */
-export function taggedUnits({ start }: Region, units: readonly Unit[], contents: readonly Span[]): Map<Unit, Attributes> {
+export function taggedUnits({ start, end }: Region, units: readonly Unit[], contents: readonly Span[]): Map<Unit, Attributes> {
     const tagged = new Map<Unit, Attributes>();
     if (hasSuggestionKeys(contents)) {
-        const characters = contents.flatMap((span) => Array<Attributes | undefined>(span.insert.length).fill(hasSuggestionKeys([span]) ? span.attributes : undefined));
+        const characters = Array<Attributes | undefined>(end.offset - start.offset);
+        let offset = 0;
+        for (const span of contents) {
+            if (hasSuggestionKeys([span])) {
+                characters.fill(span.attributes, offset, offset + span.insert.length);
+            }
+            offset += span.insert.length;
+        }
         for (const unit of units) {
             const [from, to] = storedRange(unit);
             const attributes = from < to && characters[from - start.offset];

@@ -1,8 +1,8 @@
 // The units in which two versions of a document are compared: starts and ends of blocks, characters and inline nodes.
 
-import type { Fragment, Node } from "prosemirror-model";
+import { Fragment, type Node } from "prosemirror-model";
 import { ReplaceStep, type Step } from "prosemirror-transform";
-import { BLOCK_END, cleanText, embedMarker, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
+import { BLOCK_END, cleanText, embedMarker, isEmbed, LINE_BREAK, MARKER, NO_ATTRIBUTES } from "../internal/blocks.js";
 import { commonUnits } from "../internal/diff.js";
 import type { Attributes } from "../thalweg-local.js";
 import { markerLength, storedIndex, storedOffsets, type Mirror, type Region } from "./mirror.js";
@@ -69,20 +69,28 @@ export function forEachInline(vocabulary: Vocabulary, nodes: Fragment,
     });
 }
 
+/** Returns the blocks of children of a document that begin at a position. */
+export function linesOf(nodes: Fragment, start: number): Line[] {
+    const lines: Line[] = [];
+    forEachLeaf(nodes, start, (node, position, path) => {
+        lines.push({ node, position, path, shared: path.filter((place, depth) => lines.at(-1)?.path[depth] === place).length });
+    });
+    return lines;
+}
+
 /**
- * Returns the blocks and units of children of a document that begin at a position.
+ * Returns the units of blocks.
  *
+ * @param untouched the result of {@link untouchedLines}. These have no units for their content
  * @param deleted the result of {@link deletedRange}. A block inside it has only units for the two ends of its content, which match
  *     nothing. All between them is deleted with them
  */
-export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number, deleted?: Range): { lines: Line[]; units: Unit[] } {
-    const lines: Line[] = [];
+export function unitsOf(vocabulary: Vocabulary, lines: readonly Line[], untouched?: ReadonlySet<Line>, deleted?: Range): Unit[] {
     const units: Unit[] = [];
-    forEachLeaf(nodes, start, (node, position, path) => {
-        const line = { node, position, path, shared: path.filter((place, depth) => lines.at(-1)?.path[depth] === place).length };
+    for (const line of lines) {
+        const { node, position } = line;
         const add = (kind: Unit["kind"], key: string, text: string, at: number, attributes = NO_ATTRIBUTES) =>
             units.push({ kind, key, text, attributes, position: at, line, match: undefined });
-        lines.push(line);
         const end = position + node.nodeSize - 1;
         if (deleted && deleted.from <= position && end < deleted.to && node.isTextblock && node.content.size > MAX_TYPED) {
             add("start", "start", MARKER, position);
@@ -90,7 +98,7 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number, 
             add("end", BLOCK_END, BLOCK_END, end);
         } else if (node.isTextblock) {
             add("start", "start", MARKER, position);
-            forEachInline(vocabulary, node.content, (text, attributes, offset, child) => {
+            forEachInline(vocabulary, untouched?.has(line) ? Fragment.empty : node.content, (text, attributes, offset, child) => {
                 let at = position + 1 + offset;
                 for (const character of text) {
                     if (!child.isText) {
@@ -105,24 +113,24 @@ export function unitsOf(vocabulary: Vocabulary, nodes: Fragment, start: number, 
         } else if (isBlockType(node.type)) {
             add("whole", `block ${node.type.name}\n`, MARKER + BLOCK_END, position);
         }
-    });
-    return { lines, units };
+    }
+    return units;
 }
 
-/** Returns the blocks and units of a region of the mirror's document, whose lines know where they are stored. */
-export function storedUnits(mirror: Mirror, { start, end }: Region, deleted?: Range): ReturnType<typeof unitsOf> {
-    const found = unitsOf(mirror.vocabulary, mirror.doc.content.cut(start.position, end.position), start.position, deleted);
+/** Returns the blocks of a region of the mirror's document, which know where they are stored. */
+export function storedLines(mirror: Mirror, { start, end }: Region): Line[] {
+    const lines = linesOf(mirror.doc.content.cut(start.position, end.position), start.position);
     let [offset, next] = [start.offset, 0];
     const leaves = mirror.leaves.slice(start.index, end.index);
     const offsets = storedOffsets(leaves, start.offset);
     for (const leaf of leaves) {
         if (leaf.type) {
-            found.lines[next++]!.stored = leaf.moved
+            lines[next++]!.stored = leaf.moved
                 ? { leaf: { ...leaf, block: leaf.moved }, offset: offsets.get(leaf.moved)!, shownAt: offset } : { leaf, offset, shownAt: offset };
         }
         offset += leaf.block?.length ?? 0;
     }
-    return found;
+    return lines;
 }
 
 /** Returns where a unit of the old version is stored. The range is empty for one that is only shown. */
@@ -185,6 +193,29 @@ function keptRanges(steps: readonly Step[]): Kept[] {
         }
     }
     return kept;
+}
+
+/**
+ * Returns the blocks of both versions whose content needs no edit: steps have left it in place, and it is stored where it is shown.
+ * There can be thousands of them between two steps, as between a note and its body.
+ */
+export function untouchedLines(before: readonly Line[], after: readonly Line[], steps: readonly Step[]): Set<Line> {
+    const kept = keptRanges(steps);
+    const byPosition = new Map(after.map((line) => [line.position, line]));
+    const untouched = new Set<Line>();
+    let range = 0;
+    for (const old of before) {
+        const { node, position, stored } = old;
+        while (kept[range]!.to < position + node.nodeSize) {
+            range++;
+        }
+        const { from, shift } = kept[range]!;
+        const line = byPosition.get(position + shift);
+        if (from <= position && line?.node === node && stored?.leaf.block && !stored.leaf.moved && !isEmbed(stored.leaf.block)) {
+            untouched.add(old).add(line);
+        }
+    }
+    return untouched;
 }
 
 function pair(old: Unit, unit: Unit): void {

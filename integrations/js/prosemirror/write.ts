@@ -16,7 +16,7 @@ import { dropChanceMatches, movedUnits, taggedUnits, type Paste } from "./moves.
 import { readInline } from "./read.js";
 import { storedName, writeAttrs, type Vocabulary } from "./schema.js";
 import { spanAt } from "./spans.js";
-import { deletedRange, forEachInline, matchUnits, reportUnstorable, storedRange, storedUnits, unitsOf, type Line, type Unit } from "./units.js";
+import { deletedRange, forEachInline, linesOf, matchUnits, reportUnstorable, storedLines, storedRange, unitsOf, untouchedLines, type Line, type Unit } from "./units.js";
 
 /**
  * Translates typing and deleting inside a block, and lets the mirror adopt it.
@@ -173,8 +173,10 @@ class Comparison {
     constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste }: Suggested) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
-        const before = storedUnits(mirror, region, deletedRange(steps));
-        const after = unitsOf(mirror.vocabulary, doc.content.cut(start.position, end), start.position);
+        const [oldLines, newLines] = [storedLines(mirror, region), linesOf(doc.content.cut(start.position, end), start.position)];
+        const untouched = untouchedLines(oldLines, newLines, steps);
+        const before = { lines: oldLines, units: unitsOf(mirror.vocabulary, oldLines, untouched, deletedRange(steps)) };
+        const after = { lines: newLines, units: unitsOf(mirror.vocabulary, newLines, untouched) };
         this.displaced = before.lines.filter(({ stored }) => stored!.leaf.moved);
         const tagged = this.#tagged = taggedUnits(region, before.units, contents(start.offset, region.end.offset));
         matchUnits(before.units, after.units, steps, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
@@ -276,7 +278,7 @@ class Comparison {
     #changedMarker(old: Line, line: Line, repair: boolean): Attributes {
         const stored = old.stored!.leaf.block!.marker!;
         const wanted = this.#marker(line, old, true);
-        const changed = difference(markerOf(old), markerOf(line));
+        const changed = old.node === line.node ? {} : difference(markerOf(old), markerOf(line));
         // A null that another writer's value has hidden must not appear when that value is removed.
         for (const name of Object.keys(stored).filter((key) => key.startsWith(NULL_PREFIX) && !(key in wanted))) {
             if (`$.${name.slice(NULL_PREFIX.length)}` in changed) {
@@ -367,7 +369,8 @@ export function write(mirror: Mirror, steps: readonly Step[], doc: Node, suggest
 
 /** Returns the insertions for a whole document. Except for null attributes, they are the same for equal documents in all releases. */
 export function contentsOf(vocabulary: Vocabulary, doc: Node): Edit[] {
-    const { lines, units } = unitsOf(vocabulary, doc.content, 0);
+    const lines = linesOf(doc.content, 0);
+    const units = unitsOf(vocabulary, lines);
     reportUnstorable(vocabulary, doc.content);
     let ids = 0;
     const containers = containersOfLines(lines, inheritedEntries(lines, () => `i${++ids}`));
