@@ -3,7 +3,7 @@ import { fork } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import type { Task } from "./board-visit.ts";
-import { type Command, hocuspocusService, thalwegService } from "./columns.ts";
+import { hocuspocusService, thalwegService } from "./columns.ts";
 import { startService } from "./service.ts";
 import { settings } from "./settings.ts";
 
@@ -12,11 +12,17 @@ type Figures = Record<string, number>;
 const OFFLINE_CARDS = 200;
 const BYTES = ["kB", "sent"];
 
-const PRODUCTS: { title: string; thalweg: boolean; command: Command }[] = [
-  { title: "Yjs", thalweg: false, command: hocuspocusService(false) },
-  { title: "Yjs, compressed", thalweg: false, command: hocuspocusService(true) },
-  { title: "Thalweg", thalweg: true, command: thalwegService },
+const [plain, compressed] = [await startService(hocuspocusService(false)), await startService(hocuspocusService(true))];
+const thalweg = await startService(thalwegService);
+
+type Product = Pick<Task, "thalweg" | "sendsOnce" | "port"> & { readonly title: string };
+
+const YJS: Product[] = [
+  { title: "Yjs", thalweg: false, sendsOnce: true, port: plain.port },
+  { title: "Yjs, compressed", thalweg: false, sendsOnce: true, port: compressed.port },
 ];
+const YJS_TWICE = YJS.map((product) => ({ ...product, title: `${product.title}, with the second copy`, sendsOnce: false }));
+const THALWEG: Product = { title: "Thalweg", thalweg: true, sendsOnce: true, port: thalweg.port };
 
 async function visit<R = Figures>(task: Task): Promise<R> {
   const child = fork(join(import.meta.dirname, "board-visit.ts"), {
@@ -30,37 +36,9 @@ async function visit<R = Figures>(task: Task): Promise<R> {
   return result;
 }
 
-/** Returns the median of each figure. */
-async function medians(measure: () => Promise<Figures>): Promise<Figures> {
-  const rounds: Figures[] = [];
-  for (let round = 0; round < settings.rounds; round++) rounds.push(await measure());
-  const median = (name: string) => rounds.map((figures) => figures[name]).toSorted((a, b) => a - b)[rounds.length >> 1];
-  return Object.fromEntries(Object.keys(rounds[0]).map((name) => [name, median(name)]));
-}
-
+const create = (product: Product, size: number) => visit<string>({ ...product, step: "create", size });
 const number = (value: number) => value.toLocaleString("en-US", { maximumFractionDigits: value < 100 ? 1 : 0 });
 const ratio = (value: number) => value.toPrecision(2);
-
-/** The figures of each workload, for each product. */
-const results = new Map<string, Figures[]>();
-const add = (workload: string, figures: Figures) => results.set(workload, [...results.get(workload) ?? [], figures]);
-
-for (const { title, thalweg, command } of PRODUCTS) {
-  console.error(`${title} …`);
-  const service = await startService(command);
-  const at = { thalweg, port: service.port };
-  const create = (size: number) => visit<string>({ ...at, step: "create", size });
-  const first = await create(10);
-  for (const size of settings.cards) {
-    const id = await create(size);
-    add(`opening ${number(size)} cards`, await medians(() => visit({ ...at, step: "open", id, size, first })));
-  }
-  for (const size of settings.edits) {
-    add(`${number(size)} offline and ${number(size)} remote edits`,
-      await medians(async () => visit({ ...at, step: "return", id: await create(OFFLINE_CARDS), size })));
-  }
-  await service.stop();
-}
 
 const LABELS: Record<string, string> = {
   millis: "CPU, ms",
@@ -72,14 +50,39 @@ const LABELS: Record<string, string> = {
   allMB: "memory with all descriptions read, MB",
 };
 
-console.log(`| workload | figure | ${PRODUCTS.map(({ title }) => title).join(" | ")} | times Yjs | times compressed Yjs |`);
-console.log(`| --- | --- |${" --: |".repeat(PRODUCTS.length + 2)}`);
-for (const [workload, products] of results) {
-  for (const name of Object.keys(products[0])) {
-    const values = products.map((figures) => figures[name]);
-    const [plain, compressed, thalweg] = values;
-    // Thalweg always compresses, so its bytes are only compared with compressed ones.
-    const ratios = [BYTES.includes(name) ? "–" : ratio(thalweg / plain), ratio(thalweg / compressed)];
-    console.log(`| ${[workload, LABELS[name], ...values.map(number), ...ratios].join(" | ")} |`);
+/**
+ * Prints the medians of a workload. The products take turns, so that a slow phase of the machine affects all of them.
+ *
+ * @param products {@link YJS} first, and Thalweg last
+ * @param prepare returns a function that measures one round
+ */
+async function printTable(workload: string, products: Product[], prepare: (product: Product) => Promise<() => Promise<Figures>>): Promise<void> {
+  console.error(`${workload} …`);
+  const columns: { measure: () => Promise<Figures>; rounds: Figures[] }[] = [];
+  for (const product of products) columns.push({ measure: await prepare(product), rounds: [] });
+  for (let round = 0; round < settings.rounds; round++) {
+    for (const { measure, rounds } of columns) rounds.push(await measure());
   }
+  console.log(`| ${workload} | ${products.map(({ title }) => title).join(" | ")} | times Yjs | times compressed Yjs |`);
+  console.log(`| --- |${" --: |".repeat(products.length + 2)}`);
+  for (const name of Object.keys(columns[0].rounds[0])) {
+    const values = columns.map(({ rounds }) => rounds.map((figures) => figures[name]).toSorted((a, b) => a - b)[rounds.length >> 1]);
+    const ours = values.at(-1)!;
+    // Thalweg always compresses, so its bytes are only compared with compressed ones.
+    const ratios = [BYTES.includes(name) ? "–" : ratio(ours / values[0]), ratio(ours / values[1])];
+    console.log(`| ${[LABELS[name], ...values.map(number), ...ratios].join(" | ")} |`);
+  }
+  console.log();
 }
+
+for (const size of settings.cards) {
+  await printTable(`opening ${number(size)} cards`, [...YJS, THALWEG], async (product) => {
+    const [first, id] = [await create(product, 10), await create(product, size)];
+    return () => visit({ ...product, step: "open", id, size, first });
+  });
+}
+for (const size of settings.edits) {
+  await printTable(`${number(size)} offline and ${number(size)} remote edits`, [...YJS, ...YJS_TWICE, THALWEG],
+    async (product) => async () => visit({ ...product, step: "return", id: await create(product, OFFLINE_CARDS), size }));
+}
+await Promise.all([plain.stop(), compressed.stop(), thalweg.stop()]);

@@ -9,6 +9,8 @@ import { traffic } from "./proxy.ts";
 export interface Task {
   readonly step: "create" | "open" | "return";
   readonly thalweg: boolean;
+  /** Whether Yjs returns without the second copy of its offline edits. */
+  readonly sendsOnce: boolean;
   readonly port: number;
   readonly id?: string;
   /** The number of cards, or that of each user's edits for a return. */
@@ -18,7 +20,7 @@ export interface Task {
 }
 
 const [task] = await once(process, "message") as [Task];
-const boards = await (task.thalweg ? thalwegBoards() : yjsBoards());
+const boards = await (task.thalweg ? thalwegBoards() : yjsBoards(task.sendsOnce));
 
 const millis = ({ user, system }: NodeJS.CpuUsage) => (user + system) / 1000;
 const processMillis = () => millis(process.cpuUsage());

@@ -30,7 +30,8 @@ export interface Boards {
   open(port: number, id: string, user: string): Promise<Board>;
 }
 
-export async function yjsBoards(): Promise<Boards> {
+/** @param sendsOnce whether offline edits are sent only in the answer to the service's state vector, and not also one by one */
+export async function yjsBoards(sendsOnce: boolean): Promise<Boards> {
   const { HocuspocusProvider } = await import("@hocuspocus/provider");
   const Y = await import("yjs");
   const card = (title: string, description?: string) => new Y.Map<unknown>(Object.entries({
@@ -84,6 +85,11 @@ export async function yjsBoards(): Promise<Boards> {
         listen: (listener) => cards.observeDeep(listener),
         disconnect: () => provider.disconnect(),
         async reconnect() {
+          if (sendsOnce) {
+            // The provider has no option for this.
+            const { messageQueue } = provider.configuration.websocketProvider as unknown as { messageQueue: unknown[] };
+            messageQueue.length = 0;
+          }
           void provider.connect();
           await synced();
           // After a reconnect, the provider reports that with the first acknowledgement, and not with the last.
