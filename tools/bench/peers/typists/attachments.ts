@@ -2,16 +2,16 @@
 import { execFile } from "node:child_process";
 import { createHash, randomBytes, randomUUID } from "node:crypto";
 import { once } from "node:events";
-import { existsSync, statSync } from "node:fs";
+import { statSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { promisify } from "node:util";
 import { buildSync } from "esbuild";
-import { chromium } from "playwright-core";
 import type * as Thalweg from "thalweg/full";
 import { startBucket } from "./bucket.ts";
+import { launch } from "./chromium.ts";
 import { startLink } from "./link.ts";
 import { startService } from "./service.ts";
 import { repository, settings } from "./settings.ts";
@@ -29,10 +29,7 @@ const JVM = ["-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-jar", repository("serv
 const { duplicate, InsecureTokenProvider, SharedString, ThalwegClient }: typeof Thalweg = await import(join(MODULE, "thalweg-full.js"));
 const SCHEMA = { initialObjects: { text: SharedString } };
 
-const browser = await chromium.launch({
-  executablePath: ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]
-    .map((name) => `/usr/bin/${name}`).find((file) => existsSync(file)),
-});
+const browser = await launch();
 const jpeg = Buffer.from(await (await browser.newPage()).evaluate(() => {
   const canvas = Object.assign(document.createElement("canvas"), { width: 2048, height: 1536 });
   const pixels = new ImageData(canvas.width, canvas.height);

@@ -1,15 +1,15 @@
 // Measures the times from a navigation until a page shows its document, accepts an edit and has stored it, and prints a table in Markdown.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { createServer, request as forward } from "node:http";
 import { type AddressInfo, connect } from "node:net";
 import { join } from "node:path";
 import { brotliCompressSync, constants } from "node:zlib";
 import type { TiptapEditorHTMLElement } from "@tiptap/core";
 import { buildSync } from "esbuild";
-import { chromium } from "playwright-core";
 import { type Content, thalwegBackend, yjsBackend } from "./backends.ts";
+import { launch } from "./chromium.ts";
 import { hocuspocusService, thalwegService } from "./columns.ts";
 import { startLink } from "./link.ts";
 import { type Times, user } from "./pages/user.ts";
@@ -97,10 +97,7 @@ const origin = createServer({ keepAliveTimeout: 60_000 }, async (request, respon
 await once(origin.listen(0, "127.0.0.1"), "listening");
 const { port } = origin.address() as AddressInfo;
 
-const browser = await chromium.launch({
-  executablePath: ["chromium-headless-shell", "chromium", "chromium-browser", "google-chrome"]
-    .map((name) => `/usr/bin/${name}`).find((file) => existsSync(file)),
-});
+const browser = await launch();
 
 /** Returns a page with an empty cache. */
 async function newPage() {

@@ -22,6 +22,9 @@ const { values } = parseArgs({
     cards: { type: "string", default: "1000,10000" },
     edits: { type: "string", default: "1000,10000" },
     rounds: { type: "string", default: "3" },
+    // For contract.ts.
+    pages: { type: "string", default: "300" },
+    threads: { type: "string", default: "500" },
     // For attachments.ts.
     photos: { type: "string", default: "100" },
     database: { type: "string" },
@@ -45,6 +48,8 @@ export const settings = {
   cards: values.cards.split(",").filter(Boolean).map(Number),
   edits: values.edits.split(",").filter(Boolean).map(Number),
   rounds: Number(values.rounds),
+  pages: Number(values.pages),
+  threads: Number(values.threads),
   photos: Number(values.photos),
   database: values.database,
   bucket: values.bucket,
