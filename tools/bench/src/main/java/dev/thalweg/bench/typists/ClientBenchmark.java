@@ -12,7 +12,7 @@ import picocli.CommandLine.Unmatched;
 
 /** {@code ./dev bench client}: measures the JavaScript clients of Thalweg and Yjs with a board of cards. */
 @Command(name = "client", mixinStandardHelpOptions = true, description = {
-    "What the JavaScript clients of Yjs and Thalweg need to open a board, and to return to one from offline. Needs Linux; takes about five minutes.",
+    "What the JavaScript clients of Yjs and Thalweg need to open a board, and to return to one from offline. Needs Linux; takes about seven minutes.",
     "",
     "  --cards A,B         numbers of cards of the boards that are opened; empty for none",
     "  --edits A,B         numbers of offline edits, and of remote ones; empty for none",
