@@ -66,7 +66,11 @@ final class Wording {
     }
 
     static String squeezed(String words) {
-        return SPACE.matcher(words).replaceAll("");
+        // The pattern is slow for a whole text, and most characters need none.
+        StringBuilder rest = new StringBuilder(words.length());
+        words.codePoints().filter(each -> each > ' ' && (each <= '~' || !SPACE.matcher(Character.toString(each)).matches()))
+                .forEach(rest::appendCodePoint);
+        return rest.toString();
     }
 
     static List<String> words(String characters) {

@@ -110,7 +110,9 @@ public sealed class Unit {
     public static void visit(List<Unit> units, Consumer<Unit> visitor) {
         for (Unit unit : units) {
             visitor.accept(unit);
-            visit(unit.children(), visitor);
+            if (unit instanceof Parent parent) {
+                visit(parent.children, visitor);
+            }
         }
     }
 

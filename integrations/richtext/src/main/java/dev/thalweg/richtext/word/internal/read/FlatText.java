@@ -81,7 +81,8 @@ public final class FlatText {
 
     /** Returns the positions of the start markers and the embeds. */
     public List<Integer> markers() {
-        return IntStream.range(0, length()).filter(at -> charAt(at) == '\uFFFC').boxed().toList();
+        return IntStream.iterate(characters.indexOf(Schema.MARKER), at -> at >= 0,
+                at -> characters.indexOf(Schema.MARKER, at + 1)).boxed().toList();
     }
 
     /** Returns whether a character is the start or the end of a block. */

@@ -88,7 +88,10 @@ public final class Redline {
         Omissions omissions = new Omissions();
         LayoutDifferences layout = LayoutDifferences.read(received.entry, read.text);
         FlatText compared = layout.removeFrom(read.text);
-        RedlineText base = new RedlineText(compared, at -> node(read, file::elements, compared.source(at)),
+        // The element of each character is looked up, and finding a part by any spelling of its name is slow.
+        Map<String, List<Node>> parts = new HashMap<>();
+        Function<String, List<Node>> elements = part -> parts.computeIfAbsent(part, file::elements);
+        RedlineText base = new RedlineText(compared, at -> node(read, elements, compared.source(at)),
                 source -> checksum(read.pictures.get(source)), new Omissions());
         IntStream.range(0, compared.length()).filter(at -> compared.source(at) != FlatText.NONE
                 && layout.renumbered.get(compared.source(at))).forEach(base::markRenumbered);
@@ -104,7 +107,7 @@ public final class Redline {
         RedlineContent content = new RedlineContent(read, base, present, file, tracking, attachments, omissions);
         Patcher patcher = new Patcher(tracking, content);
         patcher.write(file.root(file.main).child("body"), base.body, present.body,
-                layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, file::elements, at)))
+                layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, elements, at)))
                         .toList());
         content.addBookmarks(patcher);
         reportJoins(text, omissions);
