@@ -127,8 +127,9 @@ final class Countering {
                 // Without new words this builds on nothing, so it must delete the old ones itself.
                 boolean gone = ids(step, Tagged::deletes).stream().anyMatch(offers::contains)
                         && (!wanted.isEmpty() || step.stored().has(SuggestionKeys.DELETION + author));
-                result.add(new Step(repeats || gone ? Action.SKIP : Action.DELETE, step.at(), step.text(), step.stored(),
-                        step.shown(), JsonObject.EMPTY));
+                result.add(
+                        new Step(repeats || gone ? Action.SKIP : Action.DELETE, step.at(), step.text(), step.stored(),
+                                step.shown(), JsonObject.EMPTY));
             }
         }
         for (Step step : repeats ? List.<Step>of() : wanted) {

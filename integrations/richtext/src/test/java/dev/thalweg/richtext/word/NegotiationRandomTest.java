@@ -9,6 +9,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.OtherPrograms.Readings;
@@ -20,9 +21,11 @@ import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +33,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,13 +49,16 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Plays negotiations of four rounds, and lets pandoc count the words of each file. The properties
  * {@code negotiation.first} and {@code negotiation.seeds} choose the seeds, and {@code negotiation.files} is a pattern for
- * the names of real contracts. After a failure, the temporary folder has all files and a log of each negotiation.
+ * the names of real contracts. A smaller {@code negotiation.together} gives earlier results, but starts LibreOffice more
+ * often. After a failure, the temporary folder has all files and a log of each negotiation.
  */
 class NegotiationRandomTest extends RedlineFixture {
     private static final int ROUNDS = 4;
+    private static final int TOGETHER = Integer.getInteger("negotiation.together", 20);
     private static final Author EDITOR = new Author("eve", "Eve");
     /* Without the numbers of references, which follow their clauses. */
     private static final Pattern COUNTED = Pattern.compile("\\b(?![ivxl]+\\b)[a-z]{3,}\\d*\\b");
+    private static final Pattern REFERENCE = Pattern.compile("REF +(\\w+)[^{|}]*\\|([^{}]*)}");
     private static final List<String> TERMS = List
             .of(("the supplier customer shall deliver goods within thirty days after"
                     + " written notice unless either party pays every invoice and keeps records of all orders")
@@ -59,6 +67,7 @@ class NegotiationRandomTest extends RedlineFixture {
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path folder;
     private final List<String> failures = new ArrayList<>();
+    private final Map<ByteBuffer, Readings> originals = new HashMap<>();
 
     @Test
     void generatedContracts() throws Exception {
@@ -122,10 +131,16 @@ class NegotiationRandomTest extends RedlineFixture {
         void run(Game game) throws Exception;
     }
 
-    /* All play the same round together, so that LibreOffice starts once for it. */
     private void play(List<Game> all) throws Exception {
         InstalledProgram.find("pandoc");
-        List<Game> games = new ArrayList<>(all);
+        for (int from = 0; from < all.size(); from += TOGETHER) {
+            playTogether(new ArrayList<>(all.subList(from, Math.min(all.size(), from + TOGETHER))));
+        }
+        assertThat(failures).as("%d of %d negotiations in %s", failures.size(), all.size(), folder).isEmpty();
+    }
+
+    /* All play the same round together, so that LibreOffice starts once for it. */
+    private void playTogether(List<Game> games) throws Exception {
         advance(games, Game::begin);
         for (int round = 1; round <= ROUNDS; round++) {
             advance(games, Game::send);
@@ -133,7 +148,6 @@ class NegotiationRandomTest extends RedlineFixture {
             advance(games, Game::receive);
         }
         advance(games, Game::sign);
-        assertThat(failures).as("%d of %d negotiations in %s", failures.size(), all.size(), folder).isEmpty();
     }
 
     private void advance(List<Game> games, Step step) throws Exception {
@@ -144,6 +158,7 @@ class NegotiationRandomTest extends RedlineFixture {
             } catch (AssertionError | RuntimeException e) {
                 failures.add("\n" + game.name + ", round " + game.round + ": "
                         + Xml.cut(e.toString().replaceAll("\\s+", " "), 600));
+                game.log.add("FAILED" + failures.getLast());
                 games.remove(game);
             }
             Files.write(folder.resolve(game.name + ".log"), game.log);
@@ -153,15 +168,20 @@ class NegotiationRandomTest extends RedlineFixture {
     /* Returns how much more often the first text has each word than the second. */
     private static Map<String, Integer> surplus(String one, String other) {
         Map<String, Integer> counts = new TreeMap<>();
-        COUNTED.matcher(separated(one)).results().forEach(word -> counts.merge(word.group(), 1, Integer::sum));
-        COUNTED.matcher(separated(other)).results().forEach(word -> counts.merge(word.group(), -1, Integer::sum));
+        // Nearly all words cancel out, so the slow patterns get only the rest.
+        Map<String, Integer> pieces = new HashMap<>();
+        Stream.of(one.split(" ", -1)).forEach(piece -> pieces.merge(piece, 1, Integer::sum));
+        Stream.of(other.split(" ", -1)).forEach(piece -> pieces.merge(piece, -1, Integer::sum));
+        pieces.values().removeIf(count -> count == 0);
+        pieces.forEach((piece, count) -> COUNTED.matcher(separated(piece)).results()
+                .forEach(word -> counts.merge(word.group(), count, Integer::sum)));
         counts.values().removeIf(count -> count == 0);
         return counts;
     }
 
-    /* Two offers for one word can stand beside each other without a space. */
+    /* Two offers for one word can stand beside each other without a space, and pandoc never joins paragraphs. */
     private static String separated(String text) {
-        return text.replaceAll("(ours|their)\\d+", " $0 ");
+        return text.replaceAll("(ours|their)\\d+|(?<=[a-z])(?=[A-Z])", " $0 ");
     }
 
     private static Set<String> footers(Path file) throws IOException {
@@ -170,6 +190,15 @@ class NegotiationRandomTest extends RedlineFixture {
                 .map(part -> letters(TrackedFiles.all(TrackedFiles.parse(part.getValue()), "t").stream()
                         .map(each -> each.getTextContent()).collect(Collectors.joining())))
                 .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /* Returns the bookmark and the shown text of each reference, with all changes accepted. */
+    private static List<List<String>> references(Path file) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        return REFERENCE.matcher((TrackedFiles.shown(bytes, "document") + TrackedFiles.shown(bytes, "notes"))
+                .replaceAll("\\[[-~][^]]*]|\\[\\+(Firm \\d|\\w+) ?|]|\\p{Cf}", "")).results()
+                .map(each -> List.of(each.group(1), each.group(2).replaceAll("\\h+", " ").strip()))
+                .collect(Collectors.toCollection(ArrayList::new));
     }
 
     private static String letters(String words) {
@@ -184,7 +213,7 @@ class NegotiationRandomTest extends RedlineFixture {
         private final byte[] contract;
         private final Random random;
         private final OtherSide they;
-        private Readings base = new Readings("", "");
+        private Readings base = new Readings("", "", false);
         /* The two differ where pandoc reads a file in another way, such as its table of contents. */
         private String firstFile = "";
         private String firstText = "";
@@ -211,7 +240,10 @@ class NegotiationRandomTest extends RedlineFixture {
 
         void begin() throws Exception {
             ORIGINALS.create(client, id, contract).join();
-            base = OtherPrograms.read(Files.write(path("answer"), contract));
+            Files.write(path("answer"), contract);
+            base = originals.containsKey(ByteBuffer.wrap(contract)) ? originals.get(ByteBuffer.wrap(contract))
+                    : OtherPrograms.read(path("answer"));
+            originals.put(ByteBuffer.wrap(contract), base);
             firstFile = base.accepted();
             firstText = text();
         }
@@ -219,6 +251,21 @@ class NegotiationRandomTest extends RedlineFixture {
         private String text() {
             FlatText text = FlatText.of(read(page -> Suggestions.accepted(page.text()).contents()));
             return text.substring(0, text.length());
+        }
+
+        /* Writes the text with its suggestions, for the search of a failure's cause. */
+        private void saveText(String kind) throws IOException {
+            StringBuilder shown = new StringBuilder();
+            FlatText text = stored();
+            for (int at = 0; at < text.length(); at = text.runEnd(at)) {
+                String words = text.substring(at, text.runEnd(at)).replace(Schema.MARKER, "§").replace('\n', '¶');
+                JsonObject deletion = Tags.deletion(text.attributes(at));
+                JsonObject insertion = Tags.insertion(text.attributes(at));
+                words = deletion == null ? words : "[-" + Tags.name(deletion) + ":" + words + "]";
+                shown.append(insertion == null ? words : "[+" + Tags.name(insertion) + ":" + words + "]");
+            }
+            Files.writeString(folder.resolve(name + "-" + round + "-" + kind + ".txt"),
+                    shown.toString().replaceAll("¶]*", "$0\n"));
         }
 
         private void checkText(String what, Readings file) {
@@ -236,19 +283,26 @@ class NegotiationRandomTest extends RedlineFixture {
         }
 
         private byte[] checkedRedline() throws Exception {
+            saveText("sent");
             WordFiles.Export redline = ORIGINALS.redline(client, id, EDITOR).join();
             Readings file = OtherPrograms.read(Files.write(path("redline"), redline.bytes()));
             log.add("omissions " + describe(redline.omissions()));
             checkText("the accepted redline", file);
             assertThat(surplus(file.rejected(), base.rejected() + agreedInsertions).entrySet())
                     .as("added without tracking")
-                    .filteredOn(word -> word.getValue() > 0).isEmpty();
+                    .filteredOn(word -> word.getValue() > 0 && !isFragment(word.getKey())).isEmpty();
             assertThat(surplus(base.rejected(), file.rejected() + agreedDeletions).entrySet())
                     .as("removed without tracking")
-                    .filteredOn(word -> word.getValue() > 0).isEmpty();
+                    .filteredOn(word -> word.getValue() > 0 && !isFragment(word.getKey())).isEmpty();
             assertThat(describe(redline.omissions())).as("omissions of the redline")
                     .filteredOn(each -> !each.equals("field: the table of contents is not updated")).isEmpty();
             return redline.bytes();
+        }
+
+        /* Deciding on some letters of a word, and rejecting the others, gives what neither side has ever written. */
+        private boolean isFragment(String word) {
+            return base.dividesWords() && !word.matches("(ours|their)\\d+")
+                    && !surplus(firstFile, "").containsKey(word);
         }
 
         private void decide() {
@@ -262,17 +316,30 @@ class NegotiationRandomTest extends RedlineFixture {
                     if (choice == 0) {
                         accept(page, each);
                     } else if (choice == 1) {
-                        Suggestions.decline(page.text(), List.of(each.id()));
+                        // Their deletion inside a declined insertion ends with it, since neither side wants these words.
+                        ended(page, () -> Suggestions.decline(page.text(), List.of(each.id()))).stream()
+                                .filter(other -> !other.id().equals(each.id()) && !other.author().equals(ADA))
+                                .forEach(other -> agreedDeletions += " " + other.deleted());
                     }
                 }
             });
         }
 
+        private static List<Suggestion> ended(Page page, Runnable decision) {
+            List<Suggestion> pending = Suggestions.list(page.text());
+            decision.run();
+            List<String> left = Suggestions.list(page.text()).stream().map(Suggestion::id).toList();
+            return pending.stream().filter(each -> !left.contains(each.id())).toList();
+        }
+
         /* Accepting a counter-offer also deletes the words that the first offer has replaced. */
         private void accept(Page page, Suggestion suggestion) {
             String before = RichTexts.toPlainText(page.text().collaborative());
-            Suggestions.accept(page.text(), List.of(suggestion.id()));
-            agreedInsertions += " " + suggestion.inserted();
+            // It also accepts those that it builds on, and can have inherited the words of a declined one.
+            for (Suggestion each : ended(page, () -> Suggestions.accept(page.text(), List.of(suggestion.id())))) {
+                agreedInsertions += " " + each.inserted();
+                agreedDeletions += " " + each.deleted();
+            }
             agreedDeletions += " " + suggestion.deleted()
                     + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
             surplus(RichTexts.toPlainText(page.text().collaborative()), before).forEach((word, more) -> {
@@ -285,11 +352,7 @@ class NegotiationRandomTest extends RedlineFixture {
             edit(page -> {
                 CollaborativeText target = suggests ? Suggestions.by(ADA, page.text()) : page.text().collaborative();
                 FlatText text = FlatText.of(target.contents());
-                // Typing in a struck paragraph is a known fault. The text of a suggester does not show what is struck.
-                FlatText all = FlatText.of(page.text().collaborative().contents());
-                FlatText tagged = all.filter(at -> !suggests || Tags.insertion(all.attributes(at)) == null);
                 List<MatchResult> words = OtherSide.INNER_WORD.matcher(text.substring(0, text.length())).results()
-                        .filter(each -> Tags.deletion(tagged.attributes(tagged.lineStart(each.start()))) == null)
                         .filter(each -> IntStream.rangeClosed(each.start(), each.end())
                                 .noneMatch(at -> Tags.insertsOrDeletes(text.attributes(at))))
                         .toList();
@@ -301,7 +364,7 @@ class NegotiationRandomTest extends RedlineFixture {
                 String added = "ours" + ++count;
                 JsonObject marks = Tags.without(text.attributes(word.start()));
                 int start = text.lineStart(word.start());
-                JsonObject marker = Tags.without(text.attributes(start));
+                JsonObject marker = text.startsBlock(start) ? Tags.without(text.attributes(start)) : Block.PARAGRAPH;
                 log.add("we " + (suggests ? "suggest " : "edit ") + action + " at " + word.group() + ": " + added);
                 List<TextEdit> edits = new ArrayList<>(List.of(
                         new TextEdit.Retain(action == 2 ? text.lineEnd(start) + 1 : word.start(), JsonObject.EMPTY)));
@@ -327,18 +390,28 @@ class NegotiationRandomTest extends RedlineFixture {
                 Suggestions.accept(page.text(), response.accepted());
                 Suggestions.decline(page.text(), response.declined());
             });
+            saveText("merged");
             base = OtherPrograms.read(path("answer"));
             List<String> reported = describe(response.review().omissions()).stream()
                     .filter(each -> !each.startsWith("decision")).toList();
-            checkText("the accepted answer with the omissions " + reported, base);
-            Set<String> rewritten = footers(path("answer"));
-            rewritten.removeAll(footers(path("redline")));
-            // LibreOffice can drop words of a footer, and counts struck clauses when it updates references.
+            checkText("the accepted answer with " + reported.size() + " omissions", base);
             assertThat(reported).as("omissions of the answer")
-                    .filteredOn(each -> !usesLibreOffice() || !each.contains(": a reference reads "))
-                    .filteredOn(each -> !each.startsWith("footer: ")
-                            || !rewritten.contains(letters(each.substring("footer: ".length()))))
-                    .isEmpty();
+                    .filteredOn(usesLibreOffice() ? changedByLibreOffice().negate() : any -> true).isEmpty();
+        }
+
+        /*
+         * LibreOffice can drop words of a footer, and counts struck clauses when it updates references. A user must learn
+         * of both, so a report is right if the saved file has gained what it quotes.
+         */
+        private Predicate<String> changedByLibreOffice() throws IOException {
+            Set<String> footers = footers(path("answer"));
+            footers.removeAll(footers(path("redline")));
+            List<List<String>> references = references(path("answer"));
+            references(path("redline")).forEach(references::remove);
+            return report -> report.startsWith("footer: ")
+                    ? footers.contains(letters(report.substring("footer: ".length())))
+                    : references.stream()
+                            .anyMatch(each -> report.contains(": a reference reads “" + each.getLast() + "”"));
         }
 
         void sign() throws Exception {
@@ -352,6 +425,7 @@ class NegotiationRandomTest extends RedlineFixture {
             TrackedFiles.check(clean, contract);
             assertThat(TestFiles.parts(clean).values().stream().filter(xml -> xml.contains("w:author=")).count())
                     .as("parts with changes").isZero();
+            log.add("signed");
         }
     }
 }

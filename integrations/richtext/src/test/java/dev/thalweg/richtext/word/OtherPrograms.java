@@ -13,26 +13,48 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads files with pandoc, and saves them with LibreOffice. */
 final class OtherPrograms {
-    /** The text of a file with all its changes accepted, and with all rejected. */
-    record Readings(String accepted, String rejected) {}
+    /**
+     * The text of a file with all its changes accepted, and with all rejected.
+     *
+     * @param dividesWords whether a change in a footnote covers a part of a word
+     */
+    record Readings(String accepted, String rejected, boolean dividesWords) {}
+
+    private static final Set<String> INLINE = Set.of("Span", "Strong", "Emph", "Underline", "SmallCaps", "Link",
+            "Strikeout", "Superscript", "Subscript");
+
+    /* LibreOffice 7.4 displaces the changes that follow a field in a note. */
+    private static final Pattern IN_WORD = Pattern.compile("\\w\\[[-+]|\\w]\\w");
 
     private OtherPrograms() {}
 
     static Readings read(Path file) throws IOException, InterruptedException, ProtocolException {
+        // One run gives both texts, but moves spaces out of changes. That matters if a change covers a part of a word.
+        byte[] bytes = Files.readAllBytes(file);
+        boolean exact = IN_WORD.matcher(TrackedFiles.shown(bytes, "footnotes")).find();
+        JsonValue tree = tree(file, exact ? "accept" : "all");
+        return new Readings(append(tree, "deletion", new StringBuilder()).toString(),
+                append(exact ? tree(file, "reject") : tree, "insertion", new StringBuilder()).toString(), exact);
+    }
+
+    private static JsonValue tree(Path file, String changes)
+            throws IOException, InterruptedException, ProtocolException {
         Path json = Path.of(file + ".json");
-        run(List.of(InstalledProgram.find("pandoc"), "--track-changes=all", "-o", json.toString(), file.toString()),
+        run(List.of(InstalledProgram.find("pandoc"), "--track-changes=" + changes, "-o", json.toString(),
+                file.toString()),
                 file.resolveSibling("log"));
         JsonValue tree = JsonValue.parse(Files.readString(json));
         Files.delete(json);
-        return new Readings(append(tree, "deletion", new StringBuilder()).toString(),
-                append(tree, "insertion", new StringBuilder()).toString());
+        return tree;
     }
 
     private static StringBuilder append(@Nullable JsonValue node, String skipped, StringBuilder text) {
@@ -45,7 +67,7 @@ final class OtherPrograms {
             if (type.equals("Str")) {
                 text.append(Attributes.string(object, "c", ""));
             } else if (!classes.contains('"' + skipped + '"') && !classes.contains("comment-start")) {
-                String space = type.matches("Span|Strong|Emph|Underline|SmallCaps|Link|Strikeout|\\w+script") ? ""
+                String space = INLINE.contains(type) ? ""
                         : " ";
                 text.append(space);
                 IntStream.range(0, object.size()).forEach(i -> append(object.value(i), skipped, text));

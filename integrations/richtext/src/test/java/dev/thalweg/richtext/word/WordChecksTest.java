@@ -69,6 +69,15 @@ class WordChecksTest extends RedlineFixture {
     }
 
     @Test
+    void aDecisionThatGivesTheTextWordsOfNeitherFile() {
+        open(TestFiles.replaced(edited(LEASE, "winter", "cold winter"), "Bo", "cold winter", "May"));
+        var declined = new WordFiles.Decision(read(page -> idsOf(page, "Bo")).getFirst(), false, "winter", "May");
+        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(TestFiles.replaced(LEASE, "Bo", "winter", "May")),
+                PlainFile.read(LEASE), stored(), new WordFiles.Response(NOTHING, List.of(declined)),
+                suggestion -> false, List.of(), all))).containsExactly("1.1: their file lacks “cold”");
+    }
+
+    @Test
     void conflictsAndDeclinedChangesOfAnEarlierUploadAreNoOmissions() {
         open(LEASE);
         byte[] answer = TestFiles.replaced(edited(redline(), "winter", "summer", "Pets", "Dogs"), "Bo", "ound fl",

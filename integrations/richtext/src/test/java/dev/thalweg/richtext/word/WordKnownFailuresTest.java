@@ -133,14 +133,11 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
-    void knownFailureARedlineOnlyReportsThatWordsInAStruckParagraphJoinTheNext() {
+    void knownFailureAStruckParagraphThatStaysWithOurWordsIsFollowedByAnEmptyOne() {
         open(file(line("Rent") + paragraph(mark("del", "Bo"), tracked("del", "Bo", run("No pets."))) + line("End")));
         change(find("pets"), plain("big "));
-        assertThat(accepted()).matches("Rent\n\nbig.*\n\nEnd");
-        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), true, author -> true), "main"))
-                .isEqualTo("Rent¶big End¶");
-        assertThat(omissions).containsExactly(
-                "change: a pending deletion removes the end of a paragraph only in the file: No big pets.");
+        byte[] answer = TrackedFiles.decided(TrackedFiles.decided(redline(), false, "Bo"::equals), true, any -> true);
+        assertThat(TrackedFiles.shown(answer, "main")).isEqualTo("Rent¶No big pets.¶¶End¶");
     }
 
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {
@@ -158,14 +155,14 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
-    void knownFailureADeclinedDeletionInAMergedCellMixesTwoRows() {
+    void knownFailureADeclinedDeletionInAMergedCellDividesItsRow() {
         open(file(table(cell("<w:vMerge w:val='restart'/>", "Tent") + cell("", "large") + cell("", "900"),
                 cell("<w:vMerge/>", "") + cell("", "medium") + cell("", "500"),
                 cell("<w:vMerge/>", "") + cell("", "small") + cell("", "200")) + line("End")));
         var response = answer("<tr><td rowspan=2>Tent<td>medium<td>450<tr><td>small<td>200", false);
         edit(page -> Suggestions.decline(page.text(), response.declined()));
         assertThat(declined()).contains("<p>900</p>");
-        assertThat(accepted()).contains("<p>9500</p>");
+        assertThat(accepted()).contains("<tr><td><p></p></td><td><p>900</p></td></tr>");
     }
 
     @Test

@@ -52,7 +52,28 @@ public final class AnswerCheck {
                 omissions.add(Difference.KIND, change.describe("their file"));
             }
         }
+        if (!remaining.isEmpty() && !response.declined().isEmpty()) {
+            decisions(remaining, Difference.between(Wording.accepted(PlainText.read(merged, Set.of())), answer),
+                    omissions);
+        }
         references(sent, returned, omissions);
+    }
+
+    /*
+     * Their decisions must bring the text closer to their file. A suggestion can have more words than the redline has
+     * tracked, so declining it can add or remove words in which the two files do not differ.
+     */
+    private static void decisions(List<Difference> decided, List<Difference> undecided, Omissions omissions) {
+        Set<String> extra = words(undecided.stream().map(Difference::before), decided.stream().map(Difference::after));
+        Set<String> absent = words(undecided.stream().map(Difference::after), decided.stream().map(Difference::before));
+        decided.stream()
+                .filter(each -> !extra.containsAll(Wording.words(each.before()))
+                        || !absent.containsAll(Wording.words(each.after())))
+                .forEach(each -> omissions.add(Difference.KIND, each.describe("their file")));
+    }
+
+    private static Set<String> words(Stream<String> anyway, Stream<String> moved) {
+        return Stream.concat(anyway, moved).flatMap(each -> Wording.words(each).stream()).collect(Collectors.toSet());
     }
 
     private static List<String> common(String one, String other) {

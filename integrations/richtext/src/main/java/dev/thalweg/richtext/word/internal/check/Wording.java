@@ -68,7 +68,8 @@ final class Wording {
     static String squeezed(String words) {
         // The pattern is slow for a whole text, and most characters need none.
         StringBuilder rest = new StringBuilder(words.length());
-        words.codePoints().filter(each -> each > ' ' && (each <= '~' || !SPACE.matcher(Character.toString(each)).matches()))
+        words.codePoints()
+                .filter(each -> each > ' ' && (each <= '~' || !SPACE.matcher(Character.toString(each)).matches()))
                 .forEach(rest::appendCodePoint);
         return rest.toString();
     }

@@ -83,7 +83,9 @@ final class CheapestEdits {
                 || (one.isDeleted() && other.isInserted() && !other.isDeleted())) {
             return NEVER;
         }
-        int cost = (other.isInserted() && !one.isInserted() ? 2 : 0) + (one.isDeleted() && !other.isDeleted() ? 1 : 0);
+        // Two struck units must cost less than skipping both, which would accept a pending deletion.
+        int cost = (other.isInserted() && !one.isInserted() ? (one.isDeleted() ? 1 : 2) : 0)
+                + (one.isDeleted() && !other.isDeleted() ? 1 : 0);
         // The text has no suggestion for a disputed deletion, but can strike our copy of its words.
         cost += one.isDeletedBy(Owner.DISPUTED) && other.isDeleted() ? 1 : 0;
         if (one.children().isEmpty()) {

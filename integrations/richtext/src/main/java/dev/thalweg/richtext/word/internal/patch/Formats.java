@@ -5,6 +5,7 @@ import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Changes;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -40,6 +41,10 @@ final class Formats {
         return !begun && units.stream().allMatch(Unit::isDeleted);
     }
 
+    boolean isJoined() {
+        return joined != null;
+    }
+
     void join(Unit mark) {
         joined = joined != null || isEmpty() ? joined : mark;
     }
@@ -63,8 +68,10 @@ final class Formats {
         if (!edits.content.isSame(Kind.MARK, has, own)) {
             Changes changes = wanted.traits.changes();
             Node properties = edits.content.paragraph(edits.properties(paragraph), has, own, place(paragraph));
+            Change ofJoin = wanted.partner != null && wanted.partner.isDeletedBy(Owner.THEIRS) ? null
+                    : changes.deletion();
             edits.tracking.change(edits.editable(paragraph), properties,
-                    joins ? changes.deletion() : changes.format() != null ? changes.format() : changes.insertion());
+                    joins ? ofJoin : changes.format() != null ? changes.format() : changes.insertion());
         }
         if (paragraph.index >= 0) {
             model = paragraph.child("pPr");

@@ -17,6 +17,7 @@ import java.util.stream.IntStream;
 final class Matching {
     /* The pairs of units that one search for edits may compare. It keeps the time linear. */
     private static final long MAX_PAIRS = 2_000_000;
+    private static final int BEFORE_JOIN = 12;
 
     /** A way to divide a text into pieces that are matched if they are equal. */
     private enum Pass {
@@ -37,8 +38,12 @@ final class Matching {
         }
     }
 
-    /** The marks before and after paragraphs whose words one author has struck. */
-    private record Join(Unit struck, Unit kept) {}
+    /**
+     * The marks before and after paragraphs whose words one author has struck.
+     *
+     * @param before the last characters before them, by which a join is recognized once Word has replaced its author
+     */
+    private record Join(Unit struck, Unit kept, String before) {}
 
     private final List<Unit> base;
     private final List<Unit> present;
@@ -95,9 +100,11 @@ final class Matching {
      * stays as struck, so the emptied one takes its own mark instead. Authors whose joins the file has keep them.
      */
     private static void moveJoins(List<Unit> base, List<Unit> present) {
-        Set<String> tracked = joins(base).stream().map(join -> deleter(join.struck())).collect(Collectors.toSet());
+        List<Join> tracked = joins(base);
+        Set<String> authors = tracked.stream().map(join -> deleter(join.struck())).collect(Collectors.toSet());
+        Set<String> places = tracked.stream().map(Join::before).collect(Collectors.toSet());
         for (Join join : joins(present)) {
-            if (!tracked.contains(deleter(join.struck()))) {
+            if (!authors.contains(deleter(join.struck())) && !places.contains(join.before())) {
                 Traits struck = join.struck().traits;
                 Traits kept = join.kept().traits;
                 join.struck().traits = struck.with(struck.format(), new Changes(null, null, struck.changes().format()));
@@ -121,7 +128,8 @@ final class Matching {
                 // Word cannot delete the mark at the end of a text or before a table.
                 if (end + 1 < units.size() && units.get(end).is(Kind.MARK) && units.get(end).state() == 0
                         && !units.get(end + 1).is(Kind.TABLE)) {
-                    joins.add(new Join(unit, units.get(end)));
+                    joins.add(new Join(unit, units.get(end),
+                            Unit.words(units.subList(Math.max(0, at - BEFORE_JOIN), at))));
                 }
             }
             hasWords = !unit.endsLine() && (hasWords || !unit.isDeleted());
@@ -228,7 +236,8 @@ final class Matching {
         for (Unit unit : units) {
             key.append(unit.character);
             if (pass.comparesChanges && unit.state() != 0) {
-                key.append((char) unit.state());
+                // White space, so that an empty paragraph stays blank, and cannot pull its neighbours apart.
+                key.append((char) (0x1B + unit.state()));
             }
             if (!unit.traits.key().isEmpty() || !unit.traits.link().isEmpty() || !unit.children().isEmpty()) {
                 key.append('\4').append(unit.traits.key()).append(unit.traits.link().hashCode());

@@ -45,6 +45,7 @@ final class Settlement {
             if (!passage.isEmpty() && (unit.state() == 0 || unit.endsLine())) {
                 examine(passage);
                 holdDeclined(passage);
+                holdReplaced(passage);
                 passage.clear();
             }
         }
@@ -78,6 +79,19 @@ final class Settlement {
                 .filter(unit -> !unit.endsLine() && unit.partner != null && !unit.partner.isDeleted())
                 .map(unit -> unit.traits.changes()).collect(Collectors.toSet());
         struck.stream().filter(unit -> declined.contains(unit.traits.changes())).forEach(held::add);
+    }
+
+    /* Nor does deleting all old words of their replacement, as for an offer of our own, accept half of it. */
+    private void holdReplaced(List<Unit> passage) {
+        List<Unit> offered = passage.stream().filter(unit -> !unit.endsLine() && unit.isInsertedBy(Owner.THEIRS)
+                && !unit.isDeleted()).toList();
+        boolean pending = passage.stream()
+                .anyMatch(unit -> unit.isDeletedBy(Owner.THEIRS) && unit.partner != null && unit.partner.isDeleted());
+        if (!pending && offered.stream().noneMatch(this::accepts)) {
+            var changes = offered.stream().map(unit -> unit.traits.changes().insertion()).collect(Collectors.toSet());
+            passage.stream().filter(unit -> !unit.isInserted() && changes.contains(unit.traits.changes().deletion()))
+                    .forEach(held::add);
+        }
     }
 
     /* They have struck our insertion. */

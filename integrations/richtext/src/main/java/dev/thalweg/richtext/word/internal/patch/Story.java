@@ -224,7 +224,7 @@ final class Story {
                 formats.join(partner);
                 delete(unit.node, deletion);
             } else if (tracking.isTheirs(unit.traits.changes().deletion())) {
-                reportJoin(unit.node, partner);
+                keepTheirJoin(unit.node, partner);
             } else if (unit.isDeleted()) {
                 formats.join(partner);
             } else if (!unit.traits.format().has(Content.HIDDEN)) {
@@ -246,14 +246,25 @@ final class Story {
         passed(unit);
     }
 
-    /* Word gives joined paragraphs the format of the last one. We do not add to a join of the other side. */
-    private void reportJoin(Node paragraph, Unit mark) {
-        if (!formats.isEmpty() && present.subList(presentAt, present.size()).stream()
-                .filter(unit -> unit.endsLine() && !unit.isDeleted()).limit(1).anyMatch(last -> last.is(Kind.MARK)
-                        && !content.isSame(Kind.MARK, mark.traits.format(), last.traits.format()))) {
+    /* Word gives joined paragraphs the format of the last one. We add to their join only if we have changed its parts. */
+    private void keepTheirJoin(Node paragraph, Unit mark) {
+        Unit last = formats.isEmpty() ? null : present.subList(presentAt, present.size()).stream()
+                .filter(unit -> unit.endsLine() && !unit.isDeleted()).findFirst().orElse(null);
+        if (last == null || !last.is(Kind.MARK) || formats.isJoined()
+                || content.isSame(Kind.MARK, mark.traits.format(), last.traits.format())) {
+            return;
+        }
+        if (!allDeleted && hasFormatOfBase(mark) && hasFormatOfBase(last)) {
             content.omit("change", "a pending join gives a paragraph the format of the next one only in the file: "
                     + beginning(paragraph));
+        } else {
+            formats.join(mark);
         }
+    }
+
+    private boolean hasFormatOfBase(Unit mark) {
+        return mark.partner != null && isKept(mark.partner)
+                && content.isSame(Kind.MARK, mark.partner.traits.format(), mark.traits.format());
     }
 
     private static String beginning(Node paragraph) {

@@ -170,7 +170,7 @@ public final class BodyReader {
         own = Attributes.changed(own, Attributes.filter(numbers.tags(), own::has));
         JsonObject cause = markers.cause();
         if (before != null && Tags.insertion(own) == null) {
-            content.lost.reportParagraph(properties, !before.equals(marker), text.words(words, text.length()));
+            content.lost.reportParagraph(properties, !before.equals(marker), text, words);
             marker = Tags.reformatted(before, marker, Tags.read(change,
                     SuggestionKeys.id(Attributes.object(numbers.tags(), SuggestionKeys.FORMAT))));
         } else if (cause != null) {
@@ -202,7 +202,7 @@ public final class BodyReader {
         int start = text.length();
         inline.paragraph(paragraph, style, Colors.fill(properties, Colors.fill(style.paragraph(), fill)), tags);
         JsonObject mark = inline.tracked(properties.child("rPr").children(), JsonObject.EMPTY);
-        content.lost.reportMark(paragraph, mark, () -> text.words(start, text.length()));
+        content.lost.reportMark(paragraph, mark, text, start);
         return mark;
     }
 
@@ -223,7 +223,7 @@ public final class BodyReader {
         Element properties = paragraph.child("pPr");
         content.truncate(text.length() - 1);
         JsonObject mark = readContent(paragraph, style, tags);
-        content.lost.reportParagraph(properties, false, text.words(runIn, text.length()));
+        content.lost.reportParagraph(properties, false, text, runIn);
         content.places.reading = paragraph;
         content.add("\n", Attributes.changed(tags, mark));
         carried = Tags.insertsOrDeletes(text.attributes(runIn)) ? JsonObject.EMPTY : mark;

@@ -5,7 +5,6 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.internal.Attributes;
-import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
@@ -20,7 +19,6 @@ import dev.thalweg.richtext.word.internal.patch.Tracking;
 import dev.thalweg.richtext.word.internal.patch.Unit;
 import dev.thalweg.richtext.word.internal.read.BodyReader;
 import dev.thalweg.richtext.word.internal.read.ChangeKind;
-import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Owner;
@@ -40,7 +38,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -110,7 +107,6 @@ public final class Redline {
                 layout.extra.stream().boxed().flatMap(at -> Stream.ofNullable(node(read, elements, at)))
                         .toList());
         content.addBookmarks(patcher);
-        reportJoins(text, omissions);
         List<CommentThread> threads = Stream.concat(snapshot.threads.stream(), snapshot.unplaced.stream()).toList();
         RedlineComments comments = new RedlineComments(read, file, tracking, omissions, threads);
         IntUnaryOperator positions = positions(snapshot, text);
@@ -147,29 +143,6 @@ public final class Redline {
     /** Reads a file as a redline reads its base. */
     public static FileContent read(byte[] file) {
         return BodyReader.read(new FileContent(new PackageReader(file), styles -> FileContent.Purpose.IMPORT, true));
-    }
-
-    /* Only a struck start joins a paragraph to the previous one in the text. A file has no starts, but only ends. */
-    private static void reportJoins(FlatText text, Omissions omissions) {
-        IntPredicate struck = at -> Tags.deletion(text.attributes(at)) != null;
-        for (int start = 0; start < text.length(); start = text.lineEnd(start) + 1) {
-            int end = text.lineEnd(start);
-            int next = end;
-            while (struck.test(next)) {
-                next++;
-            }
-            if (next > end && text.startsBlock(next) && !IntStream.range(start, end).allMatch(struck)
-                    && story(text.attributes(start)).equals(story(text.attributes(next)))) {
-                omissions.add("change", "a pending deletion removes the end of a paragraph only in the file: "
-                        + Xml.cut(text.words(start, end), 60).strip());
-            }
-        }
-    }
-
-    /* Returns the cell and the note of a block. */
-    private static List<?> story(JsonObject marker) {
-        List<JsonObject> path = Entries.of(marker);
-        return List.of(path.subList(0, Entries.cellDepth(path)), Attributes.string(marker, ComputedLabels.NOTE_ID, ""));
     }
 
     private static String checksum(Picture.@Nullable Fingerprint picture) {

@@ -59,6 +59,7 @@ final class RedlineText {
     private final UnaryOperator<String> checksums;
     private final Omissions omissions;
     private final ComputedLabels labels;
+    private final ParagraphBreaks breaks;
     private final Map<String, List<Block>> notes = new HashMap<>();
     private final Map<Container, Integer> begun = new HashMap<>();
     private final Map<Traits, Traits> shared = new HashMap<>();
@@ -74,6 +75,7 @@ final class RedlineText {
         this.checksums = checksums;
         this.omissions = omissions;
         positions = new Unit[text.length()];
+        breaks = new ParagraphBreaks(text, omissions);
         labels = ComputedLabels.withSuggestions(text.contents(UnaryOperator.identity()));
         List<Block> blocks = new ArrayList<>();
         for (Block block : BlockReader.read(Schema.STANDARD, text.contents(Tags::without))) {
@@ -161,9 +163,12 @@ final class RedlineText {
         // The second half of a suggested split gets its format with its start.
         Change formatted = start.format() != null || end.insertion() != null ? start.format() : start.insertion();
         JsonObject format = RedlineParagraphs.format(block, begun);
-        Unit mark = new Unit(traits(Kind.MARK, "", format, JsonObject.EMPTY,
-                new Changes(end.insertion(), end.deletion(), formatted)), '\n');
-        mark.node = block.newlineAt == Run.NOT_STORED ? null : nodes.apply(block.newlineAt);
+        Node last = block.newlineAt == Run.NOT_STORED ? null : nodes.apply(block.newlineAt);
+        boolean kept = last == null && block.newlineAt != Run.NOT_STORED && breaks.keptEnds.get(block.newlineAt);
+        boolean plain = last == null && block.markerAt != Run.NOT_STORED && breaks.lostStarts.get(block.markerAt);
+        Unit mark = new Unit(traits(Kind.MARK, "", plain ? JsonObject.EMPTY : format, JsonObject.EMPTY,
+                new Changes(end.insertion(), kept ? null : end.deletion(), plain ? null : formatted)), '\n');
+        mark.node = last;
         units.add(mark);
         Node first = block.markerAt == Run.NOT_STORED ? null : nodes.apply(block.markerAt);
         if (first != null) {

@@ -110,6 +110,15 @@ final class ChangeTracing {
                 && !Tags.signature(old.with("name", JsonValue.of(Tags.name(tag)))).equals(Tags.signature(tag));
     }
 
+    /* A reviewer who keeps one new clause and removes the next has not accepted both. */
+    private void decideIfGone(int start) {
+        int end = sent.lineEnd(start);
+        if (end > start + 1 && IntStream.rangeClosed(start, end)
+                .allMatch(at -> sentToReturned[at] == Diff.NONE && Tags.insertion(sent.attributes(at)) != null)) {
+            decided.set(start, end + 1);
+        }
+    }
+
     private void findDecided() {
         for (int from = 0, to; from < sent.length(); from = to) {
             to = DecidedText.stretchEnd(sent, from, sent.length());
@@ -117,6 +126,8 @@ final class ChangeTracing {
             if (Tags.deletion(sent.attributes(from)) != null
                     || (Tags.insertion(sent.attributes(from)) != null && gone.length == to - from)) {
                 IntStream.of(gone).forEach(decided::set);
+            } else if (Tags.insertion(sent.attributes(from)) != null) {
+                IntStream.of(gone).filter(sent::startsBlock).forEach(this::decideIfGone);
             }
         }
         // The rest must consist of whole paragraphs.

@@ -10,6 +10,7 @@ import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -60,6 +61,8 @@ public final class Decisions {
     private final Comparison comparison;
     private final List<Change> changes = new ArrayList<>();
     private final Map<String, Change> suggestions = new HashMap<>();
+    /* The suggestions with words that both files have without tracking. Declining one would remove these, too. */
+    private final Set<String> partlyAgreed = new HashSet<>();
     private @Nullable Change direct;
     private int nextReturned;
 
@@ -72,7 +75,8 @@ public final class Decisions {
         for (int at = 0; at < comparison.sent.length(); at++) {
             decisions.examine(at);
         }
-        return decisions.changes.stream().map(Change::decision).filter(Objects::nonNull).toList();
+        return decisions.changes.stream().map(Change::decision).filter(Objects::nonNull)
+                .filter(each -> each.accepted() || !decisions.partlyAgreed.contains(each.suggestion())).toList();
     }
 
     private void examine(int at) {
@@ -82,6 +86,10 @@ public final class Decisions {
         JsonObject returned = comparison.returned.attributes(comparison.sentToReturned[at]);
         String words = comparison.sent.words(at, at + 1);
         JsonObject deletion = Tags.deletion(sent);
+        JsonObject suggested = Tags.insertion(stored);
+        if (suggested != null && Tags.insertion(sent) == null && !missing && !words.isBlank()) {
+            partlyAgreed.add(SuggestionKeys.id(suggested));
+        }
         if (deletion != null) {
             JsonObject kept = Tags.deletion(returned);
             add(at, Tags.deletion(stored), missing ? Fate.ACCEPTED

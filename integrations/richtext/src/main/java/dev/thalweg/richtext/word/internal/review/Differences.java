@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +52,8 @@ final class Differences {
     private final @Nullable Set<String> declinedIds;
     private int nextSent;
     private int place;
+    /* The number of sent characters that the place is behind. */
+    private int passed;
     /* The inserted or deleted column that the paragraph is in, or the empty string. */
     private String column = "";
     /* The author of the words in a paragraph that is new but not tracked itself. */
@@ -76,6 +79,7 @@ final class Differences {
     static List<Proposal> find(Comparison comparison, Notes notes, boolean isStored, Omissions omissions) {
         Differences differences = new Differences(comparison, notes, isStored);
         differences.walk();
+        differences.deleteUnsent();
         differences.report("accepted: ", differences.accepted, omissions);
         differences.report("declined: ", differences.declined, omissions);
         differences.report("formatted again: ", differences.reformatted, omissions);
@@ -153,7 +157,8 @@ final class Differences {
     /* Moves the place of insertions behind a sent character, and returns its stored position. */
     private int pass(int sentAt) {
         int source = comparison.sentToStored(sentAt);
-        place = source == FlatText.NONE ? place : source + 1;
+        place = source == FlatText.NONE || sentAt < passed ? place : source + 1;
+        passed = Math.max(passed, sentAt + 1);
         return source;
     }
 
@@ -188,13 +193,39 @@ final class Differences {
      */
     private boolean contradictsDecisions(int sentAt, boolean inAnswer) {
         JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
-        if (declinedIds == null || !Tags.insertsOrDeletes(shown)) {
-            return false;
+        return declinedIds != null && Tags.insertsOrDeletes(shown) && inAnswer != remains(shown, declinedIds);
+    }
+
+    /* Returns whether a character remains if some suggestions are declined, and all others accepted. */
+    private static boolean remains(JsonObject attributes, Set<String> declined) {
+        JsonObject insertion = Tags.insertion(attributes);
+        return (insertion == null || !declined.contains(SuggestionKeys.id(insertion)))
+                && Tags.deletion(Attributes.filter(attributes,
+                        key -> !declined.contains(SuggestionKeys.id(Attributes.object(attributes, key))))) == null;
+    }
+
+    /*
+     * A redline leaves out the struck words that its base lacks. If the reviewer rejects the rest of their deletion, that
+     * decision also gives the text these words again.
+     */
+    private void deleteUnsent() {
+        if (declinedIds == null || declinedIds.isEmpty() || comparison.layout != null) {
+            return;
         }
-        JsonObject insertion = Tags.insertion(shown);
-        JsonObject deletion = Tags.deletion(shown);
-        return inAnswer != ((insertion == null || !declinedIds.contains(SuggestionKeys.id(insertion)))
-                && (deletion == null || declinedIds.contains(SuggestionKeys.id(deletion))));
+        FlatText shown = comparison.snapshot.shown;
+        BitSet unsent = new BitSet();
+        for (int at = 0; at < shown.length(); at++) {
+            unsent.set(at, Tags.deletion(shown.attributes(at)) != null && remains(shown.attributes(at), declinedIds));
+        }
+        IntStream.range(0, sent.length()).map(sent::source).filter(at -> at != FlatText.NONE).forEach(unsent::clear);
+        column = "";
+        for (int from = unsent.nextSetBit(0), to; from >= 0; from = unsent.nextSetBit(to)) {
+            to = unsent.nextClearBit(from);
+            boolean balanced = IntStream.range(from, to).filter(shown::isBoundary).count() % 2 == 0;
+            open.clear();
+            IntStream.range(from, to).filter(at -> balanced || !shown.isBoundary(at)).map(shown::source)
+                    .forEach(at -> add(null, new Proposal.Delete(at, at + 1)));
+        }
     }
 
     /** A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
@@ -257,9 +288,8 @@ final class Differences {
         } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
             note(declined, sentAt);
         }
-        if (Tags.deletion(before) != null && deletion == null
-                && (comparison.direct.get(sentAt) || contradictsDecisions(sentAt, true))) {
-            // The reviewer has declined a deletion, and no decision gives the text these words again.
+        if (comesBack(sentAt)) {
+            passWordsThatComeBack(sentAt);
             var unused = inserted(at);
             return;
         } else if (source == FlatText.NONE) {
@@ -277,6 +307,25 @@ final class Differences {
             format(change, sentAt, Tags.first(after, SuggestionKeys.FORMAT));
         } else {
             open.clear();
+        }
+    }
+
+    /* Returns whether the reviewer has declined a deletion, and no decision gives the text this character again. */
+    private boolean comesBack(int sentAt) {
+        return Tags.deletion(sent.attributes(sentAt)) != null && comparison.sentToReturned[sentAt] != Diff.NONE
+                && Tags.deletion(returned.attributes(comparison.sentToReturned[sentAt])) == null
+                && (comparison.direct.get(sentAt) || contradictsDecisions(sentAt, true));
+    }
+
+    /* Their copy follows all the struck words, instead of each letter following its own. */
+    private void passWordsThatComeBack(int sentAt) {
+        for (int at = sentAt + 1; at >= passed && comesBack(at); at++) {
+            int source = comparison.sentToStored(at);
+            // The cells of a table and the bodies of notes can be elsewhere in the text.
+            if (source != FlatText.NONE && source != place) {
+                return;
+            }
+            var unused = pass(at);
         }
     }
 

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.CellKeys;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Schema;
@@ -168,7 +169,7 @@ final class Rebase {
         boolean conflict = isRestOfWordGone(step.from(), -1) || isRestOfWordGone(step.to() - 1, 1);
         for (int at = step.from(); at < step.to(); at++) {
             conflict |= isGone(at) || (at > step.from() && storedToPresent[at] != storedToPresent[at - 1] + 1);
-            if (stored.startsBlock(at) && stored.lineEnd(at) < step.to() && hasNewWords(at)) {
+            if (stored.startsBlock(at) && stored.lineEnd(at) < step.to() && hasNewWords(at) && !canLoseBounds(at)) {
                 keptEnd = stored.lineEnd(at);
             } else if (remaining.get(at) && at != keptEnd) {
                 JsonObject earlier = SuggestionKeys.tag(present.attributes(storedToPresent[at]), deletion.name(0));
@@ -216,6 +217,17 @@ final class Rebase {
         int end = stored.lineEnd(start);
         return remaining.get(start) && remaining.get(end)
                 && storedToPresent[end] - storedToPresent[start] > remaining.get(start, end).cardinality();
+    }
+
+    /* Suggested words can be declined, and an empty clause would then keep its number. */
+    private boolean canLoseBounds(int start) {
+        int end = stored.lineEnd(start);
+        int from = storedToPresent[start];
+        BitSet added = new BitSet();
+        added.set(from, storedToPresent[end]);
+        IntStream.range(start, end).filter(remaining::get).forEach(at -> added.clear(storedToPresent[at]));
+        return present.attributes(from).has(Clause.NUMBER) && !present.attributes(from).has(Schema.IN)
+                && added.stream().allMatch(at -> Tags.insertion(present.attributes(at)) != null);
     }
 
     private boolean format(Format step, JsonObject tag) {

@@ -60,7 +60,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
         Omissions omissions = new Omissions(returned.omissions.list().stream()
                 .filter(each -> !expected.contains(each) && !returned.lost.hasOnly(each, tag -> !comparison.isNew(tag)))
-                .filter(each -> !returned.lost.repeats(each, sent.lost, comparison.names))
+                .filter(each -> !returned.lost.repeats(each, sent.lost, comparison.names, comparison.returnedToSent))
                 .filter(each -> !file.isStored() || !Rewriting.isNoise(each)).toList());
         if (file.isStored()) {
             Rewriting.reportRemoved(sent, returned, omissions);

@@ -154,7 +154,8 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         int[] words = new Alignment(/* one= */ other, /* other= */ own).matching;
         int[] matching = Diff.unmatched(shown.length());
         for (int at = 0; at < words.length; at++) {
-            if (words[at] != Diff.NONE && other.charAt(at) == own.charAt(words[at])) {
+            if (words[at] != Diff.NONE && other.source(at) != FlatText.NONE
+                    && other.charAt(at) == own.charAt(words[at])) {
                 matching[other.source(at)] = own.source(words[at]);
             }
         }
@@ -199,12 +200,24 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
         }
     }
 
-    /* Without containers, which differ between a file and a text. */
+    /*
+     * Without containers, which differ between a file and a text. An alignment needs whole paragraphs, so words in a struck
+     * one get bounds, which have no source.
+     */
     private static FlatText remaining(FlatText text) {
-        FlatText remaining = text.filter(at -> Tags.deletion(text.attributes(at)) == null);
-        for (int at = 0; at < remaining.length(); at++) {
-            remaining.setAttributes(at, JsonObject.EMPTY);
+        FlatText remaining = new FlatText();
+        boolean open = false;
+        for (int at = 0; at < text.length(); at++) {
+            if (Tags.deletion(text.attributes(at)) == null) {
+                if (open == text.startsBlock(at)) {
+                    remaining.add(open ? "\n" : Schema.MARKER, JsonObject.EMPTY);
+                }
+                remaining.setSource(remaining.length(), at);
+                remaining.add(text.substring(at, at + 1), JsonObject.EMPTY);
+                open = text.charAt(at) != '\n';
+            }
         }
+        remaining.add(open ? "\n" : "", JsonObject.EMPTY);
         return remaining;
     }
 

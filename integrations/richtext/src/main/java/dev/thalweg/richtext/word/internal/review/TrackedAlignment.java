@@ -123,6 +123,9 @@ final class TrackedAlignment {
     private static int edge(FlatText text, int at) {
         if (at == 0 || DecidedText.stretchEnd(text, at - 1, at + 1) == at) {
             return 0;
+        } else if (text.startsBlock(at) && Tags.insertsOrDeletes(text.attributes(at))) {
+            // A reviewer can decide on each paragraph of a change.
+            return 1;
         }
         return isInWord(text.charAt(at - 1)) && isInWord(text.charAt(at)) ? EDGE_IN_WORD
                 : text.startsBlock(at) ? EDGE / 2 : EDGE;
