@@ -213,7 +213,7 @@ class NegotiationRandomTest extends RedlineFixture {
         private final byte[] contract;
         private final Random random;
         private final OtherSide they;
-        private Readings base = new Readings("", "", false);
+        private Readings base = new Readings("", "");
         /* The two differ where pandoc reads a file in another way, such as its table of contents. */
         private String firstFile = "";
         private String firstText = "";
@@ -290,19 +290,13 @@ class NegotiationRandomTest extends RedlineFixture {
             checkText("the accepted redline", file);
             assertThat(surplus(file.rejected(), base.rejected() + agreedInsertions).entrySet())
                     .as("added without tracking")
-                    .filteredOn(word -> word.getValue() > 0 && !isFragment(word.getKey())).isEmpty();
+                    .filteredOn(word -> word.getValue() > 0).isEmpty();
             assertThat(surplus(base.rejected(), file.rejected() + agreedDeletions).entrySet())
                     .as("removed without tracking")
-                    .filteredOn(word -> word.getValue() > 0 && !isFragment(word.getKey())).isEmpty();
+                    .filteredOn(word -> word.getValue() > 0).isEmpty();
             assertThat(describe(redline.omissions())).as("omissions of the redline")
                     .filteredOn(each -> !each.equals("field: the table of contents is not updated")).isEmpty();
             return redline.bytes();
-        }
-
-        /* Deciding on some letters of a word, and rejecting the others, gives what neither side has ever written. */
-        private boolean isFragment(String word) {
-            return base.dividesWords() && !word.matches("(ours|their)\\d+")
-                    && !surplus(firstFile, "").containsKey(word);
         }
 
         private void decide() {

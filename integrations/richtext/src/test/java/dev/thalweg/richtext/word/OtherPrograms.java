@@ -22,12 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads files with pandoc, and saves them with LibreOffice. */
 final class OtherPrograms {
-    /**
-     * The text of a file with all its changes accepted, and with all rejected.
-     *
-     * @param dividesWords whether a change in a footnote covers a part of a word
-     */
-    record Readings(String accepted, String rejected, boolean dividesWords) {}
+    /** The text of a file with all its changes accepted, and with all rejected. */
+    record Readings(String accepted, String rejected) {}
 
     private static final Set<String> INLINE = Set.of("Span", "Strong", "Emph", "Underline", "SmallCaps", "Link",
             "Strikeout", "Superscript", "Subscript");
@@ -43,7 +39,7 @@ final class OtherPrograms {
         boolean exact = IN_WORD.matcher(TrackedFiles.shown(bytes, "footnotes")).find();
         JsonValue tree = tree(file, exact ? "accept" : "all");
         return new Readings(append(tree, "deletion", new StringBuilder()).toString(),
-                append(exact ? tree(file, "reject") : tree, "insertion", new StringBuilder()).toString(), exact);
+                append(exact ? tree(file, "reject") : tree, "insertion", new StringBuilder()).toString());
     }
 
     private static JsonValue tree(Path file, String changes)
