@@ -69,7 +69,9 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         ChangedNumbers.report(comparison, sent, returned, omissions);
         Notes notes = returned.purpose == Purpose.REVIEW ? returned.notes : new Notes();
         Map<String, Proposal> proposals = new LinkedHashMap<>();
-        for (Proposal proposal : Differences.find(comparison, returned.notes, file.isStored(), omissions)) {
+        // A note that becomes plain text is one proposal with its label. Edits of a real note are separate ones.
+        Notes asText = returned.live.enabled ? new Notes() : returned.notes;
+        for (Proposal proposal : Differences.find(comparison, asText, file.isStored(), omissions)) {
             if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
                 continue;
             }
