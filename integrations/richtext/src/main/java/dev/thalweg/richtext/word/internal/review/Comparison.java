@@ -44,7 +44,7 @@ public final class Comparison {
     final BitSet decided;
     /** The returned characters that are new tracked insertions. */
     final BitSet added = new BitSet();
-    final Set<String> unmatchedColumns;
+    final Set<String> unmatchedColumns = new HashSet<>();
     /** See {@link SentFile#direct}. */
     final BitSet direct;
     /** The sent characters of the deletions that we have declined, if the reviewer has rejected that. */
@@ -54,6 +54,8 @@ public final class Comparison {
     /** See {@link SentFile#layout}. */
     final @Nullable LayoutDifferences layout;
     private final Set<String> sentSignatures;
+    /* The characters of the RepeatedInsertions, which do not count as added. */
+    private final BitSet repeated = new BitSet();
 
     Comparison(SentFile file, FlatText returned) {
         snapshot = file.snapshot();
@@ -66,21 +68,15 @@ public final class Comparison {
         names = tracing == null ? Set.of() : tracing.names;
         findAddedCharacters(tracing == null ? renamedInsertions() : Set.of());
         findAddedParagraphs();
-        FlatText old = returned.filter(at -> !added.get(at) && !file.ignored().get(at));
-        Alignment alignment = null;
+        sentToReturned = new int[sent.length()];
         if (tracing == null) {
-            alignment = new Alignment(sent, old);
-            decided = DecidedText.find(sent, old, alignment.matching);
+            FlatText old = returned.filter(at -> !added.get(at) && !file.ignored().get(at));
+            Alignment whole = new Alignment(sent, old);
+            decided = DecidedText.find(sent, old, whole.matching);
+            adopt(decided.isEmpty() ? whole : alignUndecided(old), old);
         } else {
             decided = tracing.decided;
-        }
-        if (alignment == null || !decided.isEmpty()) {
-            alignment = new Alignment(sent.filter(at -> !decided.get(at)), old);
-        }
-        unmatchedColumns = alignment.unmatchedColumns;
-        sentToReturned = Diff.unmatched(sent.length());
-        for (int i = 0, at = decided.nextClearBit(0); at < sent.length(); i++, at = decided.nextClearBit(at + 1)) {
-            sentToReturned[at] = old.source(alignment.matching[i]);
+            alignTraced(file.ignored());
         }
         matchStruckCharacters();
         for (int from = 0; from < sent.length();) {
@@ -96,6 +92,30 @@ public final class Comparison {
         unmatchFilledParagraphs();
         translateIds();
         returnedToSent = Diff.invert(sentToReturned, returned.length());
+    }
+
+    private void alignTraced(BitSet ignored) {
+        FlatText old = returned.filter(at -> !added.get(at) && !ignored.get(at));
+        adopt(alignUndecided(old), old);
+        RepeatedInsertions found = new RepeatedInsertions(sent, returned, added, sentToReturned);
+        if (!found.characters.isEmpty()) {
+            repeated.or(found.characters);
+            added.andNot(repeated);
+            old = returned.filter(at -> !added.get(at) && !ignored.get(at) && !found.replaced.get(at));
+            adopt(alignUndecided(old), old);
+        }
+    }
+
+    private Alignment alignUndecided(FlatText old) {
+        return new Alignment(sent.filter(at -> !decided.get(at)), old);
+    }
+
+    private void adopt(Alignment undecided, FlatText old) {
+        unmatchedColumns.clear();
+        unmatchedColumns.addAll(undecided.unmatchedColumns);
+        for (int i = 0, at = 0; at < sent.length(); at++) {
+            sentToReturned[at] = decided.get(at) ? Diff.NONE : old.source(undecided.matching[i++]);
+        }
     }
 
     /** Returns the position of a sent character in the stored text, or {@link FlatText#NONE}. */
@@ -159,7 +179,18 @@ public final class Comparison {
                 kind.update(text, at, Owner.DISPUTED::mark);
             }
         });
+        for (int from = repeated.nextSetBit(0), to; from >= 0; from = repeated.nextSetBit(to)) {
+            to = repeated.nextClearBit(from);
+            // As one of theirs, an insertion without a suggestion would count as accepted.
+            if (Arrays.stream(returnedToSent, from, to).anyMatch(this::isSentWithoutSuggestion)) {
+                IntStream.range(from, to).forEach(at -> ChangeKind.INSERTION.update(text, at, Owner.UNKNOWN::mark));
+            }
+        }
         return ChangeOwners.write(text, (at, kind) -> null);
+    }
+
+    private boolean isSentWithoutSuggestion(int sentAt) {
+        return sentAt != Diff.NONE && Tags.insertion(snapshot.shown.attributes(sent.source(sentAt))) == null;
     }
 
     /** Returns whether a returned character is no boundary, and was not sent. */
