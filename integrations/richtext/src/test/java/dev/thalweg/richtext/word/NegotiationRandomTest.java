@@ -214,6 +214,7 @@ class NegotiationRandomTest extends RedlineFixture {
         private final Random random;
         private final OtherSide they;
         private Readings base = new Readings("", "");
+        private String notesWithoutInsertions = "";
         /* The two differ where pandoc reads a file in another way, such as its table of contents. */
         private String firstFile = "";
         private String firstText = "";
@@ -336,7 +337,19 @@ class NegotiationRandomTest extends RedlineFixture {
             }
             agreedDeletions += " " + suggestion.deleted()
                     + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
-            surplus(RichTexts.toPlainText(page.text().collaborative()), before).forEach((word, more) -> {
+            agree(surplus(RichTexts.toPlainText(page.text().collaborative()), before));
+            // A deletion that LibreOffice has displaced cuts into words. Accepting it joins what the base has around it.
+            String deleted = suggestion.deleted();
+            Pattern.compile("\\b(\\w*)\\[-(?:Firm \\d|\\w+) ([^]]*?)" + Pattern.quote(deleted) + "([^]]*)](\\w*)")
+                    .matcher(notesWithoutInsertions).results().forEach(cut -> {
+                        String left = cut.group(1) + cut.group(2);
+                        String right = cut.group(3) + cut.group(4);
+                        agree(surplus(left + right + " " + deleted, left + deleted + right));
+                    });
+        }
+
+        private void agree(Map<String, Integer> words) {
+            words.forEach((word, more) -> {
                 agreedInsertions += (" " + word).repeat(Math.max(0, more));
                 agreedDeletions += (" " + word).repeat(Math.max(0, -more));
             });
@@ -386,6 +399,8 @@ class NegotiationRandomTest extends RedlineFixture {
             });
             saveText("merged");
             base = OtherPrograms.read(path("answer"));
+            notesWithoutInsertions = TrackedFiles.shown(Files.readAllBytes(path("answer")), "footnotes")
+                    .replaceAll("\\[\\+[^]]*]+", "");
             List<String> reported = describe(response.review().omissions()).stream()
                     .filter(each -> !each.startsWith("decision")).toList();
             checkText("the accepted answer with " + reported.size() + " omissions", base);
