@@ -1,19 +1,19 @@
 // The scenario of read-strings.test.mjs here and in e2e/forms: a page shows many strings without building their merge trees.
 import assert from "node:assert/strict";
 import { setTimeout as sleep } from "node:timers/promises";
-import { setFlagsFromString } from "node:v8";
-import { runInNewContext } from "node:vm";
+import { queryObjects } from "node:v8";
 
 const CARDS = 500;
-/** A merge tree takes about 4,000. */
-const MIN_BYTES_PER_TREE = 2_000;
 
-setFlagsFromString("--expose-gc");
-const gc = runInNewContext("gc");
-
-function heap() {
-    gc();
-    return process.memoryUsage().heapUsed;
+/**
+ * Reads a part of each string, which builds its merge tree if it has none, and returns the new live objects per string.
+ * Bytes would not do: the size of the heap varies between runs by a third of what all the trees take.
+ */
+function objectsAddedByReading(container, handles) {
+    const strings = handles.map((handle) => container.resolve(handle).object);
+    const before = queryObjects(Object);
+    strings.forEach((string) => string.getText(0, 1));
+    return (queryObjects(Object) - before) / strings.length;
 }
 
 async function until(condition) {
@@ -31,7 +31,9 @@ export async function showsStringsWithoutMergeTrees({ SharedMap, SharedString, T
         strings.forEach((string, index) => string.insertText(0, `card ${index}`));
         const handles = strings.map((string) => string.handle);
         ben.initialObjects.root.set("cards", handles);
-        const ada = await service.client("Ada").open(await ben.attach(), schema, { undoAll: true });
+        const id = await ben.attach();
+        const ada = await service.client("Ada").open(id, schema, { undoAll: true });
+        const withoutPage = await service.client("Ada").open(id, schema, { undoAll: true });
         let changes = 0;
         ada.on("changed", () => changes++);
         const shown = show(ada, handles);
@@ -45,11 +47,10 @@ export async function showsStringsWithoutMergeTrees({ SharedMap, SharedString, T
         await until(() => shown()[1] === "card 1");
         await service.settled();
 
-        // Reading a part of a string builds its merge tree, unless the page has done so.
-        const before = heap();
-        handles.forEach((handle) => ada.resolve(handle).object.getText(0, 1));
-        const bytes = (heap() - before) / CARDS;
-        assert.ok(bytes > MIN_BYTES_PER_TREE, `each string has grown by only ${bytes} bytes`);
+        const perTree = objectsAddedByReading(withoutPage, handles);
+        assert.ok(perTree > 10, `without a page, each string has grown by only ${perTree} objects`);
+        const added = objectsAddedByReading(ada, handles);
+        assert.ok(added > 0.9 * perTree, `each string has grown by only ${added} objects, but a merge tree has ${perTree}`);
     } finally {
         service.close();
     }
