@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -32,6 +33,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Opens copies of a folder that were made while a store used it, like after a crash. */
 class CrashedStoreTest {
     private static final DocumentKey KEY = new DocumentKey("tenant", "a");
+    private static final List<String> FILES = List.of(AppendLog.NAME, "documents.sqlite", "documents.sqlite-wal",
+            "thalweg.lock");
 
     @TempDir
     Path directory;
@@ -53,11 +56,22 @@ class CrashedStoreTest {
 
     private Path crash() throws IOException {
         Path copy = Files.createDirectory(directory.resolve("copy" + copies++));
-        // The store commits and copies pages in the background. In this order, no message is missed on its way.
-        for (String name : List.of(AppendLog.NAME, "documents.sqlite", "documents.sqlite-wal", "thalweg.lock")) {
-            Files.copy(data.resolve(name), copy.resolve(name));
-        }
+        // A crash leaves all files as they were at one moment, but the store moves data between them in the background.
+        do {
+            for (String name : FILES) {
+                Files.copy(data.resolve(name), copy.resolve(name), StandardCopyOption.REPLACE_EXISTING);
+            }
+        } while (hasChangedSince(copy));
         return copy;
+    }
+
+    private boolean hasChangedSince(Path copy) throws IOException {
+        for (String name : FILES) {
+            if (Files.mismatch(data.resolve(name), copy.resolve(name)) != -1) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Append append(DocumentKey key, int number, String text) {
