@@ -5,7 +5,6 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -109,7 +108,7 @@ class AssistantSampleIT {
     }
 
     private Page logIn(String user) {
-        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1280, 1000));
+        Page page = browser.visit(address, TestBrowser.withoutMotion().setViewportSize(1280, 1000));
         page.getByLabel("Username").fill(user);
         page.getByLabel("Password").fill(PASSWORD);
         page.getByLabel("Password").press("Enter");

@@ -11,6 +11,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
+import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.testkit.browser.Browsers;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -191,6 +192,14 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
      */
     public Page builtPage(String path, Browser.NewContextOptions options) {
         return visit(SHARED.serve(BUILT).address(path), options);
+    }
+
+    /**
+     * Returns options for a page whose cards do not slide. Playwright retries a click on a moving element with other
+     * scroll positions, at which a card in the margin can collapse and hide its buttons.
+     */
+    public static Browser.NewContextOptions withoutMotion() {
+        return new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE);
     }
 
     /** Opens any page. */
