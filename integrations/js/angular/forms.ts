@@ -40,6 +40,8 @@ export class ThalwegField extends NgControl implements OnInit {
 
     /** Why the value is not in the document. */
     readonly error = computed(() => this.#state()?.error);
+    /** If the error is a question, show a button for each of these. */
+    readonly answers = computed(() => this.#state()?.answers ?? []);
     /** The names of the other users who are in this field. */
     readonly editors = computed(() => this.#state()?.editors ?? []);
 

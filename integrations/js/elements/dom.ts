@@ -1,5 +1,6 @@
 // Builds elements without parsing markup, so that users' text stays text and a content security policy needs no exception.
 
+import { acceptClick } from "../internal/clicks.js";
 import { activeElement } from "../internal/focus.js";
 import { inOrder } from "../internal/order.js";
 
@@ -32,10 +33,14 @@ export function h<Tag extends keyof HTMLElementTagNameMap>(tag: Tag, classes = "
     return element;
 }
 
-/** Creates a button that submits no form. The stylesheet knows the classes `primary`, `quiet` and `danger`. */
-export function button(label: Child, action: () => void, classes = ""): HTMLButtonElement {
+/**
+ * Creates a button that submits no form. The stylesheet knows the classes `primary`, `quiet` and `danger`.
+ *
+ * @param repeatable whether a double click on it acts twice
+ */
+export function button(label: Child, action: () => void, classes = "", repeatable = true): HTMLButtonElement {
     const element = h("button", `button ${classes}`.trim(), { type: "button" }, label);
-    element.addEventListener("click", () => action());
+    element.addEventListener("click", (event) => acceptClick(event, element, repeatable) && action());
     return element;
 }
 

@@ -1,8 +1,9 @@
 // Buttons that store their value in a field, such as the next status of a workflow.
 
+import { acceptClick } from "../internal/clicks.js";
 import type { Form } from "./form.js";
 import { setAttribute, setEnabled } from "./marks.js";
-import { BLOCKED } from "./problems.js";
+import { BLOCKED, CONFIRM } from "./problems.js";
 import type { Slot } from "./sources.js";
 import { isDraft } from "./unsaved.js";
 
@@ -14,9 +15,17 @@ function valueOf({ value }: HTMLButtonElement, slot: Slot): unknown {
     return value === "" && slot.empty ? slot.empty.value : type === "boolean" ? value === "true" : type === "number" ? Number(value) : value;
 }
 
+export const CONFIRMATION = "data-thalweg-confirm";
+
+/** Asks the question of a button if it has one, and returns whether the button may act. */
+export function isConfirmed(button: Element, form: Form): boolean {
+    const question = button.getAttribute(CONFIRMATION);
+    return question === null || button.ownerDocument.defaultView!.confirm(question || form.describe(CONFIRM));
+}
+
 /** The buttons of a form that have `data-set`. */
 export class Buttons {
-    readonly #listener = (event: Event) => this.#click(event);
+    readonly #listener = (event: MouseEvent) => this.#click(event);
     #buttons: HTMLButtonElement[] = [];
     /* The latest click for each field, while it waits for the service. */
     readonly #waiting = new Map<string, () => void>();
@@ -33,10 +42,13 @@ export class Buttons {
         this.#buttons.forEach((button) => setEnabled(button, this.form.allows(nameOf(button))));
     }
 
-    #click(event: Event): void {
+    #click(event: MouseEvent): void {
         const { form } = this;
         const button = event.currentTarget as HTMLButtonElement;
         event.preventDefault();
+        if (!acceptClick(event, button) || !isConfirmed(button, form)) {
+            return;
+        }
         this.#waiting.get(nameOf(button))?.();
         form.typed().forEach((field) => (!button.formNoValidate || field.ready) && field.finish());
         // An outdated rejection must not count as an invalid control.

@@ -2,15 +2,18 @@ import { isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
-import { Field, type Interrupted } from "./field.js";
+import { isBrowsing } from "./browsing.js";
+import { Field } from "./field.js";
 import type { Form } from "./form.js";
 import { guard } from "./guards.js";
 import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
+import type { Answer } from "./options.js";
 import { offerOf } from "./proposals.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
 import { isNode, type Slot } from "./sources.js";
 import { isTextControl, TextControl } from "./text.js";
 import { markThreads } from "./threads.js";
+import type { Interrupted } from "./unsaved.js";
 import {
     choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, parseText, setError, show, showChosen, textOf, type Control, type Parsed,
 } from "./values.js";
@@ -85,7 +88,7 @@ export class ControlField extends Field {
         const isEdit = (wasSeen || stored === "") && !isRevisited();
         if (!this.#text) {
             this.element ??= control;
-            this.beginTyping();
+            this.beginTyping(this.form.careful && !wasSeen ? [rendered] : undefined);
             if (!this.focused) {
                 return isEdit ? this.commit() : this.hold([]);
             }
@@ -148,7 +151,7 @@ export class ControlField extends Field {
             // Browsers also send this event when the control is moved or the window loses the focus. The visit tells these apart.
             const blurred = isTrusted && isTyping(control) && this.focused && (!isActive(control) || !isDate(control) && !control.ownerDocument.hasFocus());
             // The year 2030 would otherwise be sent as 0002, 0020 and 0203 first.
-            return blurred || this.#byKey || this.leave();
+            return blurred || this.#byKey || this.form.careful && this.focused && isBrowsing(false) || this.leave();
         });
         on("pointerdown", () => (this.#byKey = false));
         on("keydown", (event) => {
@@ -179,6 +182,10 @@ export class ControlField extends Field {
 
     protected override get chosen(): boolean {
         return isChoice(this.#control);
+    }
+
+    protected override get typedInto(): Control {
+        return this.#control;
     }
 
     override get string(): string | undefined {
@@ -276,7 +283,7 @@ export class ControlField extends Field {
         announceUpdate(this.#control);
     }
 
-    protected override showState(enabled: boolean, error: string): void {
+    protected override showState(enabled: boolean, error: string, answers: readonly Answer[]): void {
         const wasDisabled = this.#control.hasAttribute("disabled");
         this.controls.forEach((control) => control.type === "output" || setEnabled(control, enabled));
         if (this.#control.hasAttribute("disabled") !== wasDisabled) {
@@ -290,6 +297,7 @@ export class ControlField extends Field {
                 setAttribute(control, "aria-invalid", error ? "true" : "");
             }
         }
+        this.#error.offer(answers);
     }
 
     override setEditors(names: readonly string[]): void {

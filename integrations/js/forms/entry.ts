@@ -2,7 +2,7 @@
 
 import { sameJson } from "../internal/json.js";
 import type { Problem } from "./options.js";
-import { BLOCKED, INCOMPLETE, UNFINISHED } from "./problems.js";
+import { BLOCKED, CHANGED, INCOMPLETE, isDoubt, UNFINISHED } from "./problems.js";
 
 /** What the controls of a field show. A notice is an error that is not about this text, such as the rejection of a choice. */
 export type Entry =
@@ -15,6 +15,8 @@ export type Entry =
 
 export interface EntryState {
     readonly entry: Entry;
+    /** The option of the form. */
+    readonly careful: boolean;
     /** Whether the user may edit the field. */
     readonly enabled: boolean;
     readonly stored: unknown;
@@ -46,11 +48,33 @@ interface Compared {
     readonly text: string;
 }
 
+/** Why a typed text may not be what the user means. */
+export interface Doubt {
+    readonly problem: Problem;
+    /** The meanings of a number, first that of the page's language. */
+    readonly readings: readonly { readonly label: string; readonly text: string }[];
+}
+
+/** What is known about the entered value when the user finishes it. */
+export interface Findings {
+    /** Whether writing it would change the stored value. */
+    readonly replaces?: boolean;
+    readonly doubt?: Doubt | undefined;
+    /** The text with both the user's changes and those that have arrived, if these are at different places. */
+    readonly merged?: string | undefined;
+}
+
+/** `submit` is an action of the whole form. `enter` is also the button that confirms a value. */
+export interface Finished extends Findings {
+    readonly type: "leave" | "submit" | "enter";
+}
+
 export type EntryEvent =
     | Read
     | Compared
-    /** `submit` is an action of the whole form, `blur` the window's loss of the focus, and `hide` a hidden or ending page. */
-    | { readonly type: "type" | "leave" | "submit" | "enter" | "escape" | "blur" | "hide" }
+    | Finished
+    /** `blur` is the window's loss of the focus, and `hide` a hidden or ending page. */
+    | { readonly type: "type" | "escape" | "blur" | "hide" }
     /** The user is back at the text that the controls showed before. */
     | { readonly type: "revert" }
     /** An edit has put the value into the document. It can be that of another field, which has created their object. */
@@ -62,6 +86,8 @@ export type EntryEvent =
     | { readonly type: "rights"; readonly enabled: boolean }
     /** The controls have got a rejected value, or one from before this binding. */
     | { readonly type: "restore"; readonly problem: Problem | undefined; readonly seen: readonly unknown[] }
+    /** An earlier edit of this user was rejected during the typing. `seen` has the values before that edit. */
+    | { readonly type: "takenBack"; readonly seen: readonly unknown[] }
     /** An error has occurred that returns no text, or such an error is outdated. */
     | { readonly type: "notice"; readonly problem: Problem | undefined };
 
@@ -79,7 +105,7 @@ const held = (problem: Problem): Entry => ({ kind: "held", problem });
 const to = (state: EntryState, entry: Entry, ...effects: Effect[]): Transition => [{ ...state, entry }, effects];
 const isBlank = (value: unknown) => value === false || String((value as string | undefined) ?? "") === "";
 
-export const INITIAL: EntryState = { entry: STORED, enabled: true, stored: undefined, seen: [], own: undefined, missing: false };
+export const INITIAL: EntryState = { entry: STORED, careful: false, enabled: true, stored: undefined, seen: [], own: undefined, missing: false };
 
 /** Whether the stored value is one that the controls have not shown. */
 export const isOutdated = ({ seen, stored }: EntryState): boolean => !seen.some((each) => sameJson(each, stored));
@@ -90,12 +116,19 @@ export function competes(state: EntryState): boolean {
     return isBlank(stored) ? !missing && seen.length > 0 && !seen.some(isBlank) : isOutdated(state);
 }
 
+/** Returns the question that the user must answer before the entered value is written. */
+export function questionOf({ entry, careful }: EntryState): Problem | undefined {
+    const problem = entry.kind === "held" ? entry.problem : undefined;
+    return problem === CHANGED || isDoubt(problem) || careful && problem === UNFINISHED ? problem : undefined;
+}
+
 /** Returns the state after an event, and what the field has to do. */
 export function next(state: EntryState, event: EntryEvent): Transition {
     const { entry } = state;
     switch (event.type) {
         case "type":
-            return to({ ...state, own: undefined }, EDITING);
+            // That question has shown the stored value, but the text is not based on it, and cannot be merged any more.
+            return to({ ...state, own: undefined, seen: questionOf(state) === CHANGED ? [...state.seen, state.stored] : state.seen }, EDITING);
         case "revert":
             return to({ ...state, own: undefined }, { kind: "stored", verbatim: !isOutdated(state) });
         case "escape":
@@ -103,11 +136,11 @@ export function next(state: EntryState, event: EntryEvent): Transition {
         case "leave":
         case "submit":
         case "enter":
-            return finish(state, event.type);
+            return finish(state, event);
         case "blur":
             return to(state, entry.kind === "editing" ? { paused: "window", ...entry } : entry);
         case "hide":
-            return [state, entry.kind === "editing" ? [{ type: "write", verbatim: true }] : []];
+            return state.careful ? next(state, { type: "blur" }) : [state, entry.kind === "editing" ? [{ type: "write", verbatim: true }] : []];
         case "sent":
             return [{ ...state, missing: false, own: undefined }, []];
         case "written":
@@ -117,8 +150,10 @@ export function next(state: EntryState, event: EntryEvent): Transition {
             return to({ ...state, own: undefined }, event.problem === INCOMPLETE ? held(INCOMPLETE) : { kind: "stored", notice: event.problem });
         case "restore":
             return to({ ...state, seen: event.seen }, event.problem ? held(event.problem) : EDITING);
+        case "takenBack":
+            return [state.careful ? { ...state, seen: [...state.seen, ...event.seen] } : state, []];
         case "notice":
-            return to(state, entry.kind === "held" ? held(event.problem ?? entry.problem) : { ...entry, notice: event.problem });
+            return to(state, entry.kind === "held" ? held(questionOf(state) ?? event.problem ?? entry.problem) : { ...entry, notice: event.problem });
         case "rights":
             return changeRights(state, event.enabled);
         case "read":
@@ -128,15 +163,31 @@ export function next(state: EntryState, event: EntryEvent): Transition {
     }
 }
 
-function finish(state: EntryState, action: "leave" | "submit" | "enter"): Transition {
-    const { entry } = state;
+function finish(state: EntryState, event: Finished): Transition {
+    const [{ entry }, action] = [state, event.type];
     if (entry.kind === "stored") {
         return entry.verbatim ? to(state, { ...entry, verbatim: false }, { type: "showStored", changed: false }) : [state, []];
     }
     // Lists add up.
     const isHarmless = !competes(state) || Array.isArray(state.stored);
-    const writes = entry.kind === "editing" || action === "enter" || isHarmless && (action === "submit" || entry.problem === UNFINISHED);
-    return [state, writes ? [{ type: "write", verbatim: false }] : []];
+    const writes = entry.kind === "editing" || action === "enter"
+        || isHarmless && !questionOf(state) && (action === "submit" || entry.problem === UNFINISHED);
+    return writes ? askOrWrite(state, event) : [state, []];
+}
+
+/* The meaning of a text is settled first, and then whether it replaces another value. A question that is open counts as confirmed. */
+function askOrWrite(state: EntryState, { doubt, replaces, merged }: Findings): Transition {
+    const { entry, stored } = state;
+    const write: Effect = { type: "write", verbatim: false };
+    if (doubt && (entry.kind !== "held" || entry.problem === UNFINISHED)) {
+        return to(state, held(doubt.problem));
+    }
+    const reading = doubt?.readings.slice(0, 1).map(({ text }): Effect => ({ type: "showText", text })) ?? [];
+    const hasAddedUp = Array.isArray(stored) && state.own !== undefined;
+    if (!state.careful || !replaces || !competes(state) || hasAddedUp || questionOf(state) === CHANGED) {
+        return [state, [...reading, write]];
+    }
+    return merged === undefined ? to(state, held(CHANGED), ...reading) : [{ ...state, seen: [stored] }, [{ type: "showText", text: merged }, write]];
 }
 
 function changeRights(before: EntryState, enabled: boolean): Transition {
@@ -183,12 +234,16 @@ function compare(state: EntryState, { result, changed, pinned, text }: Compared)
         case "stored":
             return entry.verbatim && pinned && !changed ? [current, []] : to(current, { ...entry, verbatim: false }, show);
         case "editing": {
-            const wasAway = entry.paused === "rights" || entry.paused === "window" && changed;
+            // A careful form asks when the value is finished, because the next key would remove a question unread.
+            const wasAway = !state.careful && (entry.paused === "rights" || entry.paused === "window" && changed);
             return to(state, wasAway && state.enabled && result === "different" && competes(state) ? held(UNFINISHED) : entry);
         }
         case "held":
             if (changed && result === "equal") {
                 return to(current, STORED, show);
+            }
+            if (entry.problem === CHANGED) {
+                return to(state, competes(state) ? entry : held(UNFINISHED));
             }
             if (changed && !pinned && entry.problem !== UNFINISHED && entry.problem !== INCOMPLETE) {
                 return to({ ...current, own: undefined }, STORED, { type: "giveBack", text: state.own ?? text }, show);

@@ -1,33 +1,23 @@
 import { isActive, refocus } from "../internal/focus.js";
 import { sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
-import { competes, INITIAL, isOutdated, next, type Effect, type EntryEvent, type EntryState } from "./entry.js";
+import { isBrowsing, isBrowsingTo } from "./browsing.js";
+import { competes, INITIAL, isOutdated, next, questionOf, type Effect, type EntryEvent, type EntryState, type Finished, type Findings } from "./entry.js";
 import { currentEvent, Visit } from "./focus.js";
 import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
 import { originOf } from "./origin.js";
-import type { Problem } from "./options.js";
-import { BLOCKED, UNFINISHED } from "./problems.js";
+import type { Answer, Problem } from "./options.js";
+import { BLOCKED, CHANGED, isDoubt, UNFINISHED } from "./problems.js";
+import { answersTo, conflictOf, findingsOf } from "./questions.js";
 import type { Scope } from "./scope.js";
 import { SentValues } from "./sent.js";
-import { isNode, type Slot } from "./sources.js";
+import { snapshot, type Slot } from "./sources.js";
+import type { Interrupted } from "./unsaved.js";
 import { hasPartialYear, textOf, write, type Control, type Parsed } from "./values.js";
 
 /* The code of a rejection because of another field of the same node. Only one edit of both can succeed. */
 const INVALID_ROW = "row-invalid";
-
-/** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
-export const snapshot = (value: unknown): unknown =>
-    (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
-
-/** What a user was typing into a field whose binding has ended. */
-export interface Interrupted extends Kept {
-    readonly problem?: Problem | undefined;
-    /** The control, if the user was in it. */
-    readonly element?: HTMLElement | undefined;
-    /** The stored values that the user knew of. */
-    readonly seen?: readonly unknown[];
-}
 
 /** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
 export abstract class Field {
@@ -54,6 +44,9 @@ export abstract class Field {
     /** Whether the entered value is a choice. */
     protected abstract get chosen(): boolean;
 
+    /** The control into which the text was typed, unless a component has converted it. */
+    protected abstract get typedInto(): Control | undefined;
+
     /** The controls, as far as they are known. */
     abstract readonly controls: readonly Element[];
 
@@ -66,7 +59,7 @@ export abstract class Field {
     /** @param changed whether the value differs from that of the last call */
     protected abstract showStored(slot: Slot, changed: boolean): void;
 
-    protected abstract showState(enabled: boolean, error: string): void;
+    protected abstract showState(enabled: boolean, error: string, answers: readonly Answer[]): void;
 
     /** Shows the other users who are in this field. */
     abstract setEditors(names: readonly string[]): void;
@@ -94,6 +87,10 @@ export abstract class Field {
 
     get #editing(): boolean {
         return this.#state.enabled && this.#state.entry.kind === "editing";
+    }
+
+    protected get question(): Problem | undefined {
+        return this.#state.enabled ? questionOf(this.#state) : undefined;
     }
 
     get focused(): boolean {
@@ -148,7 +145,10 @@ export abstract class Field {
         }
         this.#visit?.end();
         this.element = element;
-        this.#visit = new Visit(element, () => {
+        this.#visit = new Visit(element, (following) => {
+            if (following && this.scope.careful && isBrowsingTo(following)) {
+                return void this.enter(following);
+            }
             this.#visit = undefined;
             this.scope.page.focus(this, false);
             this.leave();
@@ -158,7 +158,7 @@ export abstract class Field {
     }
 
     #advance(event: EntryEvent): readonly Effect[] {
-        const [state, effects] = next(this.#state, event);
+        const [state, effects] = next({ ...this.#state, careful: this.scope.careful }, event);
         this.#state = state;
         return effects;
     }
@@ -197,8 +197,11 @@ export abstract class Field {
     }
 
     #show(): void {
-        const { problem, scope } = this;
-        this.showState(this.#state.enabled, problem ? scope.describe(problem) : "");
+        const { question, scope } = this;
+        const problem = question === CHANGED ? conflictOf(this.controls, this.slot()!) : this.problem;
+        const doubt = isDoubt(question) ? this.#findings().doubt : undefined;
+        const answers = question ? answersTo(doubt, scope, (text) => this.#confirm(text), () => this.#escape(this.element)) : [];
+        this.showState(this.#state.enabled, problem ? scope.describe(problem) : "", answers);
         scope.page.unsaved.track(this);
         for (const [listener, { enabled, stored }] of this.#watchers) {
             if (enabled !== this.#state.enabled || !sameJson(stored, this.#state.stored)) {
@@ -214,19 +217,36 @@ export abstract class Field {
         return this.#state.enabled;
     }
 
+    #findings(): Findings {
+        const slot = this.typed && this.#state.enabled ? this.slot() : undefined;
+        const parsed = slot && this.parse(slot);
+        return parsed ? findingsOf({ slot, parsed, text: this.text, control: this.typedInto }, this.#state) : {};
+    }
+
+    #finish(type: Finished["type"]): void {
+        this.#handle({ type, ...this.#findings() });
+    }
+
+    #confirm(text: string | undefined): void {
+        if (text !== undefined && this.question) {
+            this.text = text;
+        }
+        this.commit();
+    }
+
     /** Call it when the user has finished a value without asking for it to be written. */
     protected leave(): void {
-        this.#handle({ type: "leave" });
+        this.#finish("leave");
     }
 
     /** Writes what the user has typed, or shows why that is impossible. */
     commit(): void {
-        this.#handle({ type: "enter" });
+        this.#finish("enter");
     }
 
     /** Like `commit`, for an action that is not about this field. A waiting value then replaces only one that the user has seen. */
     finish(): void {
-        this.#handle({ type: "submit" });
+        this.#finish("submit");
     }
 
     /** Call it when the window loses the focus. */
@@ -249,20 +269,24 @@ export abstract class Field {
         return true;
     }
 
-    protected keyPressed({ key, isComposing, target }: KeyboardEvent): void {
-        if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing) {
+    protected keyPressed({ key, isComposing, repeat, target }: KeyboardEvent): void {
+        if (key === "Enter" && (target as Element).localName !== "textarea" && !isComposing && !repeat) {
             this.commit();
         } else if (key === "Escape" && !isComposing && !this.#visit?.expanded) {
-            if (this.typed) {
-                undoOf(target as Element)?.discarding(this.#redirectUndo());
-            }
-            this.discard();
+            this.#escape(target as Element);
         }
     }
 
-    /** Call it when the user begins to change the text. */
-    protected beginTyping(): void {
-        this.#handle({ type: "type" });
+    #escape(control: Element | undefined): void {
+        if (this.typed) {
+            undoOf(control)?.discarding(this.#redirectUndo());
+        }
+        this.discard();
+    }
+
+    /** Call it when the user begins to change the text, with the values that they have seen if the stored one is not among them. */
+    protected beginTyping(seen?: readonly unknown[]): void {
+        this.#handle(seen ? { type: "restore", problem: undefined, seen } : { type: "type" });
     }
 
     /** Call it when the user has changed the text. */
@@ -360,7 +384,12 @@ export abstract class Field {
     /** Writes a value that the user has chosen. If that fails, the controls show the stored one again. */
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
-        if (slot) {
+        if (this.scope.careful && this.focused && isBrowsing(this.typed)) {
+            this.beginTyping();
+        } else if (this.scope.careful && this.#editing && competes(this.#state)) {
+            // The user has finished their typing by choosing a suggestion.
+            this.finish();
+        } else if (slot) {
             // The choice replaces a value that was held.
             this.#advance({ type: "escape" });
             this.#advance({ type: "chosen", problem: this.#write(slot, parse(slot), this.text) });
@@ -391,7 +420,7 @@ export abstract class Field {
         const included = new Map<Field, string>();
         const edit = () => write(slot, value, (name) => {
             const field = page.unsaved.typedFor(source.value, name);
-            const entered = field?.entered();
+            const entered = field?.question ? undefined : field?.entered();
             if (field && entered) {
                 included.set(field, field.text);
             }
@@ -482,6 +511,7 @@ export abstract class Field {
             this.text = sent.text;
             this.#handle({ type: "restore", problem, seen: sent.seen });
         } else {
+            this.#advance({ type: "takenBack", seen: this.typed && sent ? sent.seen : [] });
             this.complain(problem);
         }
     }
@@ -537,7 +567,7 @@ export abstract class Field {
         if (this.typed && (parsed || !slot)) {
             const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
             const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
-            const valid = slot && parsed && "value" in parsed && !problem && enabled;
+            const valid = slot && parsed && "value" in parsed && !problem && enabled && !scope.careful && !this.#findings().doubt;
             scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen }, () => {
                 this.#clearUnreadable();
                 return valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value));

@@ -27,8 +27,8 @@ export class Visit {
     /** The control, or its group. */
     readonly area: HTMLElement;
 
-    /** @param left is called once, when the user has left the control */
-    constructor(readonly element: HTMLElement, private readonly left: () => void) {
+    /** @param left is called once, when the user has left the control, with the element that gets the focus */
+    constructor(readonly element: HTMLElement, private readonly left: (next?: HTMLElement) => void) {
         this.area = segmentsOf(element) ?? element;
         // Some browsers take the focus from a moved element without an event.
         this.#observer.observe(element.getRootNode(), { subtree: true, childList: true });
@@ -39,7 +39,7 @@ export class Visit {
                 return;
             }
             if (relatedTarget || !isTrusted) {
-                this.#leave();
+                this.#leave(relatedTarget as HTMLElement | null ?? undefined);
             } else {
                 // If a script is moving the element, it has finished by then.
                 queueMicrotask(() => this.#check(this.#observer.takeRecords(), true));
@@ -66,10 +66,10 @@ export class Visit {
         }
     }
 
-    #leave(): void {
+    #leave(next?: HTMLElement): void {
         if (!this.#ended.signal.aborted) {
             this.end();
-            this.left();
+            this.left(next);
         }
     }
 

@@ -8,9 +8,9 @@ import { checkOptions, invalidArgument as invalid } from "./scope.js";
 import { textSource, valueSource } from "./sources.js";
 import { isTextControl } from "./text.js";
 
-export type { BoundField, FieldOptions, Format, FormOptions, FormValue, InputOptions, Problem } from "./options.js";
+export type { Answer, BoundField, FieldOptions, Format, FormOptions, FormValue, InputOptions, Problem } from "./options.js";
 
-/** Call it to end the binding. A valid value that the user has typed is then written, and any other is returned in the status. */
+/** Call it to end the binding. A typed value is then written if it is valid and the form is not `careful`, or else returned in the status. */
 export interface FormBinding {
     (): void;
     /** Asks the option `editable` again. That happens by itself after each change of the document. */

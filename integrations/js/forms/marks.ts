@@ -1,8 +1,10 @@
 // What a form adds to the page: texts next to controls, and the attribute `disabled`.
 
+import { acceptClick } from "../internal/clicks.js";
+import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { ReturnedValue } from "../stores/typed.js";
-import type { Problem } from "./options.js";
+import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 
 /* The controls that a form has disabled. It never enables those that the application has disabled. */
@@ -47,14 +49,19 @@ export function setAttribute(element: Element, name: string, value: string): voi
     }
 }
 
+function button(label: string, action: (pressed: HTMLElement) => void): HTMLElement {
+    const element = Object.assign(document.createElement("button"), { type: "button", textContent: label });
+    element.addEventListener("click", (event) => acceptClick(event, element) && action(element));
+    return element;
+}
+
 /** Returns the element that gives a value back to its author. */
 export function returnedNote({ text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
     const note = markAdded(Object.assign(document.createElement("p"), { className: "thalweg-returned" }));
     const quote = Object.assign(document.createElement("q"), { textContent: text });
     quote.style.whiteSpace = "pre-wrap";
     note.setAttribute("role", "alert");
-    note.append(describe(RETURNED), " ", quote, label ? ` (${label}) ` : " ",
-        Object.assign(document.createElement("button"), { type: "button", textContent: describe(DISMISS), onclick: dismiss }));
+    note.append(describe(RETURNED), " ", quote, label ? ` (${label}) ` : " ", button(describe(DISMISS), dismiss));
     return note;
 }
 
@@ -64,10 +71,15 @@ export function insertAfter(control: Element, note: Element): void {
     (control.closest("label") ?? (control.id && following?.htmlFor === control.id ? following : control)).after(note);
 }
 
+export const sameAnswers = (some: readonly Answer[], others: readonly Answer[]): boolean =>
+    some.length === others.length && some.every(({ label }, index) => label === others[index]!.label);
+
 /** A text that describes some controls. It is in the page's own element for it, or else in a new one. */
 export class Note {
     #element: Element | undefined;
     #created = false;
+    #answers: readonly Answer[] = [];
+    #buttons: Element | undefined;
 
     /**
      * @param find returns the page's own element
@@ -101,6 +113,29 @@ export class Note {
             this.#element.remove();
         }
         this.#element = text === "" ? undefined : this.#element;
+    }
+
+    /** Shows a button for each answer after the text. */
+    offer(answers: readonly Answer[]): void {
+        const before = this.#answers;
+        this.#answers = answers;
+        // A button that is replaced during a click does not get it.
+        if (sameAnswers(answers, before)) {
+            return;
+        }
+        this.#buttons?.remove();
+        if (this.#element && answers.length > 0) {
+            this.#buttons = markAdded(Object.assign(document.createElement("span"), { className: "thalweg-answers" }));
+            this.#buttons.setAttribute("role", "group");
+            this.#buttons.setAttribute("aria-labelledby", this.#element.id);
+            this.#buttons.append(...answers.flatMap(({ label }, index) => [" ", button(label, (pressed) => {
+                if (isActive(pressed)) {
+                    ((this.controls.find((control) => control.matches(":checked")) ?? this.controls[0]) as HTMLElement).focus();
+                }
+                this.#answers[index]?.choose();
+            })]));
+            insertAfter(this.#element, this.#buttons);
+        }
     }
 
     #describe(id: string, present: boolean): void {

@@ -4,12 +4,14 @@ import { isObject } from "../internal/json.js";
 import { markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { RejectedEdit } from "../thalweg.js";
+import type { Doubt } from "./entry.js";
 import type { Form } from "./form.js";
 import type { Kept } from "./kept.js";
 import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./marks.js";
-import type { Problem } from "./options.js";
+import type { Answer, Problem } from "./options.js";
 import { originOf } from "./origin.js";
 import { problemOf, REQUIRED } from "./problems.js";
+import { answersTo, doubtOf } from "./questions.js";
 import { asRendered, reset } from "./rendered.js";
 import { mentions } from "./sent.js";
 import { rowContent, rowSlot, type Slot } from "./sources.js";
@@ -32,10 +34,13 @@ export class NewRow {
     #inputs: Input[] = [];
     /* The row that was added last, while the service may still reject it. */
     #sent: { readonly row: Form; readonly values: readonly unknown[]; readonly texts: ReadonlyMap<string, string> } | undefined;
+    /* By controls: what Enter answers to an open question, and the texts that the user has confirmed. */
+    readonly #asked = new Map<unknown, Answer | undefined>();
+    readonly #confirmed = new Map<Control, string>();
     #stopWaiting: Unsubscribe | undefined;
 
     /** @param submit is called for the Enter key */
-    constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, submit: () => void) {
+    constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void) {
         for (const type of ["input", "change"]) {
             element.addEventListener(type, () => this.#track(), this.#closed);
         }
@@ -44,7 +49,9 @@ export class NewRow {
         element.addEventListener("keydown", (event) => {
             if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
                 event.preventDefault();
-                submit();
+                if (!event.repeat) {
+                    (this.#asked.get(event.target)?.choose ?? submit)();
+                }
             }
         }, this.#closed);
         form.page.newRows.add(this);
@@ -93,9 +100,25 @@ export class NewRow {
         stop?.();
     }
 
-    #showProblem({ controls, error }: Input, problem?: Problem): void {
+    #showProblem({ controls, error }: Input, problem?: Problem, answers: readonly Answer[] = []): void {
         error.set(problem ? this.form.describe(problem) : "");
+        error.offer(answers);
+        this.#asked.set(controls[0], answers[0]);
         controls.forEach((control) => setAttribute(control, "aria-invalid", problem ? "true" : ""));
+    }
+
+    #ask(input: Input, control: Control, doubt: Doubt): void {
+        const show = (text: string) => {
+            control.value = text;
+            announceUpdate(control);
+            this.#showProblem(input);
+            this.#track();
+        };
+        this.#showProblem(input, doubt.problem, answersTo(doubt, this.form, (text = control.value) => {
+            show(text);
+            this.#confirmed.set(control, text);
+            this.submit();
+        }, () => show(asRendered(control).value)));
     }
 
     /* Shows the errors of all controls, and returns their values if there is none. */
@@ -106,6 +129,13 @@ export class NewRow {
             const control = controls.find((each) => (each as HTMLInputElement).checked) ?? controls[0]!;
             const parsed = isChoice(control) && control.validity.valueMissing ? { problem: REQUIRED }
                 : control.matches("[type=radio]:not(:checked)") ? slot.empty ?? { problem: REQUIRED } : parse(controls, control, slot);
+            const text = control.value;
+            const isSettled = isChoice(control) || text === this.#confirmed.get(control) || text === asRendered(control).value;
+            const doubt = !isSettled && doubtOf({ slot, parsed, text, control }, this.form.careful);
+            if (doubt) {
+                this.#ask(input, control, doubt);
+                continue;
+            }
             this.#showProblem(input, "problem" in parsed ? parsed.problem : undefined);
             if ("value" in parsed) {
                 values.set(name, parsed.value);
@@ -172,6 +202,7 @@ export class NewRow {
 
     /** Gives the controls the values of their HTML. */
     discard(): void {
+        this.#confirmed.clear();
         for (const input of this.#inputs) {
             input.controls.forEach(reset);
             announceUpdate(input.controls[0]!);

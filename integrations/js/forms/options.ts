@@ -20,8 +20,15 @@ export interface Problem {
      * That of a rejection, or one of the form's: `required`, `number`, `integer`, `date`, `invalid` for the constraints of the
      * control, `not-saved` if the edit is impossible, `unfinished` for a value that the user has yet to confirm, and `incomplete`
      * while its object lacks other values. `returned` introduces a value that has lost its control, and `dismiss` is its button.
+     * `year`, `ambiguous`, `changed` and `confirm` are questions, and `save` and `discard` their answers.
      */
     readonly code?: string | undefined;
+}
+
+/** What the user can reply if a field asks about a value. */
+export interface Answer {
+    readonly label: string;
+    readonly choose: () => void;
 }
 
 /** The options of both kinds of binding. */
@@ -36,6 +43,11 @@ export interface CommonOptions {
 
 export interface FormOptions extends CommonOptions {
     readonly value: FormValue;
+    /**
+     * Writes only values that the user has finished. Asks before a typed value replaces one that has arrived during the typing,
+     * and if a number has two meanings. It is recommended, but false by default.
+     */
+    readonly careful?: boolean | undefined;
     /**
      * Returns false for a field or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway.
      *
@@ -65,6 +77,8 @@ export interface BoundField<T = unknown> {
     readonly setValue: (value: unknown) => void;
     /** Why the value is not in the document. */
     readonly error: string | undefined;
+    /** If the error is a question, show a button for each of these. Enter in an input chooses the first one. */
+    readonly answers?: readonly Answer[];
     /** The names of the other users who are in this field. */
     readonly editors: readonly string[];
     readonly disabled: boolean;

@@ -2,6 +2,8 @@
 
 import type { Kept } from "./kept.js";
 import { isSecret } from "./secrets.js";
+import { withValue, type Slot } from "./sources.js";
+import { textOf, type Control } from "./values.js";
 
 /* A label can contain its control. */
 function wordsIn(node: Node | null | undefined): string {
@@ -15,6 +17,16 @@ export function labelOf(element: Element): string {
     const text = references?.join(" ").trim() || element.getAttribute("aria-label")
         || wordsIn((element as HTMLInputElement).labels?.[0] ?? element.querySelector(":scope > legend"));
     return text.replace(/\s+/g, " ").trim();
+}
+
+/** Returns a value as its controls show it, for example the label of an option. */
+export function wordsOf(value: unknown, controls: readonly Control[], slot: Slot): string | boolean {
+    if (Array.isArray(value)) {
+        return value.map((each) => wordsOf(each, controls, slot)).join(", ");
+    }
+    const choice = controls.flatMap((control): Element[] => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+        .find((each) => (each as Control).value === String(value));
+    return typeof value === "boolean" ? value : choice && (labelOf(choice) || choice.textContent!.trim()) || textOf(controls[0], withValue(slot, value));
 }
 
 /** Returns the label of a field's controls, and whether their text is a secret. Several choices have the label of their group. */

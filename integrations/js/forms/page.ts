@@ -1,20 +1,24 @@
 // What all forms of one container share: presence, rejections and rights.
 
 import { watchPresence } from "../stores/presence.js";
-import { displaysOf, markShown } from "../stores/shown.js";
+import { displaysOf, markShown, type UnsavedField } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
+import { watchBrowsing } from "./browsing.js";
 import type { Field } from "./field.js";
 import type { Form } from "./form.js";
 import { FieldLookup } from "./lookup.js";
 import { returnedNote } from "./marks.js";
 import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
+import { originOf, wordsOf } from "./origin.js";
 import { BLOCKED, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
-import { mentions } from "./sent.js";
+import { mentions, stores } from "./sent.js";
+import { snapshot } from "./sources.js";
 import { isDraft, Unsaved } from "./unsaved.js";
+import type { Control } from "./values.js";
 import { afterGestures } from "./widgets.js";
 
 const WORKSPACE = "thalweg";
@@ -39,6 +43,8 @@ export class Page {
     /** The values that buttons have set, by the names of their fields. A rejection of one leaves nothing to give back. */
     readonly clicked = new Map<string, unknown>();
     readonly newRows = new Set<NewRow>();
+    /** The nodes that buttons have added, while the service may lack them. */
+    readonly addedRows = new Set<unknown>();
     readonly #scopes = new Set<Scope>();
     /* The scopes with the option `editable`, whose result any change of the document can affect. */
     readonly #guarded = new Set<Scope>();
@@ -65,6 +71,23 @@ export class Page {
         displays.onStatus = () => this.#showReturnedSoon();
         displays.controlsOf = (part, name) => [...this.#fields].find((field) => name.endsWith(field.name) && field.paths()
             .some((path) => path.replaceAll(/\.\d+(?=\.)/g, "") === `${part}.${name}`))?.controls;
+        displays.unsavedFields = () => this.#unsavedFields();
+    }
+
+    #unsavedFields(): UnsavedField[] {
+        const operations = this.container.unsentEdits.map(({ operation }) => operation);
+        const edited = [...this.#fields].filter((field) => field.typed || this.#pending.has(field) || this.addedRows.has(field.scope.source.value));
+        return edited.flatMap((field) => {
+            const { name, controls, typed, scope: { source } } = field;
+            const [slot, { label, secret }] = [source.slot(name), originOf(controls)];
+            const value = snapshot(slot?.get());
+            const isSent = stores(operations, name.split(".").at(-1)!, value);
+            if (!slot || secret || field.string !== undefined || !typed && !isSent) {
+                return [];
+            }
+            const row = /^\d+$/.test(String(source.path(false).at(-1))) ? source.value : undefined;
+            return { name, label, row, words: typed ? field.kept().text : wordsOf(value, controls as Control[], slot), sent: isSent ? value : undefined };
+        });
     }
 
     /** Adds a scope whose fields are there, because the container passes on earlier rejections at once. */
@@ -87,6 +110,7 @@ export class Page {
         };
         const settle = () => {
             this.clicked.clear();
+            this.addedRows.clear();
             this.newRows.forEach((row) => row.settle());
             this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
         };
@@ -101,6 +125,7 @@ export class Page {
             this.#presence() && watchPresence(container, NAME, () => this.#showEditorsSoon()),
             typedValuesOf(container).subscribe(() => this.#showReturnedSoon()),
             this.unsaved.watch(),
+            watchBrowsing(),
             afterGestures(() => this.#forms().forEach((form) => form.warnOfSilentChanges())),
         );
     }

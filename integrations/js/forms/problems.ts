@@ -16,6 +16,13 @@ export const TEXTS = {
     formIncomplete: "Fill in the related fields to save this value.",
     formReturned: "This was not saved:",
     formDismiss: "Dismiss",
+    formMeanings: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter confirms ${one}.`,
+    formYear: (year: string) => `Do you mean the year ${year}? Type all four digits, or confirm it with Enter.`,
+    formChanged: (value: string) => `While you were typing, this was changed to “${value}”.`,
+    formEmptied: "While you were typing, this was emptied.",
+    formSave: "Save my value",
+    formDiscard: "Discard my value",
+    formConfirm: "Are you sure?",
 };
 
 /** Identifies a text in every language. */
@@ -48,6 +55,14 @@ export const REQUIRED = formProblem("required", "formRequired");
 export const INVALID = formProblem("invalid", "formInvalid");
 export const RETURNED = formProblem("returned", "formReturned");
 export const DISMISS = formProblem("dismiss", "formDismiss");
+export const SAVE = formProblem("save", "formSave");
+export const DISCARD = formProblem("discard", "formDiscard");
+export const CONFIRM = formProblem("confirm", "formConfirm");
+/** The field shows this problem with the value that is stored at that moment. */
+export const CHANGED = formProblem("changed", "formEmptied");
+
+/** Whether a problem asks what the user means by a text. */
+export const isDoubt = (problem: Problem | undefined): boolean => ["formMeanings", "formYear"].includes((problem && messageOf(problem))?.key ?? "");
 
 /** Importing `thalweg/elements` sets `translate`, so that forms use its messages. */
 export const wording: { translate?: (problem: Problem, element: Element | undefined) => string } = {};

@@ -3,14 +3,12 @@
 import type { Proposal } from "../comments/index.js";
 import type { Offer } from "../internal/adapters.js";
 import { sameJson } from "../internal/json.js";
-import { snapshot, type Field } from "./field.js";
-import { labelOf } from "./origin.js";
-import type { Slot } from "./sources.js";
-import { parse, parseValue, show, textOf, type Control } from "./values.js";
+import type { Field } from "./field.js";
+import { wordsOf } from "./origin.js";
+import { snapshot, withValue, type Slot } from "./sources.js";
+import { parse, parseValue, show, type Control } from "./values.js";
 
 const UNUSABLE = ":disabled, [readonly], output";
-
-const withValue = (slot: Slot, value: unknown): Slot => ({ ...slot, get: () => value ?? undefined });
 
 /* The order of choices and the digits of a time depend on who has stored them. */
 const canonical = (value: unknown, { format }: Slot) =>
@@ -28,15 +26,6 @@ function entered(value: unknown, controls: readonly Control[], slot: Slot) {
     show(copies, withValue(slot, value));
     const chosen = copies.find((copy) => copy.type !== "radio" || (copy as HTMLInputElement).checked);
     return chosen && parse(copies, chosen, slot);
-}
-
-function wordsOf(value: unknown, controls: readonly Control[], slot: Slot): string | boolean {
-    if (Array.isArray(value)) {
-        return value.map((each) => wordsOf(each, controls, slot)).join(", ");
-    }
-    const choice = controls.flatMap((control): Element[] => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
-        .find((each) => (each as Control).value === String(value));
-    return typeof value === "boolean" ? value : choice && (labelOf(choice) || choice.textContent!.trim()) || textOf(controls[0], withValue(slot, value));
 }
 
 /**

@@ -1,17 +1,22 @@
 // Repeats a template for the elements of an array node.
 
+import { acceptClick } from "../internal/clicks.js";
 import { activeElement, refocus } from "../internal/focus.js";
 import { inOrder } from "../internal/order.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { watch } from "../stores/values.js";
 import type { TreeArrayNode, TreeNode } from "../thalweg-tree.js";
+import { CONFIRMATION, isConfirmed } from "./buttons.js";
 import type { Form } from "./form.js";
 import { markAdded, separateRadios, setEnabled } from "./marks.js";
 import { NewRow } from "./new-row.js";
+import { Removals } from "./removals.js";
 import { invalidArgument } from "./scope.js";
 import { identifierOf, isNode } from "./sources.js";
 
-type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAtEnd(content: unknown): void };
+type ArrayNode = TreeNode & readonly unknown[] & Pick<TreeArrayNode, "removeAt" | "moveToIndex"> & { insertAt(index: number, content: unknown): void };
+
+const focusRow = (row: Form | undefined) => row?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
 
 /** An element with `data-rows` and a `template`. Each row is a form. */
 export class Rows {
@@ -23,12 +28,14 @@ export class Rows {
     readonly #template: HTMLTemplateElement;
     /* The rows that came with the page, until the first refresh. */
     readonly #rendered: HTMLElement[];
+    readonly #removals: Removals;
     #newRow: NewRow | undefined;
     #array: ArrayNode | undefined;
     #unwatch: Unsubscribe | undefined;
 
     constructor(readonly form: Form, private readonly element: HTMLElement) {
         this.name = element.getAttribute("data-rows")!;
+        this.#removals = new Removals(form.container, (index, create) => this.#edit(() => focusRow(this.#insert(create(), index))));
         const type = form.source.slot(this.name)?.type;
         if (type !== "array" && !Array.isArray(form.source.slot(this.name)?.get())) {
             console.warn(`Thalweg shows no rows for "${this.name}", because the node has no array with this name.`);
@@ -119,6 +126,7 @@ export class Rows {
             }
             if (!this.#rows.has(node)) {
                 this.#rows.set(node, this.form.row(root, node as TreeNode, this));
+                this.#removals.arrived(node);
             }
             next = root;
         }
@@ -146,37 +154,44 @@ export class Rows {
             return;
         }
         event.preventDefault();
-        this.#edit(() => (owner === this.form ? this.#add() : this.#change(owner, button)));
+        const repeatable = owner === this.form ? !this.#newRow : !button.hasAttribute("data-remove");
+        if (acceptClick(event, button, repeatable) && isConfirmed(button, this.form)) {
+            this.#edit(() => (owner === this.form ? this.#add() : this.#change(owner, button)));
+        }
     }
 
-    #edit(edit: () => void): void {
+    #edit(edit: () => void): boolean {
         const problem = this.form.attempt(this.name, edit);
         if (problem) {
             this.form.page.report(problem);
         } else {
             this.form.page.wrote(undefined);
         }
+        return !problem;
     }
 
     #add(): void {
         const content = this.form.options.newRow?.(this.name);
         if (this.#newRow) {
-            this.#newRow.add(content, (entered) => this.#append(entered));
+            this.#newRow.add(content, (entered) => this.#insert(entered));
             return;
         }
         if (content === undefined) {
             throw new TypeError(`the option newRow must return the content of a row of "${this.name}"`);
         }
-        this.#append(content)?.root.querySelector<HTMLElement>(":is(input, textarea, select):enabled")?.focus();
+        focusRow(this.#insert(content));
     }
 
-    #append(content: unknown): Form | undefined {
+    #insert(content: unknown, position = Infinity): Form | undefined {
+        const index = Math.min(position, this.#array?.length ?? 0);
         if (this.#array) {
-            this.#array.insertAtEnd(content);
+            this.#array.insertAt(index, content);
         } else {
             this.form.container.edit(() => this.form.source.slot(this.name)?.set([content]));
         }
-        return this.#rows.get(this.#array?.at(-1));
+        const node = this.#array?.[index];
+        this.form.page.addedRows.add(node);
+        return this.#rows.get(node);
     }
 
     #change(row: Form, button: Element): void {
@@ -185,7 +200,11 @@ export class Rows {
         const target = index + Number(button.getAttribute("data-move"));
         if (button.hasAttribute("data-remove")) {
             row.discard();
-            array.removeAt(index);
+            if (button.hasAttribute(CONFIRMATION)) {
+                array.removeAt(index);
+            } else {
+                this.#removals.remove(array, index);
+            }
             // The button with the focus is gone.
             (this.#buttons.get(this.form)?.[0] as HTMLElement | undefined)?.focus();
         } else if (target >= 0 && target < array.length) {
@@ -195,6 +214,7 @@ export class Rows {
 
     close(): void {
         this.#closed.abort();
+        this.#removals.clear();
         this.#newRow?.close();
         this.#unwatch?.();
         this.#rows.forEach((row, node) => this.#remove(node, row));

@@ -35,6 +35,10 @@ export abstract class Scope {
         this.page = pageOf(this.container);
     }
 
+    get careful(): boolean {
+        return this.options.careful === true;
+    }
+
     /** Shows the present values and rights. */
     abstract refresh(): void;
 

@@ -16,6 +16,10 @@ export function mentions(json: unknown, value: unknown): boolean {
         && Object.entries(json).some(([name, member]) => name === value || mentions(member, value));
 }
 
+/** Whether one of some operations may store a value under a key. */
+export const stores = (operations: readonly unknown[], key: string, value: unknown): boolean => operations.some((operation) =>
+    mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value)));
+
 /** The edits of one field on which the service has not decided yet. */
 export class SentValues {
     #latest: Sent | undefined;
@@ -48,9 +52,7 @@ export class SentValues {
 
     /** Returns whether they are about an earlier value, and forgets that one. */
     hasCorrected(operations: readonly unknown[], key: string): boolean {
-        const isFor = (operation: unknown, value: unknown) =>
-            mentions(operation, key) && (value === undefined || Array.isArray(value) || isObject(value) || mentions(operation, value));
-        const index = this.#corrected.findIndex((value) => operations.some((operation) => isFor(operation, value)));
+        const index = this.#corrected.findIndex((value) => stores(operations, key, value));
         this.#corrected.splice(0, index + 1);
         return index >= 0;
     }

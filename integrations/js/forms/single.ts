@@ -4,16 +4,19 @@ import { announce } from "../internal/adapters.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import { storeOf, type Store } from "../stores/store.js";
-import { Field, snapshot, type Interrupted } from "./field.js";
+import { isBrowsing } from "./browsing.js";
+import { Field } from "./field.js";
 import { currentEvent, segmentsOf, type Visit } from "./focus.js";
 import { guard } from "./guards.js";
 import type { Kept } from "./kept.js";
-import type { BoundField, FieldOptions } from "./options.js";
+import { sameAnswers } from "./marks.js";
+import type { Answer, BoundField, FieldOptions } from "./options.js";
 import { INVALID } from "./problems.js";
 import { offerOf } from "./proposals.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
-import { isNode, valueSource, type Slot } from "./sources.js";
+import { isNode, snapshot, valueSource, type Slot } from "./sources.js";
 import { markThreads } from "./threads.js";
+import type { Interrupted } from "./unsaved.js";
 import { editsDate, isDate, isTyping, parseValue, textOf, type Control, type Parsed } from "./values.js";
 
 /** What a component shows of a field. */
@@ -38,6 +41,7 @@ class ValueField extends Field {
     control: Control | undefined;
     editors: readonly string[] = [];
     error = "";
+    answers: readonly Answer[] = [];
     protected override shown = "";
     protected override chosen = false;
     /* The value that an earlier binding has handed over. It tells about the control until the user enters that. */
@@ -81,6 +85,11 @@ class ValueField extends Field {
             const type = this.slot()?.type;
             this.input = type === "array" ? text.split("\n").filter(Boolean) : type === "boolean" ? text === "true" : text;
         }
+    }
+
+    protected override get typedInto(): Control | undefined {
+        const control = this.control ?? this.element;
+        return control && isTyping(control) && control.value === this.input ? control : undefined;
     }
 
     focus(): void {
@@ -199,7 +208,8 @@ class ValueField extends Field {
 
     set(value: unknown): void {
         const source = this.#sourceOf(value);
-        if (!isChoosing() && this.#isEcho(value, source)) {
+        // A component can pass its value again for the key that has raised a question, which is no answer.
+        if (this.question && JSON.stringify(value) === JSON.stringify(this.input) || !isChoosing() && this.#isEcho(value, source)) {
             return this.#waitFor("");
         }
         const control = source && isTyping(source) ? source : undefined;
@@ -216,6 +226,9 @@ class ValueField extends Field {
             this.commit();
         } else {
             this.chosen = true;
+            if (this.scope.careful && isBrowsing(this.typed)) {
+                this.focus();
+            }
             this.choose((slot) => parseValue(value, undefined, slot));
         }
         this.#waitFor("");
@@ -253,7 +266,9 @@ class ValueField extends Field {
         [this.shown, this.#mistyped] = [textOf(this.control, slot), false];
     }
 
-    protected override showState(_: boolean, error: string): void {
+    protected override showState(_: boolean, error: string, answers: readonly Answer[]): void {
+        // New functions would render the component again.
+        this.answers = sameAnswers(answers, this.answers) ? this.answers : answers;
         this.error = error;
         this.changed();
     }
@@ -330,6 +345,7 @@ export class SingleField extends Scope {
             value: field?.showsInput ? field.input : snapshot(slot?.get()),
             text: field?.showsInput ? field.text : slot ? textOf(field?.control, slot) : "",
             error: field?.error || undefined,
+            answers: field?.answers ?? [],
             editors: field?.editors ?? [],
             disabled: !slot || slot.fixed === true || !fits(slot) || !this.allows(this.#name),
         };

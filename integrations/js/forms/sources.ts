@@ -83,6 +83,23 @@ export const isNode = (value: unknown): value is Node => isTreeNode(value);
 const schemaOf = (node: Node) => (Object.getPrototypeOf(node) as { constructor: Schema }).constructor;
 const member = <T>(members: Readonly<Record<string, T>> | undefined, name: string) => (members && Object.hasOwn(members, name) ? members[name] : undefined);
 
+/** Returns a copy of a stored value. An array node is mutable, and other nodes can be large. */
+export const snapshot = (value: unknown): unknown =>
+    (Array.isArray(value) ? Array.from(value, (each) => (isNode(each) ? null : each)) : isNode(value) ? undefined : value);
+
+export const withValue = (slot: Slot, value: unknown): Slot => ({ ...slot, get: () => value ?? undefined });
+
+/** Returns a function that creates a new node with the content that a node has now. */
+export function copierOf(value: unknown): () => unknown {
+    if (!isNode(value)) {
+        return () => value;
+    }
+    const schema = schemaOf(value) as Schema & (new (content: unknown) => unknown);
+    const entries = schema.kind === "object" ? Object.entries(value) : [...(value as unknown as Map<string, unknown>).entries()];
+    const copiers = entries.map(([key, child]) => [key, copierOf(child)] as const);
+    return () => new schema(schema.kind === "array" ? copiers.map(([, copy]) => copy()) : Object.fromEntries(copiers.map(([key, copy]) => [key, copy()])));
+}
+
 /** Returns the type of a place if it has only one, and whether it allows null. */
 function typesOf(declared: unknown): { schema: Schema | undefined; type: string | undefined; nullable: boolean } {
     const types = [(declared as Schema | undefined)?.allowedTypes ?? declared ?? []].flat()

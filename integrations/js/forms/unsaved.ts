@@ -5,9 +5,19 @@ import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
-import type { Field, Interrupted } from "./field.js";
+import type { Field } from "./field.js";
 import { hasStore, KeptValues, type Kept } from "./kept.js";
+import type { Problem } from "./options.js";
 import { UNFINISHED } from "./problems.js";
+
+/** What a user was typing into a field whose binding has ended. */
+export interface Interrupted extends Kept {
+    readonly problem?: Problem | undefined;
+    /** The control, if the user was in it. */
+    readonly element?: HTMLElement | undefined;
+    /** The stored values that the user knew of. */
+    readonly seen?: readonly unknown[];
+}
 
 export const isDraft = (container: Container): boolean => "merge" in container;
 
@@ -118,7 +128,7 @@ export class Unsaved {
 
     #atRisk(): boolean {
         return this.#exist() && (this.#returned.size > 0 && !this.#stored || this.#waiting.size > 0
-            || [...this.#typed].some((field) => !hasStore(this.container) || !field.ready || (this.#keepsTyped && !this.#stored)));
+            || [...this.#typed].some((field) => !hasStore(this.container) || !field.ready || field.scope.careful || (this.#keepsTyped && !this.#stored)));
     }
 
     #load(): void {

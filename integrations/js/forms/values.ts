@@ -34,19 +34,22 @@ export const editsDate = ({ key }: KeyboardEvent): boolean => /^(\d|Backspace|De
 export const isTyping = (element: Element): element is HTMLInputElement | HTMLTextAreaElement => element.localName === "textarea"
     || element.localName === "input" && (isDate(element as Control) || ["text", "search", "tel", "url", "email", "password", "number"].includes((element as Control).type));
 
-/** Returns the decimal separator in the language of the page. Number inputs and choices always have a point in their value. */
-function separatorOf(control: Control | undefined): string {
+/** Returns the decimal separator of a language. */
+export function separatorIn(language: string | undefined): string {
     try {
-        const language = (control ?? globalThis.document?.documentElement)?.closest("[lang]")?.getAttribute("lang") || undefined;
-        return !isNumeric(control) && !(control && isChoice(control)) && (0.5).toLocaleString(language).includes(",") ? "," : ".";
+        return (0.5).toLocaleString(language).includes(",") ? "," : ".";
     } catch {
-        // The page has an invalid language.
+        // The language is invalid.
         return ".";
     }
 }
 
+/** Returns that of the page. Number inputs and choices always have a point in their value. */
+export const separatorOf = (control: Control | undefined): string => (isNumeric(control) || control && isChoice(control) ? "."
+    : separatorIn((control ?? globalThis.document?.documentElement)?.closest("[lang]")?.getAttribute("lang") || undefined));
+
 /** Returns the type and format of a value. What the schema does not tell follows from the stored value or the control. */
-function kindOf(control: Control | undefined, slot: Slot): { type: string; format: Format | undefined } {
+export function kindOf(control: Control | undefined, slot: Slot): { type: string; format: Format | undefined } {
     const stored = slot.format === "decimal" ? "string" : typeof slot.get();
     const type = slot.type ?? (["string", "number", "boolean"].includes(stored) ? stored
         : isNumeric(control) || slot.format === "integer" ? "number" : "string");
@@ -56,7 +59,7 @@ function kindOf(control: Control | undefined, slot: Slot): { type: string; forma
 
 /** Whether a value is a date whose year has fewer than four digits, as it has while the user is typing it. */
 export function hasPartialYear(value: unknown, control: Control | undefined, slot: Slot): boolean {
-    return typeof value === "string" && /^0\d{3}-/.test(value) && DATES.has(kindOf(control, slot).format);
+    return typeof value === "string" && /^0\d{3}-/.test(value) && (DATES.has(kindOf(control, slot).format) || control?.type === "week");
 }
 
 function isList(controls: readonly Control[], slot: Slot): boolean {
@@ -81,9 +84,18 @@ export function showChosen(controls: readonly Control[], values: readonly string
 /** Returns a list that differs when a field has other choices, also new elements with the same values. */
 export const choiceStates = (controls: readonly Control[]): unknown[] => choicesOf(controls).flatMap(([choice]) => [choice, choice.value]);
 
+/** Replaces the full-width digits and signs that input methods for Chinese and Japanese produce. */
+export const plainDigits = (text: string): string => text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
+
+/* Removes the separators of digit groups, unless the only one could be a decimal separator. India has groups of two before the last one. */
+function ungrouped(typed: string): string {
+    const [, mark] = /^[+-]?[1-9]\d{0,2}([.,'’\s])(?:\d{3}\1)*\d{3}(?:(?!\1)[.,]\d+)?$/.exec(typed)
+        ?? /^[+-]?[1-9]\d?(,)(?:\d\d,)+\d{3}(?:\.\d+)?$/.exec(typed) ?? [];
+    return !mark || /^[+-]?\d+[.,]\d+$/.test(typed) ? typed : typed.replaceAll(mark, "");
+}
+
 function parseNumber(text: string, control: Control | undefined, type: string, format: Format | undefined, separator = separatorOf(control)): Parsed {
-    // Input methods for Chinese and Japanese produce full-width digits and signs.
-    const typed = text.trim().replace(/[\uFF0B-\uFF19]/g, (each) => each.normalize("NFKC")).replace("\u2212", "-");
+    const typed = plainDigits(text);
     // The keypad of a phone may have only the other separator. Before three digits, that could also separate thousands.
     const [, whole, mark, digits] = /^([+-]?0*[1-9]\d*)([.,])(\d{3})$/.exec(typed) ?? [];
     if (mark && mark !== separator) {
@@ -92,8 +104,8 @@ function parseNumber(text: string, control: Control | undefined, type: string, f
     }
     const exponent = isNumeric(control) ? "(e[+-]?[0-9]{1,3})?" : "";
     const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[.,][0-9]+)${exponent}$`, "i");
-    const plain = typed.replace(",", ".").replace(/^\+/, "");
-    if (!pattern.test(typed) || !Number.isFinite(Number(plain))) {
+    const plain = ungrouped(typed).replace(",", ".").replace(/^\+/, "");
+    if (!pattern.test(ungrouped(typed)) || !Number.isFinite(Number(plain))) {
         return format === "integer" ? problem("integer", "formInteger") : problem("number", "formNumber", `1234${separator}5`);
     }
     if (format === "integer" && !(type === "number" ? Number.isSafeInteger(Number(plain)) : /^-?\d+$/.test(plain))) {

@@ -11,6 +11,26 @@ export interface Shown {
     readonly settled?: () => boolean;
 }
 
+/** A row that the user has removed with a button of a form. */
+export interface RemovedRow {
+    readonly values: object;
+    /** It is missing when the row was brought back. */
+    readonly undo: (() => void) | undefined;
+    readonly dismiss: () => void;
+}
+
+/** A field of a form whose value the service lacks. */
+export interface UnsavedField {
+    readonly name: string;
+    readonly label: string | undefined;
+    /** Its node, if that is in a list. */
+    readonly row: unknown;
+    /** The value as the control shows it. */
+    readonly words: string | boolean;
+    /** The value of its pending edit. */
+    readonly sent: unknown;
+}
+
 const MAX_EDITS = 1000;
 
 /* Each listener of a container receives its own copy of an edit. */
@@ -23,6 +43,9 @@ class Displays {
     onStatus: (() => void) | undefined;
     /** Returns the bound controls of a field, whose name is its path without the indexes of rows. */
     controlsOf: ((part: string, name: string) => readonly Element[] | undefined) | undefined;
+    unsavedFields: (() => readonly UnsavedField[]) | undefined;
+    /** Oldest first. */
+    readonly removedRows = new Set<RemovedRow>();
 
     /** Whether an element `thalweg-status` shows the problems that belong to no control. */
     get hasStatus(): boolean {

@@ -39,6 +39,9 @@ export function useField<T = unknown>(options: MaybeRefOrGetter<FieldOptions | n
         get error() {
             return state.value?.error;
         },
+        get answers() {
+            return state.value?.answers ?? [];
+        },
         get editors() {
             return state.value?.editors ?? [];
         },

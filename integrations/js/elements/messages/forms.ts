@@ -18,4 +18,11 @@ export const de: typeof en = {
     formIncomplete: "Füllen Sie die zugehörigen Felder aus, um diesen Wert zu speichern.",
     formReturned: "Das wurde nicht gespeichert:",
     formDismiss: "Schließen",
+    formMeanings: (typed, one, other) => `${typed} kann ${one} oder ${other} bedeuten. Die Eingabetaste bestätigt ${one}.`,
+    formYear: (year) => `Meinen Sie das Jahr ${year}? Geben Sie alle vier Ziffern ein, oder bestätigen Sie es mit der Eingabetaste.`,
+    formChanged: (value) => `Während Ihrer Eingabe wurde das Feld in „${value}“ geändert.`,
+    formEmptied: "Während Ihrer Eingabe wurde das Feld geleert.",
+    formSave: "Meinen Wert speichern",
+    formDiscard: "Meinen Wert verwerfen",
+    formConfirm: "Sind Sie sicher?",
 };

@@ -114,7 +114,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...others].flatMap((each) =>
             noticesOf(each, each === main, texts, this.describe).map((notice) =>
                 ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each.work) })))];
-        const [state, text] = this.#stateOf(texts, notices.some(({ dismiss }) => dismiss));
+        const [state, text] = this.#stateOf(texts, notices.some(({ dismiss, saved }) => dismiss && !saved));
         // Without a connection, the state explains why they wait.
         notices.push(...waiting.filter(({ due }) => !due && state !== "offline").map((each) => ({ ...waitingNotice(each, texts), document: this.#nameOf(each) })));
         const limit = main?.work.container ? limitOf(main.work.container, texts) : "";

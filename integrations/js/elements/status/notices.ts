@@ -18,6 +18,9 @@ export interface Notice {
     readonly dismiss?: () => unknown;
     /** Gives up edits that could still be saved, so it needs a confirmation. */
     readonly discard?: (() => unknown) | undefined;
+    readonly undo?: (() => void) | undefined;
+    /** Whether it is about an edit that has not failed. */
+    readonly saved?: boolean;
     readonly reload?: boolean;
     readonly retry?: () => unknown;
 }
@@ -41,7 +44,8 @@ class Card {
     readonly #question = h("span", "", { role: "alert" });
     readonly #copy = button("", () => void this.#copyWords());
     readonly #cancel = button("", () => this.#ask(false));
-    readonly #main = button("", () => void this.#act());
+    readonly #main = button("", () => void this.#act(), "", false);
+    readonly #undo = button("", () => this.notice.undo?.(), "primary", false);
     /* A notice that cannot be dismissed must not cover the page for as long as its cause lasts. */
     readonly #fold = button(icon("M4 6l4 4 4-4"), () => {
         this.#text.hidden = !this.#text.hidden;
@@ -53,7 +57,7 @@ class Card {
     constructor(public notice: Notice, private readonly changed: () => void) {}
 
     render(texts: Messages): void {
-        const { title, document: name, text, words, dismiss, discard, reload, retry } = this.notice;
+        const { title, document: name, text, words, dismiss, discard, reload, retry, undo } = this.notice;
         if (!same(words, this.#shownWords)) {
             [this.#shownWords, this.#state] = [words, "idle"];
             setChildren(this.#words, words.map(({ file, label = file && ((file as Partial<File>).name || texts.noticeFile), text: entered }) =>
@@ -67,13 +71,14 @@ class Card {
         setChildren(this.#message, [this.#title, name !== undefined && this.#document, this.#text]);
         setText(this.#question, asking ? texts.noticeDiscardQuestion : texts.reasonFailed);
         setText(this.#copy, this.#state === "copied" ? texts.noticeCopied : texts.noticeCopy);
+        setText(this.#undo, texts.noticeUndo);
         setText(this.#cancel, texts.cancel);
         setText(this.#main, dismiss ? texts.noticeDismiss : discard ? texts.noticeDiscard : retry ? texts.noticeRetry : texts.noticeReload);
         this.#main.classList.toggle("thalweg-danger", asking);
         setAttributes(this.#words, { "aria-label": texts.noticeWork });
         // Cancel takes the place of Discard, so that a double click discards nothing.
         setChildren(this.#actions, [(asking || this.#state === "failed") && this.#question, !asking && words.some((each) => each.text) && this.#copy,
-            (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
+            undo && this.#undo, (dismiss ?? discard ?? retry ?? reload) && this.#main, asking && this.#cancel]);
         const open = !this.#text.hidden;
         setAttributes(this.#fold, { "aria-label": texts.noticeDetails, "aria-expanded": String(open) });
         setChildren(this.element, [this.#icon, this.#message, !dismiss && this.#fold,

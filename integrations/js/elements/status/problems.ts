@@ -10,6 +10,7 @@ import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
+import { unsavedWords } from "./forms.js";
 import type { Notice } from "./notices.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf, type Work } from "./words.js";
@@ -44,11 +45,12 @@ export function closedNotice({ closed, dirty, connectionState }: Status, texts: 
         return false;
     }
     const kept = dirty && status === 401 && container !== undefined && workOf(container).storeWorks;
+    const [labelled, others] = container && !kept ? unsavedWords(container, texts) : [[], []];
     return {
         key: "closed",
         title: texts.noticeClosed,
-        text: ((closed && closingText(closed, texts)) ?? texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : ""),
-        words: container && !kept ? wordsOf([{ document: container, edits: container.unsentEdits }]) : [],
+        text: ((closed && closingText(closed, texts)) ?? texts.reasonReload) + (kept ? ` ${texts.noticeKept}` : labelled.length > 0 ? ` ${texts.formReturned}` : ""),
+        words: [...labelled, ...others],
         reload: status !== 403 && status !== 404,
         kept,
     };

@@ -32,7 +32,8 @@ export class Composer {
     readonly #error = h("div", "error", { role: "alert" });
     readonly #cancel = button("", () => this.options.cancel(), "quiet");
     readonly #submit = button("", () => this.#send(), "primary");
-    readonly #actions = h("div", "actions", {}, this.#cancel, this.#submit);
+    /* In this order, Tab and Enter send the comment. */
+    readonly #actions = h("div", "actions", {}, this.#submit, this.#cancel);
     readonly #picker: Picker;
     /* All results of searches. A name that the user has typed in full mentions its user, too. */
     readonly #seen = new Map<string, Person>();

@@ -1,0 +1,49 @@
+// Merges two changed versions of a text by words.
+
+import { commonUnits } from "../internal/diff.js";
+
+/* An amount, a date or an address is one word, because a mixture of two would be a value that nobody has entered. */
+const UNIT = /[\p{L}\p{N}\p{M}]+(?:[.,:/'’@-][\p{L}\p{N}\p{M}]+)*|./gsu;
+
+/** Replaces the units from `from` to before `to`. */
+interface Change {
+    readonly from: number;
+    readonly to: number;
+    readonly text: string;
+}
+
+/* A textarea has only line feeds. */
+const unitsOf = (text: string): string[] => text.replace(/\r\n?/g, "\n").match(UNIT) ?? [];
+
+function changesOf(before: readonly string[], after: readonly string[]): Change[] {
+    const changes: Change[] = [];
+    let [from, text] = [0, ""];
+    for (const [index, to] of [...commonUnits(before, after), before.length].entries()) {
+        if (to < 0) {
+            text += after[index]!;
+            continue;
+        }
+        if (to > from || text !== "") {
+            changes.push({ from, to, text });
+        }
+        [from, text] = [to + 1, ""];
+    }
+    return changes;
+}
+
+/** Returns a text with the changes of both versions, or undefined if two different changes overlap or touch. */
+export function mergeWords(base: string, mine: string, theirs: string): string | undefined {
+    const units = unitsOf(base);
+    const changes = [mine, theirs].flatMap((each) => changesOf(units, unitsOf(each))).sort((one, other) => one.from - other.from);
+    let merged = "";
+    let last: Change | undefined;
+    for (const change of changes) {
+        if (!last || change.from > last.to) {
+            merged += units.slice(last?.to, change.from).join("") + change.text;
+        } else if (change.from !== last.from || change.to !== last.to || change.text !== last.text) {
+            return undefined;
+        }
+        last = change;
+    }
+    return merged + units.slice(last?.to).join("");
+}

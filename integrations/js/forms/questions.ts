@@ -1,0 +1,82 @@
+// Finds what the user must be asked before an entered value is written.
+
+import { sameJson } from "../internal/json.js";
+import { competes, type Doubt, type EntryState, type Findings } from "./entry.js";
+import { mergeWords } from "./merge.js";
+import type { Answer, Problem } from "./options.js";
+import { wordsOf } from "./origin.js";
+import { DISCARD, formProblem, SAVE } from "./problems.js";
+import type { Scope } from "./scope.js";
+import { isSecret } from "./secrets.js";
+import type { Slot } from "./sources.js";
+import { hasPartialYear, isTyping, kindOf, plainDigits, separatorIn, separatorOf, type Control, type Parsed } from "./values.js";
+
+/** What the user has entered for a field. */
+export interface Input {
+    readonly slot: Slot;
+    readonly parsed: Parsed;
+    readonly text: string;
+    /** The control that has this text. It is missing if a component has converted the text. */
+    readonly control: Control | undefined;
+}
+
+function yearDoubt({ slot, parsed, control }: Input): Doubt | undefined {
+    const year = "value" in parsed && hasPartialYear(parsed.value, control, slot) && String(parsed.value).slice(0, 4);
+    return year && !String(slot.get()).startsWith(year) ? { problem: formProblem("year", "formYear", String(Number(year))), readings: [] } : undefined;
+}
+
+function numberDoubt({ slot, text, control }: Input): Doubt | undefined {
+    const [typed, whole, mark, digits = ""] = /^([+-]?[1-9]\d{0,2})([.,])(\d{3})$/.exec(plainDigits(text)) ?? [];
+    const { type, format } = kindOf(control, slot);
+    const isInteger = format === "integer";
+    if (!typed || !control || !isTyping(control) || control.type === "number" || type !== "number" && format !== "decimal" && !isInteger) {
+        return undefined;
+    }
+    const separator = separatorOf(control);
+    if (mark === separator && (isInteger ? digits !== "000" : mark === separatorIn(control.ownerDocument.defaultView?.navigator.language))) {
+        return undefined;
+    }
+    const decimal = `${whole}${separator}${digits}`;
+    // With three decimals, the label would have two meanings itself.
+    const label = digits.endsWith("0") ? decimal.replace(/[.,]000$|0+$/, "") : `${decimal}0`;
+    const both = [{ label, text: isInteger ? label : decimal }, { label: `${whole}${digits}`, text: `${whole}${digits}` }];
+    const readings = mark === separator ? both : both.toReversed();
+    return { problem: formProblem("ambiguous", "formMeanings", typed, ...readings.map((each) => each.label)), readings };
+}
+
+/** Returns why a typed value may not be what the user means. */
+export const doubtOf = (input: Input, careful: boolean): Doubt | undefined => yearDoubt(input) ?? (careful ? numberDoubt(input) : undefined);
+
+function merge({ text, control }: Input, { seen, stored }: EntryState): string | undefined {
+    const [base] = seen;
+    if (control?.localName !== "textarea" || seen.length !== 1 || typeof base !== "string" || typeof stored !== "string") {
+        return undefined;
+    }
+    const merged = mergeWords(base, text, stored);
+    // Browsers check the length only of what a user has typed.
+    const { maxLength } = control as HTMLTextAreaElement;
+    return merged && maxLength > 0 && merged.length > maxLength ? undefined : merged;
+}
+
+export function findingsOf(input: Input, state: EntryState): Findings {
+    const { parsed } = input;
+    const doubt = doubtOf(input, state.careful);
+    const replaces = doubt !== undefined || "value" in parsed && !sameJson(parsed.value, state.stored);
+    return { doubt, replaces, merged: replaces && state.careful && competes(state) ? merge(input, state) : undefined };
+}
+
+/** Returns the question that shows the stored value beside the entered one. */
+export function conflictOf(controls: readonly Element[], slot: Slot): Problem {
+    const words = controls.some(isSecret) ? "•••" : String(wordsOf(slot.get(), controls as Control[], slot));
+    return words === "" ? formProblem("changed", "formEmptied") : formProblem("changed", "formChanged", words);
+}
+
+/**
+ * Returns the readings of a doubt, or else the choice between saving and discarding.
+ *
+ * @param save receives the text of a reading
+ */
+export function answersTo(doubt: Doubt | undefined, scope: Scope, save: (text?: string) => void, discard: () => void): Answer[] {
+    return doubt?.readings.length ? doubt.readings.map(({ label, text }) => ({ label, choose: () => save(text) }))
+        : [{ label: scope.describe(SAVE), choose: () => save() }, { label: scope.describe(DISCARD), choose: discard }];
+}

@@ -1,0 +1,27 @@
+// Lets a double click act once. Its first click can move any other button or checkbox under the pointer.
+
+/* The button that the further clicks of the present series may press again. */
+let repeating: WeakRef<Element> | undefined;
+
+function dropRepeated(event: MouseEvent): void {
+    if (event.detail === 1) {
+        repeating = undefined;
+        (event.currentTarget as Window).removeEventListener("click", dropRepeated, true);
+    } else if (event.detail > 1 && !event.composedPath().includes(repeating?.deref() as EventTarget)) {
+        event.preventDefault();
+        event.stopPropagation();
+    }
+}
+
+/**
+ * Returns whether a click on a button counts. If so, the further clicks of its series reach no other element.
+ *
+ * @param repeatable whether they count for this button
+ */
+export function acceptClick({ detail }: MouseEvent, button: Element, repeatable = false): boolean {
+    if (detail === 1) {
+        repeating = repeatable ? new WeakRef(button) : undefined;
+        button.ownerDocument.defaultView?.addEventListener("click", dropRepeated, true);
+    }
+    return !(detail > 1) || button === repeating?.deref();
+}
