@@ -1,3 +1,4 @@
+import { colorOf } from "../internal/colors.js";
 import { isActive } from "../internal/focus.js";
 import { isObject, sameJson } from "../internal/json.js";
 import type { Handle } from "../thalweg.js";
@@ -8,6 +9,7 @@ import type { Form } from "./form.js";
 import { guard } from "./guards.js";
 import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
 import type { Answer } from "./options.js";
+import { OTHER_INVALID } from "./problems.js";
 import { offerOf } from "./proposals.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
 import { isNode, type Slot } from "./sources.js";
@@ -294,7 +296,7 @@ export class ControlField extends Field {
             this.#error.set(error);
             for (const control of this.controls) {
                 setError(control, error);
-                setAttribute(control, "aria-invalid", error ? "true" : "");
+                setAttribute(control, "aria-invalid", error && this.problem !== OTHER_INVALID ? "true" : "");
             }
         }
         this.#error.offer(answers);
@@ -302,6 +304,7 @@ export class ControlField extends Field {
 
     override setEditors(names: readonly string[]): void {
         this.#editors.set(names.join(", "));
+        this.#editors.setColor(names.length > 0 ? colorOf(names[0]!) : "");
         this.controls.forEach((control) => setAttribute(control, "data-thalweg-editor", names.join(", ")));
     }
 

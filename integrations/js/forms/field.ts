@@ -8,16 +8,13 @@ import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
 import { originOf } from "./origin.js";
 import type { Answer, Problem } from "./options.js";
-import { BLOCKED, CHANGED, isDoubt, UNFINISHED } from "./problems.js";
+import { BLOCKED, CHANGED, INVALID_ROW, isDoubt, UNFINISHED } from "./problems.js";
 import { answersTo, conflictOf, findingsOf } from "./questions.js";
 import type { Scope } from "./scope.js";
 import { SentValues } from "./sent.js";
 import { snapshot, type Slot } from "./sources.js";
 import type { Interrupted } from "./unsaved.js";
 import { hasPartialYear, textOf, write, type Control, type Parsed } from "./values.js";
-
-/* The code of a rejection because of another field of the same node. Only one edit of both can succeed. */
-const INVALID_ROW = "row-invalid";
 
 /** One field of a node or a map. It performs the effects of its state machine, and subclasses connect it to controls. */
 export abstract class Field {

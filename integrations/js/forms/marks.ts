@@ -115,6 +115,11 @@ export class Note {
         this.#element = text === "" ? undefined : this.#element;
     }
 
+    /** Gives the text and its controls a custom property with a colour, or removes that. */
+    setColor(color: string): void {
+        [...this.controls, this.#element].forEach((each) => (each as HTMLElement | undefined)?.style.setProperty(`--thalweg-${this.kind}-color`, color));
+    }
+
     /** Shows a button for each answer after the text. */
     offer(answers: readonly Answer[]): void {
         const before = this.#answers;

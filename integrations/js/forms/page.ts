@@ -1,5 +1,6 @@
 // What all forms of one container share: presence, rejections and rights.
 
+import { onColorsChanged } from "../internal/colors.js";
 import { watchPresence } from "../stores/presence.js";
 import { displaysOf, markShown, type UnsavedField } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
@@ -13,7 +14,7 @@ import { returnedNote } from "./marks.js";
 import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
 import { originOf, wordsOf } from "./origin.js";
-import { BLOCKED, problemOf } from "./problems.js";
+import { BLOCKED, INVALID_ROW, OTHER_INVALID, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { mentions, stores } from "./sent.js";
 import { snapshot } from "./sources.js";
@@ -125,6 +126,7 @@ export class Page {
             this.#presence() && watchPresence(container, NAME, () => this.#showEditorsSoon()),
             typedValuesOf(container).subscribe(() => this.#showReturnedSoon()),
             this.unsaved.watch(),
+            onColorsChanged(() => this.#showEditorsSoon()),
             watchBrowsing(),
             afterGestures(() => this.#forms().forEach((form) => form.warnOfSilentChanges())),
         );
@@ -186,7 +188,7 @@ export class Page {
             markShown(this.container, rejected, { withWork: rejected.edits.length === 1, settled: () => true });
             return;
         }
-        const problem = problemOf(rejected);
+        const problem = this.#showAtInvalidFields(rejected, takenBack) ? OTHER_INVALID : problemOf(rejected);
         this.rejections++;
         // The index of a row in the path may be outdated, so the edits of this page count first.
         const named = path === undefined || takenBack.some(hasName) ? [] : [...this.#fields].filter((field) => field.paths().includes(path));
@@ -206,6 +208,25 @@ export class Page {
         } else if (!displaysOf(this.container).hasStatus) {
             this.report(problem);
         }
+    }
+
+    /* A link lists the other invalid attributes as "name: message; …". Returns whether each has a field that now shows its message. */
+    #showAtInvalidFields({ code, reason }: RejectedEdit, takenBack: readonly Field[]): boolean {
+        const parts = code === INVALID_ROW && takenBack.length > 0 ? reason.split(/; (?=[\w.]+: )/) : [];
+        const found = parts.flatMap((part) => {
+            // The reason does not tell whether it is about a row or its parent.
+            const [field, namesake] = [...this.#fields].filter(({ name }) => part.startsWith(`${name}: `));
+            const isCertain = field?.scope.source.value === takenBack[0]!.scope.source.value && !namesake && !takenBack.includes(field);
+            return isCertain ? { field, message: part.slice(`${field.name}: `.length) } : [];
+        });
+        if (found.length === 0 || found.length < parts.length) {
+            return false;
+        }
+        for (const { field, message } of found.filter((each) => !each.field.problem)) {
+            field.reject({ code, reason: message }, false);
+            this.#rejected.add(field);
+        }
+        return true;
     }
 
     #forms(): Form[] {

@@ -20,6 +20,7 @@ export const TEXTS = {
     formYear: (year: string) => `Do you mean the year ${year}? Type all four digits, or confirm it with Enter.`,
     formChanged: (value: string) => `While you were typing, this was changed to “${value}”.`,
     formEmptied: "While you were typing, this was emptied.",
+    formOtherInvalid: "This is saved when the marked fields are corrected.",
     formSave: "Save my value",
     formDiscard: "Discard my value",
     formConfirm: "Are you sure?",
@@ -55,6 +56,9 @@ export const REQUIRED = formProblem("required", "formRequired");
 export const INVALID = formProblem("invalid", "formInvalid");
 export const RETURNED = formProblem("returned", "formReturned");
 export const DISMISS = formProblem("dismiss", "formDismiss");
+/** The code of a rejection because of another field of the same node. Only one edit of both can succeed. */
+export const INVALID_ROW = "row-invalid";
+export const OTHER_INVALID = formProblem(INVALID_ROW, "formOtherInvalid");
 export const SAVE = formProblem("save", "formSave");
 export const DISCARD = formProblem("discard", "formDiscard");
 export const CONFIRM = formProblem("confirm", "formConfirm");

@@ -22,6 +22,7 @@ export const de: typeof en = {
     formYear: (year) => `Meinen Sie das Jahr ${year}? Geben Sie alle vier Ziffern ein, oder bestätigen Sie es mit der Eingabetaste.`,
     formChanged: (value) => `Während Ihrer Eingabe wurde das Feld in „${value}“ geändert.`,
     formEmptied: "Während Ihrer Eingabe wurde das Feld geleert.",
+    formOtherInvalid: "Das wird gespeichert, sobald die markierten Felder korrigiert sind.",
     formSave: "Meinen Wert speichern",
     formDiscard: "Meinen Wert verwerfen",
     formConfirm: "Sind Sie sicher?",
