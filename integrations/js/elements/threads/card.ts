@@ -23,7 +23,7 @@ import { Parts } from "./parts.js";
 import type { ShownProposal } from "./proposal.js";
 import type { Subject } from "./subjects.js";
 import type { FindUsers } from "./types.js";
-import { bodyOf, changeOf, replacementOf, shortened } from "./wording.js";
+import { bodyOf, changeOf, replacementOf, shortened, withArrows } from "./wording.js";
 
 /* A longer thread shows its first comment and its last two. */
 const MAX_UNFOLDED = 4;
@@ -261,7 +261,8 @@ export class Card {
         }
         // The quotation of a suggestion has both its old and its new words.
         const words = decided ? range() : undefined;
-        const label = shortened(this.#proposal?.label ?? this.#labelOf(words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!), MAX_QUOTE);
+        const quoted = words ? { quote: anchorsOf.get(comments!)!.characters.slice(words.from, words.to) } : thread ?? subject!;
+        const label = shortened(this.#proposal?.label ?? this.#labelOf({ ...quoted, quote: withArrows(quoted.quote, this.item) }), MAX_QUOTE);
         return this.#keep("quote", [label], () => h("div", "quote", {}, h("bdi", "", {}, label)));
     }
 

@@ -2,9 +2,12 @@
 
 import type { Comment } from "../../comments/index.js";
 import { atSigns } from "../../comments/mentions.js";
+import { anchorsOf } from "../../comments/shared.js";
+import type { Span } from "../../internal/blocks.js";
 import type { SuggestedFormat, SuggestedNode, Suggestion } from "../../suggestions/index.js";
 import { h, type Child } from "../dom.js";
 import type { Messages } from "../messages/index.js";
+import type { Item } from "./items.js";
 
 /* Punctuation at the end belongs to the sentence. Invisible characters could disguise the address. */
 const LINK = /(\bhttps?:\/\/(?:[^\s<>"()\p{C}]|\([^\s()\p{C}]*\))+(?<![.,;:!?'“”\]]))/u;
@@ -84,6 +87,21 @@ function sentence(template: string, before: string, after: string, text = ""): H
 /** Says which words replace which. Returns false if there are none. */
 export const replacementOf = (removed: string, added: string, texts: Messages): HTMLElement | false =>
     removed + added !== "" && sentence(!removed ? texts.suggestedInsertion : added ? texts.suggestedReplacement : texts.suggestedDeletion, removed, added);
+
+/** Puts an arrow between the old and the new words of each pending replacement in a quotation. */
+export function withArrows(quote: string, { comments, range }: Item): string {
+    const [anchors, from] = [anchorsOf.get(comments!), range()?.from];
+    if (from === undefined || anchors?.characters.slice(from, from + quote.length) !== quote) {
+        return quote;
+    }
+    let [end, previous] = [0, ""];
+    return (anchors.text.collaborative().contents(from, from + quote.length) as Span[]).map(({ insert, attributes = {} }) => {
+        const side = Object.keys(attributes).some((key) => key.startsWith("$deletion:")) ? "old" : attributes.$insertion ? "new" : "";
+        const arrow = !side || !previous || side === previous ? "" : side === "new" ? " → " : " ← ";
+        [end, previous] = [end + insert.length, side];
+        return arrow + quote.slice(end - insert.length, end);
+    }).join("");
+}
 
 /* A mark that all old and new words of a replacement share, such as the font of a contract, is no part of the change. */
 function withoutSharedMarks(nodes: readonly SuggestedNode[], replaced: readonly SuggestedNode[]): readonly SuggestedNode[] {

@@ -89,6 +89,19 @@ class SlipsIT {
     }
 
     @Test
+    void tabAndEnterSendACommentWhoseQuoteKeepsOldAndNewWordsApart() {
+        visit(1280, "");
+        page.evaluate("carl.suggest('900', '500'), carl.suggest('30', '120')");
+        await("offer(ada)", PENDING);
+        page.evaluate("select('is 900500 euros')");
+        press("Control+Alt+m");
+        page.keyboard().type("Net?");
+        press("Tab", "Enter");
+        await("stored(carl.words)", "is 900500 euros: Net?");
+        assertThat(page.locator(".thalweg-quote")).hasText("is 900 → 500 euros");
+    }
+
+    @Test
     void undoRevertsOnlyTheDecision() {
         undoDecisions("");
     }
