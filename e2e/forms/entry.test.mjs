@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { INITIAL, next } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, INCOMPLETE, INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
 
 const ENTRIES = {
     stored: { kind: "stored" },
@@ -57,11 +57,44 @@ const TABLE = {
     "Enter after a new value": [[refresh("new"), "enter"], "= stored =,write unfinished,write unfinished,write =,write =,write =,write"],
 };
 
-for (const [name, [events, row]] of Object.entries(TABLE)) {
-    test(name, () => Object.entries(ENTRIES).forEach(([from, entry], index) => {
-        const [state, effects] = play({ ...INITIAL, entry, stored: "old", seen: ["old"] }, events);
-        assert.equal([nameOf(state.entry), ...effects.map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
-    }));
+const doubt = { problem: formProblem("ambiguous", "formMeanings", "2.000", "2", "2000"), readings: [{ text: "2.000" }, { text: "2000" }] };
+const finish = (type, findings) => ({ type, replaces: true, ...findings });
+const CAREFUL_ENTRIES = {
+    editing: ENTRIES.editing,
+    window: ENTRIES.window,
+    invalid: ENTRIES.invalid,
+    unfinished: ENTRIES.unfinished,
+    ambiguous: { kind: "held", problem: doubt.problem },
+    changed: { kind: "held", problem: CHANGED },
+};
+const CAREFUL_TABLE = {
+    "a hidden page": [["hide"], "window = = = = ="],
+    "Escape after a hidden page": [["hide", "escape"], "stored"],
+    leaving: [[finish("leave")], "=,write =,write = = = ="],
+    submitting: [[finish("submit")], "=,write =,write =,write = = ="],
+    Enter: [[finish("enter")], "=,write"],
+    "leaving a doubtful text": [[finish("leave", { doubt })], "ambiguous ambiguous = = = ="],
+    "Enter in a doubtful text": [[finish("enter", { doubt })], "ambiguous ambiguous =,showText,write ambiguous =,showText,write =,showText,write"],
+    "a new value": [[refresh("new")], "="],
+    "a new value that is undone": [[refresh("new"), refresh("old")], "= = = = = unfinished"],
+    "leaving after a new value": [[refresh("new"), finish("leave")], "changed changed = = = ="],
+    "leaving an emptied field": [[refresh(""), finish("leave")], "changed changed = = = ="],
+    "Enter after a new value": [[refresh("new"), finish("enter")], "changed changed changed changed changed =,write"],
+    "typing on after a new value": [[refresh("new"), "type", finish("leave")], "changed changed changed changed changed editing,write"],
+    "a second new value": [[refresh("new"), "type", refresh("newer"), finish("leave")], "changed"],
+    "a text that replaces nothing": [[refresh("new"), "leave"], "=,write =,write = = = ="],
+    "a text that can be merged": [[refresh("new"), finish("leave", { merged: "both" })], "=,showText,write =,showText,write = = = ="],
+    "the user's own edit is taken back": [["type", refresh("older"), { type: "takenBack", seen: ["older"] }, finish("leave")], "editing,write"],
+    "a rejection": [[{ type: "notice", problem: INVALID }], "="],
+};
+
+for (const [careful, table, entries] of [[false, TABLE, ENTRIES], [true, CAREFUL_TABLE, CAREFUL_ENTRIES]]) {
+    for (const [name, [events, row]] of Object.entries(table)) {
+        test(careful ? `careful: ${name}` : name, () => Object.entries(entries).forEach(([from, entry], index) => {
+            const [state, effects] = play({ ...INITIAL, careful, entry, stored: "old", seen: ["old"] }, events);
+            assert.equal([nameOf(state.entry), ...effects.map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
+        }));
+    }
 }
 
 test("a value waits again when another user undoes the creation of its object", () => {

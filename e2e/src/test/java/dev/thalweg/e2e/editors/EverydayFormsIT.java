@@ -126,7 +126,7 @@ class EverydayFormsIT extends OrderForms {
                 }));
 
         enter(control(ada, "en"), "1,250");
-        enter(control(ada, "de"), "1.250,5");
+        enter(control(ada, "de"), "1.25,5");
         assertThat(ada.locator(".thalweg-error")).hasText(
                 new String[] {"1,250 can mean 1250 or 1.250. Enter one of these.", "Enter a number such as 1234,5."});
     }

@@ -173,9 +173,13 @@ abstract class OrderForms {
     }
 
     Page open(String name, String user, List<String> scopes) throws IOException {
+        return open(name, user, scopes, "en-US");
+    }
+
+    Page open(String name, String user, List<String> scopes, String locale) throws IOException {
         String token = token(user, scopes);
         Page page = browser.visit(address(name) + "?url=" + service.address() + "&id=" + id + "&token=" + token,
-                new Browser.NewContextOptions().setLocale("en-US").setTimezoneId("Asia/Kolkata"));
+                new Browser.NewContextOptions().setLocale(locale).setTimezoneId("Asia/Kolkata"));
         assertThat(page.locator("#status")).hasText("connected");
         return page;
     }

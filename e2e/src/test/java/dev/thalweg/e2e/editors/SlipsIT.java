@@ -97,7 +97,7 @@ class SlipsIT {
         press("Control+Alt+m");
         page.keyboard().type("Net?");
         press("Tab", "Enter");
-        await("stored(carl.words)", "is 900500 euros: Net?");
+        await("stored(internal)", "is 900500 euros: Net?");
         assertThat(page.locator(".thalweg-quote")).hasText("is 900 → 500 euros");
     }
 
