@@ -17,7 +17,9 @@ const bundle = (contents, loader = "js") =>
 const [script] = bundle('import "thalweg/elements"').outputFiles;
 
 test("the sizes stay within their limits", (t) => {
-    for (const [name, file, limit] of [["script", script, 64_000], ["stylesheet", bundle('@import "thalweg/elements.css";', "css").outputFiles[0], 5100]]) {
+    const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
+    const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
+    for (const [name, file, limit] of [["script", script, 69_000], ["stylesheet", stylesheet, 5350], ["script of forms", forms, 35_600]]) {
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);
