@@ -33,7 +33,7 @@ class ProgramsTest {
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> releases = Files.list(HERE.resolve("programs"))) {
-            // The others have only a sample that needs Spring Boot, which ReleasedAssistantIT compiles.
+            // The others have only a sample that needs Spring Boot, which ReleasedSample compiles.
             return releases.filter(release -> Files.exists(release.resolve("samples/src"))).sorted().toList();
         }
     }

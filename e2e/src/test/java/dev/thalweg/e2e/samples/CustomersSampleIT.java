@@ -133,20 +133,20 @@ class CustomersSampleIT {
         assertThat(list.locator("tr").nth(row)).containsText(text);
     }
 
-    private static void awaitSaved(Page page) {
+    static void awaitSaved(Page page) {
         assertThat(page.locator("#status")).hasText("Saved", new HasTextOptions().setTimeout(60_000));
     }
 
-    private static void enter(Page page, String label, String text) {
+    static void enter(Page page, String label, String text) {
         control(page, label).fill(text);
         control(page, label).press("Enter");
     }
 
-    private static Locator control(Page page, String label) {
+    static Locator control(Page page, String label) {
         return page.getByLabel(label, new Page.GetByLabelOptions().setExact(true));
     }
 
-    private static Locator button(Page page, String name) {
+    static Locator button(Page page, String name) {
         return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 }

@@ -13,28 +13,18 @@ import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
-import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
-import java.util.List;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sample "assistant" of release e453ba6a, built with the current libraries, continues with the data that it stored. */
+/** The sample "assistant" of release e453ba6a, built with the current libraries, continues with the data of releases. */
 @Tag("interop")
 class ReleasedAssistantIT {
-    private static final Path RELEASED = Path.of(System.getProperty("thalweg.root"), "e2e/released");
-    private static final Path DATA = RELEASED.resolve("data/e453ba6a");
     private static final String PASSWORD = "only-for-this-test";
 
     @RegisterExtension
@@ -44,17 +34,10 @@ class ReleasedAssistantIT {
 
     @Test
     void continuesItsNegotiation() throws Exception {
-        copy(DATA.resolve("assistant"), folder.resolve("data"));
-        try (ChildProcess sample = buildAndStart()) {
+        try (ChildProcess sample = buildAndStart("e453ba6a")) {
             String address = sample.awaitLine("Open ");
-            Page ada = logIn(address);
-            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
-                    Files.readString(DATA.resolve("browser/session-storage.json")));
-            ada.locator("#contracts a").click();
-
+            Page ada = openContract(address, "e453ba6a");
             checkText(ada);
-            // The margin hides the cards for which it has no room.
-            threadsOf(ada).element().evaluate("element => element.removeAttribute('layout')");
             sendUnsentComments(ada);
             checkThreads(ada);
             assertThat(ada.locator("thalweg-status")).hasText("Saved");
@@ -68,6 +51,35 @@ class ReleasedAssistantIT {
             assertThat(ada.locator("#report")).containsText("New suggestions: 0. New comments: 0.");
             ada.navigate("about:blank");
         }
+    }
+
+    @Test
+    void decidesGroupsAndKeepsACommentWithoutAnAudienceInternal() throws Exception {
+        try (ChildProcess sample = buildAndStart("6f37161b")) {
+            Page ada = openContract(sample.awaitLine("Open "), "6f37161b");
+            assertThat(threadsOf(ada).input()).hasValue("Our limit is June");
+            threadsOf(ada).element().getByText("Send ·").click();
+            assertThat(threadsOf(ada).input()).hasCount(0);
+            assertThat(card(ada, "Our limit is June")).containsText("InternalStart");
+
+            threadsOf(ada).element().getByText("Accept these 2").first().click();
+            assertThat(ada.locator(".tiptap")).containsText("pays for diesel and dues.");
+            threadsOf(ada).element().getByText("Apply these 2").first().click();
+            assertThat(ada.locator("input[name=annualFee]")).hasValue("9500");
+            assertThat(ada.locator("input[name=start]")).hasValue("2027-05-03");
+            assertThat(ada.locator("thalweg-status")).hasText("Saved");
+            ada.navigate("about:blank");
+        }
+    }
+
+    private Page openContract(String address, String storedBy) throws IOException {
+        Page page = logIn(address);
+        page.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
+                Files.readString(ReleasedSample.DATA.resolve(storedBy + "/browser/session-storage.json")));
+        page.locator("#contracts a").click();
+        // The margin hides the cards for which it has no room.
+        threadsOf(page).element().evaluate("element => element.removeAttribute('layout')");
+        return page;
     }
 
     private static void checkText(Page page) {
@@ -122,48 +134,16 @@ class ReleasedAssistantIT {
                 .setHeader("Accept", "application/json, text/event-stream").setData(call)).text();
     }
 
-    /* The packages and jars are those of the current sample, which saves an installation and a run of Maven. */
-    private ChildProcess buildAndStart() throws IOException {
+    /* The packages are those of the current sample, which saves an installation. */
+    private ChildProcess buildAndStart(String storedBy) throws IOException {
         Path current = Samples.install("samples/assistant");
-        copy(RELEASED.resolve("programs/e453ba6a/samples/assistant"), folder);
+        ReleasedSample sample = ReleasedSample.copy("e453ba6a", "assistant",
+                ReleasedSample.DATA.resolve(storedBy + "/assistant"), folder);
         Path packages = Files.createSymbolicLink(folder.resolve("node_modules"), current.resolve("node_modules"));
         ProcessCommand.of(packages.resolve(".bin/esbuild").toString(), "page/*.html", "page/list.ts",
                 "page/contract.ts", "--bundle", "--format=esm", "--loader:.html=copy", "--preserve-symlinks",
                 "--outdir=dist").folder(folder).run();
         Files.delete(packages);
-
-        try (FileSystem jar = FileSystems.newFileSystem(current.resolve("target/assistant.jar"))) {
-            copy(jar.getPath("/BOOT-INF/lib"), folder.resolve("lib"));
-        }
-        compile();
-        return ProcessCommand.java(List.of("-XX:TieredStopAtLevel=1", "--enable-native-access=ALL-UNNAMED", "-cp",
-                String.join(File.pathSeparator, "classes", "src/main/resources", "lib/*"),
-                "org.example.assistant.AssistantApplication", "--assistant.password=" + PASSWORD, "--server.port=0"))
-                .folder(folder).limit(Duration.ofMinutes(5)).start();
-    }
-
-    private void compile() throws IOException {
-        Stream<String> options = Stream.of("-proc:none", "-parameters", "-d", folder.resolve("classes").toString(),
-                "-cp", String.join(File.pathSeparator, files("lib")));
-        ByteArrayOutputStream errors = new ByteArrayOutputStream();
-        int status = ToolProvider.getSystemJavaCompiler().run(null, null, errors,
-                Stream.concat(options, files("src/main/java").stream()).toArray(String[]::new));
-        assertThat(status).as(errors.toString(UTF_8)).isZero();
-    }
-
-    private List<String> files(String path) throws IOException {
-        try (Stream<Path> files = Files.walk(folder.resolve(path))) {
-            return files.filter(Files::isRegularFile).map(Path::toString).toList();
-        }
-    }
-
-    private static void copy(Path from, Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
-                Path copy = to.resolve(from.relativize(file).toString());
-                Files.createDirectories(copy.getParent());
-                Files.copy(file, copy);
-            }
-        }
+        return sample.start("org.example.assistant.AssistantApplication", PASSWORD);
     }
 }
