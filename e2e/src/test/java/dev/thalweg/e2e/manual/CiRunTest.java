@@ -18,7 +18,7 @@ class CiRunTest {
     private static final String STAND_IN = """
             #!/usr/bin/env bash
             report() {
-              file=$1/target/$2-reports/TEST-$3-interop.xml
+              file=$1/target/$2-reports/TEST-$3-${5:-interop}.xml
               mkdir -p "${file%/*}"
               printf '<testsuite name="%s" time="1">\\n<testcase name="a" classname="%s">\\n<%s >\\n' "$3" "$3" "$4" > "$file"
               until [ "$file" -nt calls ]; do touch "$file"; done
@@ -26,14 +26,18 @@ class CiRunTest {
             echo "${0##*/} $*" >> calls
             . ./faults
             """;
-    private static final String INTEROP = "dev interop --fail-at-end -Dmaven.test.failure.ignore=true";
+    private static final String OPTIONS = " --fail-at-end -Dmaven.test.failure.ignore=true"
+            + " -Dsurefire.failIfNoSpecifiedTests=false -Dfailsafe.failIfNoSpecifiedTests=false"
+            + " -Djunit.jupiter.execution.timeout.default=5m";
+    private static final String INTEROP = "dev interop -Dthalweg.phase.docs=none -Dgroups=gate"
+            + " -Dthalweg.test.groups=gate -Dthalweg.it.groups=gate" + OPTIONS;
 
     @TempDir
     Path clone;
 
     @BeforeEach
     void install() throws IOException {
-        for (String script : List.of(".ci/run", "tools/scripts/test-report")) {
+        for (String script : List.of(".ci/run", ".ci/programs", "tools/scripts/test-report")) {
             write(script, Files.readString(ROOT.resolve(script)));
         }
         for (String command : List.of("dev", "bin/mvn", "tools/scripts/test-demo", "tools/scripts/test-class-paths",
@@ -55,8 +59,9 @@ class CiRunTest {
                     report e2e failsafe a.PageIT error
                     report e2e failsafe a.RetriedIT flakyFailure ;;
                 esac""");
-        assertThat(run("", 1)).containsSubsequence("[NullAway]", "lint-java FAILED", "== interop", "interop FAILED",
-                "installation passed", "Failed: ", "a.PageIT", "Failed: ", "a.StoreTest", "1 passed, 2 failed");
+        assertThat(run("", 1)).containsSubsequence("[NullAway]", "lint-java FAILED", "== gate-tests",
+                "gate-tests FAILED", "lint-js passed", "Failed: ", "a.PageIT", "Failed: ", "a.StoreTest",
+                "1 passed, 2 failed");
 
         // A build that fails before its tests leaves them to the next run.
         write("faults", "exit 1");
@@ -64,15 +69,14 @@ class CiRunTest {
         write("faults", "");
         run("--failed", 0);
         assertThat(calls()).containsExactly("dev lint java",
-                INTEROP + " -pl e2e,service -am -Dsurefire.failIfNoSpecifiedTests=false"
-                        + " -Dfailsafe.failIfNoSpecifiedTests=false -Dtest=a.StoreTest -Dit.test=a.PageIT");
+                INTEROP + " -pl e2e,service -am -Dtest=a.StoreTest -Dit.test=a.PageIT");
         assertThat(run("--failed", 0)).contains("Nothing has failed.");
     }
 
     @Test
     void repeatsAllTestsOfABuildThatHasEndedEarly() throws Exception {
         write("faults", "report service surefire a.StoreTest failure; exit 1");
-        run("interop", 1);
+        run("gate-tests", 1);
         write("faults", "");
         run("--failed", 0);
         assertThat(calls()).containsExactly(INTEROP);
@@ -81,7 +85,40 @@ class CiRunTest {
     @Test
     void aFailedTestBelongsToItsOwnStep() throws Exception {
         write("faults", "[[ $0 != */mvn ]] || report service surefire a.StoreTest failure");
-        assertThat(run("", 1)).contains("verify FAILED", "interop passed");
+        assertThat(run("", 1)).contains("verify-21 FAILED", "gate-tests passed");
+    }
+
+    @Test
+    void theGateUsesJdk21AndNamesWhatItLeavesOut() throws Exception {
+        write("faults", "[ \"$*\" = 'lint js' ] || [ \"$JAVA_HOME\" = jdk-21 ]");
+        assertThat(run("", 0)).contains("full\": editors clients applications service libraries");
+        assertThat(calls()).containsExactly("dev lint java", "test-demo --first-page", "mvn -B -ntp verify" + OPTIONS,
+                INTEROP, "dev lint js");
+    }
+
+    @Test
+    void theLastPartHasAllClassesOfNoOtherPart() throws Exception {
+        write("faults", "");
+        assertThat(run("full", 0)).doesNotContain("Left out");
+        assertThat(calls()).contains("test-demo ", "test-class-paths ", "test-installation ");
+        for (String option : List.of("-Dtest=", "-Dit.test=")) {
+            List<List<String>> parts = calls().stream().filter(call -> call.contains(option))
+                    .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();
+            assertThat(parts).hasSize(5);
+            assertThat(parts.getLast().getFirst()).isIn("*Test", "*IT");
+            assertThat(parts.getLast().stream().skip(1)).containsExactlyElementsOf(parts.stream().limit(4)
+                    .flatMap(List::stream).filter(each -> !each.equals("none")).map(each -> "!" + each).toList());
+        }
+    }
+
+    @Test
+    void upToThreeFlakyTestsMayFail() throws Exception {
+        write("faults", "report e2e failsafe a.PageIT failure flaky");
+        write("PageIT.java", "@Tag(\"flaky\")\n".repeat(3));
+        run("flaky", 0);
+        assertThat(calls()).singleElement().asString().contains("groups=flaky");
+        write("PageIT.java", "@Tag(\"flaky\")\n".repeat(4));
+        assertThat(run("flaky", 1)).contains("flaky: 4. The limit is 3.");
     }
 
     @Test
@@ -101,7 +138,8 @@ class CiRunTest {
 
     private String run(String arguments, int status) throws IOException, InterruptedException {
         Files.deleteIfExists(clone.resolve("calls"));
-        Process run = new ProcessBuilder("bash", "-c", "PATH=$PWD/bin:$PATH LARGE_CORPORA= .ci/run " + arguments)
+        Process run = new ProcessBuilder("bash", "-c",
+                "PATH=$PWD/bin:$PATH JAVA_21_HOME=jdk-21 LARGE_CORPORA= .ci/run " + arguments)
                 .directory(clone.toFile()).redirectErrorStream(true).start();
         String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(run.waitFor()).as(output).isEqualTo(status);
