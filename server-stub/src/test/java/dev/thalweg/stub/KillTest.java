@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The service is killed and stopped while clients write. No operation that a client has received may be lost. */
 @Tag("processes")
+@Tag("gate")
 class KillTest {
     private static final ContainerSchema SCHEMA = ContainerSchema.builder().object("count", SharedCounter.TYPE)
             .build();

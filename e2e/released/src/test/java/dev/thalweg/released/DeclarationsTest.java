@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Programs in TypeScript that were written for a release compile with the declarations of this build. */
 @Tag("interop")
+@Tag("gate")
 class DeclarationsTest {
     /** It has TypeScript, and the packages of the editors and of React. */
     private static final String PROJECT = "integrations/js";

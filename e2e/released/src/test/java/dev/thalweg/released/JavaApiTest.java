@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Programs in Java that were written and compiled for a release work with this build. */
 @Tag("smoke")
+@Tag("gate")
 class JavaApiTest {
     private static final Path FILE = Path.of(System.getProperty("thalweg.root"), "e2e/released/api/java.txt");
     /** Everything but the demo page and these tests. */

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * Programs that were written for a release compile unchanged. Those whose sources are not the same as today's samples
  * are also left in {@code target/programs} with their start scripts, where the {@code …SampleIT} in {@code e2e} run them.
  */
+@Tag("gate")
 class ProgramsTest {
     private static final Path HERE = Node.ROOT.resolve("e2e/released");
     private static final List<String> JAVA_SAMPLES = List.of("bot", "cart", "tally");

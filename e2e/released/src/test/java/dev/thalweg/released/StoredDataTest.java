@@ -43,10 +43,12 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Event files, lattices, journals, stores and embedded services that releases wrote, read completely. */
+@Tag("gate")
 class StoredDataTest {
     private static EmbeddedPostgres server;
 

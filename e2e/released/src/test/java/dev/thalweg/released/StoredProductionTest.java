@@ -42,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The production service of this build starts with the settings, folder, database or backup, and exports of a release,
  * and devices continue with their stores. The entries of a service are checked in the order of the manifest.
  */
+@Tag("gate")
 class StoredProductionTest {
     private static final long LIMIT_SECONDS = 60;
     /** Times after which something expires, is deleted or is due, by table. */

@@ -16,11 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Folders of services that releases wrote, opened by a service of this build and read by clients on the JVM. */
+@Tag("gate")
 class StoredServiceTest {
     /* Missing where nothing was compiled for browsers. */
     private static final Path MODULES = Node.ROOT.resolve("web/target/module");

@@ -170,7 +170,8 @@ class AccessibilityIT {
         assertThat(page.evaluate("document.getAnimations().length")).as("nothing moves").isEqualTo(0);
         still.latency(0);
 
-        DemoPage moving = browser.open("", "");
+        DemoPage moving = browser.demo(browser.visit(browser.server().address("/?latency=0"),
+                new NewContextOptions().setReducedMotion(ReducedMotion.NO_PREFERENCE)), "[data-rig]");
         moving.pick("counter");
         moving.converges();
         moving.latency(1500);

@@ -30,7 +30,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * The shared code behaves identically in JavaScript, in WebAssembly and on the JVM: random scenarios have equal
  * digests.
  */
-@Tag("conformance")
 @Tag("random")
 class ConformanceIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));

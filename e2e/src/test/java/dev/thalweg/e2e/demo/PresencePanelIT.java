@@ -5,7 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.OneTarget;
 import dev.thalweg.e2e.support.StaticServer;
@@ -31,7 +30,7 @@ class PresencePanelIT {
         try (StaticServer host = StaticServer.of(SITE)) {
             String address = host.address("/local.html?target=" + target);
             Page page = browser.visit(address,
-                    new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE));
+                    new Browser.NewContextOptions());
             Page second = page.context().newPage();
             second.navigate(address);
             String mine = peer(second);

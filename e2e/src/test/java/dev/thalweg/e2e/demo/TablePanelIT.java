@@ -5,7 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.OneTarget;
 import dev.thalweg.e2e.support.StaticServer;
@@ -21,8 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 /** The demo panel of an offline table: two replicas in a tab, two tabs, and two browsers. */
 class TablePanelIT {
     private static final Path SITE = Path.of(System.getProperty("thalweg.root"), "web", "target", "site");
-    private static final Browser.NewContextOptions STILL = new Browser.NewContextOptions()
-            .setReducedMotion(ReducedMotion.REDUCE);
+    private static final Browser.NewContextOptions STILL = new Browser.NewContextOptions();
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();

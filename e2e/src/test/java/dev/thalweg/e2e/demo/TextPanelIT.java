@@ -6,7 +6,6 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.OneTarget;
 import dev.thalweg.e2e.support.StaticServer;
@@ -28,8 +27,7 @@ class TextPanelIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final Path SITE = ROOT.resolve(Path.of("web", "target", "site"));
 
-    private static final Browser.NewContextOptions STILL = new Browser.NewContextOptions()
-            .setReducedMotion(ReducedMotion.REDUCE);
+    private static final Browser.NewContextOptions STILL = new Browser.NewContextOptions();
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
@@ -41,7 +39,7 @@ class TextPanelIT {
         Assumptions.assumeTrue(Files.exists(SITE.resolve(Path.of("editors", "LICENSES.txt"))),
                 "the page was built without npm");
         page = browser.visit(host.address("/local.html?target=" + target + "#draft=" + target),
-                new Browser.NewContextOptions().setViewportSize(1280, 900).setReducedMotion(ReducedMotion.REDUCE));
+                new Browser.NewContextOptions().setViewportSize(1280, 900));
         near();
     }
 

@@ -5,7 +5,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.OneTarget;
 import dev.thalweg.e2e.support.StaticServer;
@@ -34,7 +33,7 @@ class TopologyPanelIT {
     void simulatesFiveTopologies(String target) throws IOException {
         try (StaticServer host = StaticServer.of(SITE)) {
             Page page = browser.visit(host.address("/local.html?target=" + target),
-                    new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE));
+                    new Browser.NewContextOptions());
             panel = page.locator("[data-topology]");
             panel.scrollIntoViewIfNeeded();
             has("data-target", target);

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
@@ -309,7 +310,7 @@ class InternalNotesIT {
 
     private Page visit() {
         return browser.visit(pages.address("/internal.html"),
-                TestBrowser.withoutMotion().setViewportSize(1100, 900));
+                new Browser.NewContextOptions().setViewportSize(1100, 900));
     }
 
     private void open(Page page, String user, List<String> scopes) {

@@ -3,6 +3,7 @@ package dev.thalweg.e2e.editors;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.TimeoutError;
@@ -80,7 +81,7 @@ class ThreadsElementIT {
     @BeforeEach
     void visit() {
         page = browser.visit(pages.address("/threads.html"),
-                TestBrowser.withoutMotion().setViewportSize(1000, 800));
+                new Browser.NewContextOptions().setViewportSize(1000, 800));
         assertThat(page.locator("thalweg-threads")).hasText("Loading…");
         open(id, Scopes.ALL);
     }

@@ -40,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the programs that the README, the guide to installation and the README of the npm package show. */
 @Tag("interop")
+@Tag("gate")
 class ReadmeIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String KEY = "the key with which this test signs tokens";

@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.e2e.support.BrowserProgram;
 import dev.thalweg.e2e.support.TestBrowser;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The journal in IndexedDB fulfils the contract of every journal. */
-@Tag("conformance")
 class JournalIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.options.ReducedMotion;
 import dev.thalweg.e2e.support.BrowserProgram;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.ServiceProcess;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /**
  * Data stored by releases that only a browser or Fluid's own client can read. {@code e2e/released} covers the rest.
  */
+@Tag("gate")
 class ReleasedDataIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final Path DATA = ROOT.resolve("e2e/released/data/5aa6ca1");
@@ -73,7 +73,7 @@ class ReleasedDataIT {
         URI origin = URI.create(address).resolve("/");
         String stored = Files.readString(state).replace("\"http://localhost\"",
                 "\"" + origin.getScheme() + "://" + origin.getAuthority() + "\"");
-        return browser.visit(address, new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE)
+        return browser.visit(address, new Browser.NewContextOptions()
                 .setStorageState(stored));
     }
 
@@ -132,7 +132,6 @@ class ReleasedDataIT {
     }
 
     @Test
-    @Tag("conformance")
     void theJournalInTheBrowserHasEveryRecord() throws Exception {
         JsonArray entries = ((JsonObject) JsonValue.parse(Files.readString(DATA.resolve("manifest.json"))))
                 .array("entries");

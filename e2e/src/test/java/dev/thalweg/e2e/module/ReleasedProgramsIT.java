@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * clients of releases work with this build's service and client.
  */
 @Tag("interop")
+@Tag("gate")
 class ReleasedProgramsIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String PROGRAMS = "e2e/released/programs/d129ae21/e2e/module/";

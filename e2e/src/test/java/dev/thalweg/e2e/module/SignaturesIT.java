@@ -20,13 +20,11 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The JVM and the browser verify each other's signatures, and both reject modified entries. */
-@Tag("conformance")
 class SignaturesIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();

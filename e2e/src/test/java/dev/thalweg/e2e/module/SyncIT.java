@@ -24,13 +24,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A page and a program on the JVM edit local-first documents that they synchronize through the packaged service. */
-@Tag("conformance")
 class SyncIT {
     private static final JsonObject USER = JsonObject.builder().put("id", "u").put("name", "u").build();
     private static final String BOTH = "{\"rows\":{\"by the JVM\":{\"v\":2},\"by the browser\":{\"v\":1}},\"present\":2,";

@@ -5,6 +5,7 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ada negotiates in the sample's pages with a scripted model as her assistant. Carl answers in LibreOffice. */
 @Tag("interop")
+@Tag("gate")
 class AssistantSampleIT {
     private static final String PASSWORD = "only-for-this-test";
     private static final String ID = "carl:Supply+~26+care";
@@ -108,7 +110,7 @@ class AssistantSampleIT {
     }
 
     private Page logIn(String user) {
-        Page page = browser.visit(address, TestBrowser.withoutMotion().setViewportSize(1280, 1000));
+        Page page = browser.visit(address, new Browser.NewContextOptions().setViewportSize(1280, 1000));
         page.getByLabel("Username").fill(user);
         page.getByLabel("Password").fill(PASSWORD);
         page.getByLabel("Password").press("Enter");

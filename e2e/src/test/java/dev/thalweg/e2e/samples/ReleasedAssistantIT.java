@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The sample "assistant" of release e453ba6a, built with the current libraries, continues with the data of releases. */
 @Tag("interop")
+@Tag("gate")
 class ReleasedAssistantIT {
     private static final String PASSWORD = "only-for-this-test";
 

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The backend of {@code samples/board} continues with the data that it had in release 58de32c2. */
 @Tag("interop")
+@Tag("gate")
 class ReleasedBoardIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String BOARD = "5a334598-9aee-4eb2-9a11-b3ac94b11f9e";

@@ -12,11 +12,13 @@ import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The sample "customers" of release 6f37161b, built with the current libraries, continues with its tables and documents. */
+@Tag("gate")
 class ReleasedCustomersIT {
     private static final String PASSWORD = "only-for-this-test";
 

@@ -24,6 +24,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -33,7 +35,7 @@ import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 
 /**
  * A JUnit extension for browser tests. It provides one browser and one service for all tests of this JVM, and pages
- * that belong to one test.
+ * that belong to one test. Pages prefer reduced motion, unless their options say otherwise.
  *
  * <p>A page that logs an error or throws an exception fails its test, unless the test has {@linkplain #expect
  * announced} it. For a failed test, screenshots of its pages, their consoles and the logs of operations are saved in
@@ -194,12 +196,9 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
         return visit(SHARED.serve(BUILT).address(path), options);
     }
 
-    /**
-     * Returns options for a page whose cards do not slide. Playwright retries a click on a moving element with other
-     * scroll positions, at which a card in the margin can collapse and hide its buttons.
-     */
+    /** Returns the default options. */
     public static Browser.NewContextOptions withoutMotion() {
-        return new Browser.NewContextOptions().setReducedMotion(ReducedMotion.REDUCE);
+        return new Browser.NewContextOptions();
     }
 
     /** Opens any page. */
@@ -215,6 +214,9 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
     }
 
     private static BrowserContext newContext(Browser.NewContextOptions options) {
+        // Playwright retries a click on a moving element with other scroll positions, at which a card in the margin
+        // can collapse and hide its buttons.
+        options.reducedMotion = Objects.requireNonNullElse(options.reducedMotion, Optional.of(ReducedMotion.REDUCE));
         BrowserContext context = SHARED.browsers().browser().newContext(options);
         context.setDefaultTimeout(LIMIT_MILLIS);
         return context;

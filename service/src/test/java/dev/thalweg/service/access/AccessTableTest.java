@@ -24,10 +24,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tries every route and socket of a service as each kind of caller, and compares the results with a written table. */
+@Tag("gate")
 class AccessTableTest {
     private static final List<String> CALLERS = List.of("anonymous", "foreign", "elsewhere", "revoked", "guest",
             "viewer",

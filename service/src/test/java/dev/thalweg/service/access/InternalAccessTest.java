@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Who gets at an internal document through the routes and sockets of a service with all its parts. */
 @Timeout(180)
+@Tag("gate")
 class InternalAccessTest {
     private static final String ID = "thalweg#internal:offer";
     private static final String IN_PATH = "thalweg%23internal%3Aoffer";

@@ -9,10 +9,12 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.SqliteStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A document that release 6f37161b has stored for a client whose numbers begin at 41, with two summaries. */
+@Tag("gate")
 class ReleasedWatershedTest {
     @Test
     void servesTheLastSummaryAndTheLaterEdits(@TempDir Path folder) throws Exception {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of an application with all features together. {@code ./dev simulate} plays other seeds. */
+@Tag("gate")
 class SimulationTest {
     private static final int USUAL_SEEDS = 200;
     private static final int SEEDS = Integer.getInteger("thalweg.simulation.seeds", USUAL_SEEDS);

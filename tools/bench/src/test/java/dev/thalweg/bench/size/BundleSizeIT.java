@@ -6,9 +6,11 @@ import dev.thalweg.bench.size.Bundle.Weight;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Checks that no browser program exceeds its size limit. */
+@Tag("gate")
 final class BundleSizeIT {
     @Test
     void everyBundleIsWithinItsLimit() throws IOException {
