@@ -26,7 +26,9 @@ class ReleasedWatershedTest {
                 ThalwegServer server = ThalwegServer.start(settings, store, outcomes -> new MemoryJournal());
                 WatershedClient client = new WatershedClient(server.address(), "weir")) {
             assertThat(client.load()).isEqualTo("high water");
-            assertThat(client.connected.array("initialMessages").toJson()).contains("\"clientSequenceNumber\":44");
+            int summarized = (int) client.connected.object("summaryContext").number("sequenceNumber");
+            client.socket.push("requestOps", "{\"from\":" + summarized + "}");
+            assertThat(client.next("type", "op").number("clientSequenceNumber")).isEqualTo(44);
             client.edit(45);
             assertThat(client.stored()).isEqualTo(45);
         }
