@@ -120,11 +120,11 @@ public final class AgentTools {
     public List<AgentTool> tools() {
         Definitions definitions = new Definitions(name, description, layout);
         Documents all = new Documents(documents, layout);
-        List<AgentTool> tools = new ArrayList<>(List.of(new AgentTool(definitions.read(), all.action(Reading::run)),
-                new AgentTool(definitions.change(), all.action(Changes::run)),
-                new AgentTool(definitions.undo(), all.action(Undo::run))));
+        List<AgentTool> tools = new ArrayList<>(List.of(new AgentTool(definitions.read(), all.action(ReadTool::run)),
+                new AgentTool(definitions.change(), all.action(ChangeTool::run)),
+                new AgentTool(definitions.undo(), all.action(UndoTool::run))));
         if (finder != null) {
-            tools.add(new AgentTool(definitions.find(), new Finding(all, finder)));
+            tools.add(new AgentTool(definitions.find(), new FindTool(all, finder)));
         }
         return List.copyOf(tools);
     }

@@ -1,6 +1,6 @@
 package dev.thalweg.agents;
 
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.comments.CommentThread;
@@ -26,15 +26,15 @@ final class Notes {
     /* More characters are not repeated with their surroundings. */
     private static final int MAX_REPEATED = 100;
 
-    private final Wording base;
-    private final Wording accepted;
-    private final Wording undisputed;
+    private final CharacterView base;
+    private final CharacterView accepted;
+    private final CharacterView undisputed;
     private final Set<String> countered;
 
     private Notes(SharedString text) {
-        base = Wording.base(text);
-        accepted = Wording.accepted(text);
-        undisputed = Wording.undisputed(text);
+        base = CharacterView.base(text);
+        accepted = CharacterView.accepted(text);
+        undisputed = CharacterView.undisputed(text);
         countered = countered(text).keySet();
     }
 
@@ -54,8 +54,8 @@ final class Notes {
         Map<String, Set<String>> found = new HashMap<>();
         for (TextEdit piece : text.collaborative().contents()) {
             JsonObject stored = ((TextEdit.Insert) piece).attributes();
-            Wording.tags(stored, SuggestionKeys.INSERTION)
-                    .forEach(offer -> Wording.tags(stored, SuggestionKeys.DELETION)
+            CharacterView.tags(stored, SuggestionKeys.INSERTION)
+                    .forEach(offer -> CharacterView.tags(stored, SuggestionKeys.DELETION)
                             .forEach(other -> found.computeIfAbsent(offer, key -> new HashSet<>()).add(other)));
         }
         return found;
@@ -70,7 +70,7 @@ final class Notes {
         Range range = accepted.range(suggestion.from(), suggestion.to());
         // An editor stores only the characters that were typed, such as 3 -> 9 for 30 -> 90.
         Range old = base.range(suggestion.from(), suggestion.to());
-        Wording around = old.from() < old.to() && old.of(base.text).equals(suggestion.deleted()) ? base : undisputed;
+        CharacterView around = old.from() < old.to() && old.of(base.text).equals(suggestion.deleted()) ? base : undisputed;
         Range gap = around.range(suggestion.from(), suggestion.to());
         String left = around.text.substring(Math.max(0, gap.from() - CONTEXT), gap.from());
         String right = around.text.substring(gap.to(), Math.min(around.text.length(), gap.to() + CONTEXT));
@@ -80,7 +80,7 @@ final class Notes {
                 && old.of(base.text).equals(suggestion.deleted());
         for (String words : isolated || countered.contains(suggestion.id())
                 ? List.of(suggestion.deleted(), suggestion.inserted()) : List.<String>of()) {
-            Range whole = Words.whole(left + words + right, new Range(left.length(), left.length() + words.length()));
+            Range whole = WordSearch.whole(left + words + right, new Range(left.length(), left.length() + words.length()));
             start = Math.min(start, whole.from());
             end = Math.max(end, whole.to() - left.length() - words.length());
         }
@@ -108,7 +108,7 @@ final class Notes {
             while (to < accepted.text.length() && to - range.to() < context && !isBoundary(accepted.text.charAt(to))) {
                 to++;
             }
-            String words = Words.whole(accepted.text, new Range(from, to)).of(accepted.text).strip();
+            String words = WordSearch.whole(accepted.text, new Range(from, to)).of(accepted.text).strip();
             if (isUnique(words) && !words.equals(suggestion.inserted().strip())) {
                 return ", giving " + Errors.json(words);
             }
@@ -126,14 +126,14 @@ final class Notes {
     }
 
     /* Counts up to two. */
-    private static long count(Wording wording, String words) {
-        return words.isEmpty() ? 0 : Words.indexes(wording.text, words).limit(2).count();
+    private static long count(CharacterView view, String words) {
+        return words.isEmpty() ? 0 : WordSearch.indexes(view.text, words).limit(2).count();
     }
 
-    private static String after(Wording wording, int position) {
-        int index = wording.index(position);
-        int from = Words.whole(wording.text, new Range(Math.max(0, index - 2 * CONTEXT), index)).from();
-        String words = wording.text.substring(from, index).replace("\uFFFC", "");
+    private static String after(CharacterView view, int position) {
+        int index = view.index(position);
+        int from = WordSearch.whole(view.text, new Range(Math.max(0, index - 2 * CONTEXT), index)).from();
+        String words = view.text.substring(from, index).replace("\uFFFC", "");
         return words.isBlank() ? "" : ", after " + Errors.json(words);
     }
 }

@@ -20,7 +20,7 @@ final class Page {
     private static final int CONTEXT = 300;
     private static final Pattern LINE_END = Pattern.compile("\\R");
 
-    private final @Nullable Words find;
+    private final @Nullable WordSearch find;
     private final int from;
     private final int size;
     private final int around;
@@ -36,7 +36,7 @@ final class Page {
      * @param around the characters on each side of found words, or 0 to let the length of their line decide
      */
     Page(String find, int from, int size, int around) {
-        this.find = find.isEmpty() ? null : new Words(find);
+        this.find = find.isEmpty() ? null : new WordSearch(find);
         this.from = from;
         this.size = size;
         this.around = around;
@@ -94,18 +94,18 @@ final class Page {
             }
         }
         if (find != null && lines.length() == before) {
-            Words words = find;
+            WordSearch words = find;
             if (notes.stream().allMatch(note -> words.in(note).isEmpty())) {
                 return;
             }
             writeHeading();
             own.stream().filter(line -> !line.isEmpty())
-                    .forEach(line -> excerpts(TEXT, line, List.of(new Words.Range(0, 0))));
+                    .forEach(line -> excerpts(TEXT, line, List.of(new WordSearch.Range(0, 0))));
         }
         notes.forEach(note -> lines.append(note).append('\n'));
     }
 
-    private void excerpts(String prefix, String line, List<Words.Range> found) {
+    private void excerpts(String prefix, String line, List<WordSearch.Range> found) {
         int context = around > 0 ? around : line.length() <= WHOLE_LINE ? WHOLE_LINE : CONTEXT;
         int next = 0;
         while (next < found.size()) {

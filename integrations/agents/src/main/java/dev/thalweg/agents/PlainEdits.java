@@ -2,8 +2,8 @@ package dev.thalweg.agents;
 
 import static dev.thalweg.agents.Errors.require;
 
-import dev.thalweg.agents.Texts.TextChange;
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.Replacements.TextChange;
+import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.dds.string.SharedString;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,39 +16,39 @@ final class PlainEdits {
 
     PlainEdits(SharedString text) {
         this.text = text;
-        original = Texts.plain(text);
+        original = Replacements.plain(text);
     }
 
     /** Makes a change, and returns what the model should know about it, or the empty string. */
-    String apply(Rewrite.Request request) {
+    String apply(RichEdits.Request request) {
         switch (request) {
-            case Rewrite.Replace(String find, String with) ->
-                    replace(Texts.difference(Texts.locate(original, find), find, with));
-            case Rewrite.Fill(String with) -> {
-                require(original.isBlank(), "%s", Texts.NOT_EMPTY);
-                replace(Texts.difference(0, original, with));
+            case RichEdits.Replace(String find, String with) ->
+                    replace(Replacements.difference(Replacements.locate(original, find), find, with));
+            case RichEdits.Fill(String with) -> {
+                require(original.isBlank(), "%s", Replacements.NOT_EMPTY);
+                replace(Replacements.difference(0, original, with));
             }
-            case Rewrite.Append(String with, boolean ignored) -> {
-                String now = Texts.plain(text);
+            case RichEdits.Append(String with, boolean ignored) -> {
+                String now = Replacements.plain(text);
                 text.insertText(now.length(), now.isEmpty() || now.endsWith("\n") ? with : "\n" + with);
             }
-            case Rewrite.Rename(Term term) -> {
+            case RichEdits.Rename(Term term) -> {
                 List<Range> places = term.in(original);
                 term.requireFound(places.size(), term.otherForms(original));
                 places.forEach(place -> replace(term.at(place)));
-                return "replaced in " + Term.places(places.size()) + "." + term.otherForms(Texts.plain(text));
+                return "replaced in " + Term.places(places.size()) + "." + term.otherForms(Replacements.plain(text));
             }
         }
         return "";
     }
 
     /** Returns whether a later state of the text still has what a change replaces. */
-    boolean applies(Rewrite.Request request, String latest) {
+    boolean applies(RichEdits.Request request, String latest) {
         return switch (request) {
-            case Rewrite.Replace replace -> latest.contains(replace.find());
-            case Rewrite.Fill ignored -> latest.isBlank();
-            case Rewrite.Append append -> !append.first() || latest.isBlank();
-            case Rewrite.Rename(Term term) -> term.in(latest).size() == term.in(original).size();
+            case RichEdits.Replace replace -> latest.contains(replace.find());
+            case RichEdits.Fill ignored -> latest.isBlank();
+            case RichEdits.Append append -> !append.first() || latest.isBlank();
+            case RichEdits.Rename(Term term) -> term.in(latest).size() == term.in(original).size();
         };
     }
 

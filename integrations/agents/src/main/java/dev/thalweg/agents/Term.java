@@ -3,8 +3,8 @@ package dev.thalweg.agents;
 import static dev.thalweg.agents.Errors.require;
 import static java.util.stream.Collectors.joining;
 
-import dev.thalweg.agents.Texts.TextChange;
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.Replacements.TextChange;
+import dev.thalweg.agents.WordSearch.Range;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,11 +28,11 @@ record Term(String find, String with) {
 
     /** Returns the occurrences, except for those that are already a part of the new words. */
     List<Range> in(String text) {
-        String typed = Words.typed(text);
-        String longer = Words.typed(with);
-        int offset = with.length() > find.length() ? longer.indexOf(Words.typed(find)) : -1;
-        List<Range> places = Pattern.compile(Words.typed(find), Pattern.LITERAL).matcher(typed).results()
-                .map(each -> new Range(each.start(), each.end())).filter(each -> Words.whole(text, each).equals(each)
+        String typed = WordSearch.typed(text);
+        String longer = WordSearch.typed(with);
+        int offset = with.length() > find.length() ? longer.indexOf(WordSearch.typed(find)) : -1;
+        List<Range> places = Pattern.compile(WordSearch.typed(find), Pattern.LITERAL).matcher(typed).results()
+                .map(each -> new Range(each.start(), each.end())).filter(each -> WordSearch.whole(text, each).equals(each)
                         && (offset < 0 || !typed.startsWith(longer, each.from() - offset)))
                 .toList();
         require(places.size() <= MAX_PLACES, "%s occurs %d times, the limit is %d.", Errors.quote(find), places.size(),
@@ -41,7 +41,7 @@ record Term(String find, String with) {
     }
 
     TextChange at(Range place) {
-        return Texts.differentWords(place.from(), find, with);
+        return Replacements.differentWords(place.from(), find, with);
     }
 
     void requireFound(int count, String hints) {
@@ -55,16 +55,16 @@ record Term(String find, String with) {
 
     /** Returns the numbers and first places of the plurals, capitals and other forms that a text has, or the empty string. */
     String otherForms(String text) {
-        String typed = Words.typed(text);
+        String typed = WordSearch.typed(text);
         List<Range> places = Pattern
-                .compile(Words.typed(find), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
-                .matcher(typed).results().map(each -> Words.whole(text, new Range(each.start(), each.end())))
-                .filter(place -> !List.of(Words.typed(find), Words.typed(with)).contains(place.of(typed))).toList();
+                .compile(WordSearch.typed(find), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .matcher(typed).results().map(each -> WordSearch.whole(text, new Range(each.start(), each.end())))
+                .filter(place -> !List.of(WordSearch.typed(find), WordSearch.typed(with)).contains(place.of(typed))).toList();
         Map<String, Long> forms = places.stream()
                 .collect(Collectors.groupingBy(place -> place.of(typed), LinkedHashMap::new, Collectors.counting()));
         return forms.isEmpty() ? "" : forms.entrySet().stream().limit(MAX_FORMS)
                 .map(each -> Errors.quote(each.getKey()) + " (" + each.getValue() + ")")
                 .collect(joining(", ", " Other forms are unchanged: ", forms.size() > MAX_FORMS ? ", and more." : "."))
-                + Texts.surroundings(text, places);
+                + Replacements.surroundings(text, places);
     }
 }

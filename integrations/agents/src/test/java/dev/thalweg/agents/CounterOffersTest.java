@@ -106,7 +106,7 @@ class CounterOffersTest {
         shop.terms("Pay in 30 days.");
         shop.change(replace("/terms", "30", "20"));
         shop.bob(parts -> RichTexts.setMarkdown(Reviewing.by(Shop.CARL, parts.terms())
-                .countering(Texts.ids(Suggestions.list(parts.terms())), () -> "answer"), "Pay in 90 days."));
+                .countering(Replacements.ids(Suggestions.list(parts.terms())), () -> "answer"), "Pay in 90 days."));
 
         assertThat(shop.change(replace("/terms", "30", "1"), replace("/terms", "90", "2"))).contains("Join both");
         for (String round : List.of("30 90", "30 45", "45 50", "30 60")) {
@@ -165,7 +165,7 @@ class CounterOffersTest {
             log.add(before + ": " + find + " -> " + with);
             if (round % 2 == 0) {
                 shop.bob(parts -> RichTexts.setMarkdown(Reviewing.by(Shop.CARL, parts.terms())
-                        .countering(Texts.ids(Suggestions.list(parts.terms())), () -> word),
+                        .countering(Replacements.ids(Suggestions.list(parts.terms())), () -> word),
                         before.replace(find, with)));
             } else if (shop.change(replace("/terms", find, with)).startsWith("stored")) {
                 String after = shop.accepted();

@@ -53,7 +53,7 @@ class PlainUndoTest {
     @CsvSource({"7, 9, 45", "8, 9, 5", "9, 9, 0", "7, 7, 1", "0, 15, No."})
     void itLeavesANumberThatAPersonHasChanged(int from, int to, String with) {
         String stored = changed(replace("/script", "30 days. Ship in 40 days. P", "40 days. Ship in 40 days. P"));
-        shop.bob(parts -> new Texts.TextChange(from, to, with).apply(parts.script(), 0));
+        shop.bob(parts -> new Replacements.TextChange(from, to, with).apply(parts.script(), 0));
         String before = text();
 
         assertThat(shop.undo(stored)).startsWith("ERROR The words of this edit");

@@ -1,6 +1,6 @@
 package dev.thalweg.agents;
 
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.text.TextEdit;
@@ -12,14 +12,17 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The characters of a rich text with all suggestions declined or accepted, and their positions in its string. */
-final class Wording {
+/**
+ * The characters of one view of a rich text, and their positions in its string. In this package, the <em>base</em> is
+ * the view with all suggestions declined, and <em>accepted</em> is the view with all of them accepted.
+ */
+final class CharacterView {
     final String text;
     private final int[] positions;
     /* The stored attributes, by the index of the first character that has them. */
     private final TreeMap<Integer, JsonObject> attributes = new TreeMap<>();
 
-    private Wording(SharedString string, Predicate<JsonObject> hidden) {
+    private CharacterView(SharedString string, Predicate<JsonObject> hidden) {
         StringBuilder shown = new StringBuilder();
         positions = new int[string.getLength()];
         int position = 0;
@@ -37,17 +40,17 @@ final class Wording {
         text = shown.toString();
     }
 
-    static Wording base(SharedString string) {
-        return new Wording(string, SuggestionKeys::isInserted);
+    static CharacterView base(SharedString string) {
+        return new CharacterView(string, SuggestionKeys::isInserted);
     }
 
-    static Wording accepted(SharedString string) {
-        return new Wording(string, Wording::isStruck);
+    static CharacterView accepted(SharedString string) {
+        return new CharacterView(string, CharacterView::isStruck);
     }
 
     /** Returns the characters that no suggestion inserts or deletes. */
-    static Wording undisputed(SharedString string) {
-        return new Wording(string, stored -> SuggestionKeys.isInserted(stored) || isStruck(stored));
+    static CharacterView undisputed(SharedString string) {
+        return new CharacterView(string, stored -> SuggestionKeys.isInserted(stored) || isStruck(stored));
     }
 
     private static boolean isStruck(JsonObject stored) {

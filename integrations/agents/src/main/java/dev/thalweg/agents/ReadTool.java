@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The tool that reads. Each object has a line with its path, so that a model never counts rows. */
-final class Reading {
+final class ReadTool {
     private final Call call;
     private final Page page;
     private final boolean outline;
@@ -33,7 +33,7 @@ final class Reading {
     /* The open threads that have not been written, by the handle of their text or by their part and node. */
     private final Map<Object, List<CommentThread>> threads = new LinkedHashMap<>();
 
-    private Reading(Call call, Container document, Page page, boolean outline, String section) {
+    private ReadTool(Call call, Container document, Page page, boolean outline, String section) {
         this.call = call;
         this.page = page;
         this.outline = outline;
@@ -58,7 +58,7 @@ final class Reading {
         String section = Objects.requireNonNullElse(arguments.optionalString("section"), "").strip();
         try (Draft<Container> draft = call.draft()) {
             return "version " + draft.sequenceNumber() + "\n"
-                    + draft.read(document -> new Reading(call, document, page, outline, section).write(document, path));
+                    + draft.read(document -> new ReadTool(call, document, page, outline, section).write(document, path));
         }
     }
 
@@ -119,7 +119,7 @@ final class Reading {
         if (place.node() != null && (type == null || TYPES.composition(type).union() || variant == null)) {
             line.put(Values.VARIANT, variant == null ? "unknown" : TYPES.values(variant).getSimpleName());
         }
-        children.stream().filter(Reading::isSimple).forEach(child -> line.put(child.key(), simple(child)));
+        children.stream().filter(ReadTool::isSimple).forEach(child -> line.put(child.key(), simple(child)));
         page.add(place.path() + " " + line.build().toJson());
         return children.stream().filter(child -> !isSimple(child)).toList();
     }
@@ -140,7 +140,7 @@ final class Reading {
     }
 
     private void write(Place place, SharedString text) {
-        TextLines lines = new TextLines(text, isRich(place) ? Reviewing.by(call.agent(), text).source() : null,
+        TextPrinter lines = new TextPrinter(text, isRich(place) ? Reviewing.by(call.agent(), text).source() : null,
                 take(place.document().handle(text)));
         page.heading(place.path()
                 + (!lines.isEmpty() ? ":" : text.getText().isBlank() ? ": (empty)" : ": (only suggestions)"));

@@ -2,8 +2,8 @@ package dev.thalweg.agents;
 
 import static dev.thalweg.agents.Errors.require;
 
-import dev.thalweg.agents.Texts.TextChange;
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.Replacements.TextChange;
+import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.MarkdownSource;
@@ -17,16 +17,16 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** The Markdown of one view of a rich text, and the replacements that it gets in one pass. */
-final class Revised {
+final class MarkdownView {
     private static final Pattern MARKUP = Pattern.compile("[*<>`|\\n]|~~|\\]\\(");
     private static final Pattern TOKEN = Pattern.compile("(?s)[\\p{L}\\p{M}\\p{N}]+|.");
 
     private final Reviewing view;
     private final List<TextChange> edits = new ArrayList<>();
     private @Nullable MarkdownSource source;
-    private Words.@Nullable Searched searched;
+    private WordSearch.@Nullable Searched searched;
 
-    Revised(Reviewing view) {
+    MarkdownView(Reviewing view) {
         this.view = view;
     }
 
@@ -41,22 +41,22 @@ final class Revised {
         return source().markdown();
     }
 
-    private Words.Searched searched() {
+    private WordSearch.Searched searched() {
         if (searched == null) {
-            searched = Words.Searched.of(markdown());
+            searched = WordSearch.Searched.of(markdown());
         }
         return searched;
     }
 
     /** Returns whether the Markdown has some words in any spelling. */
     boolean resembles(String find) {
-        return searched().visible().contains(Words.Searched.of(find).visible());
+        return searched().visible().contains(WordSearch.Searched.of(find).visible());
     }
 
     /** Returns the edit for words that occur once. */
     TextChange replacement(String find, String with) {
         TextChange edit = markdown().contains(find) ? null : respelled(find, with);
-        return edit != null ? edit : Texts.differentWords(Texts.locate(markdown(), find), find, with);
+        return edit != null ? edit : Replacements.differentWords(Replacements.locate(markdown(), find), find, with);
     }
 
     /*
@@ -64,14 +64,14 @@ final class Revised {
      * certain, and the markup around it stays valid.
      */
     private @Nullable TextChange respelled(String find, String with) {
-        String words = Words.Searched.of(find).visible();
-        int[] places = words.isBlank() ? new int[0] : Words.indexes(searched().visible(), words).limit(2).toArray();
+        String words = WordSearch.Searched.of(find).visible();
+        int[] places = words.isBlank() ? new int[0] : WordSearch.indexes(searched().visible(), words).limit(2).toArray();
         if (places.length != 1 || MARKUP.matcher(find + with).find()) {
             return null;
         }
-        TextChange edit = Texts.differentWords(0, find, with);
-        int first = Words.Searched.of(find.substring(0, edit.from())).visible().length();
-        int end = Words.Searched.of(find.substring(0, edit.to())).visible().length();
+        TextChange edit = Replacements.differentWords(0, find, with);
+        int first = WordSearch.Searched.of(find.substring(0, edit.from())).visible().length();
+        int end = WordSearch.Searched.of(find.substring(0, edit.to())).visible().length();
         if (Math.max(first, end) > words.length()) {
             return null;
         }

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Locates and compares the words of replacements. */
-final class Texts {
+final class Replacements {
     static final String NOT_EMPTY = "This text has words. Use replace with words to find, or append.";
 
     private static final Pattern REFERENCE = Pattern
@@ -22,7 +22,7 @@ final class Texts {
     private static final int CONTEXT = 40;
     private static final int MAX_PLACES = 15;
 
-    private Texts() {}
+    private Replacements() {}
 
     /** Returns a character for each position of a string. */
     static String plain(SharedString text) {
@@ -32,9 +32,9 @@ final class Texts {
 
     /** Returns the index of the only occurrence of words that are not empty. */
     static int locate(String text, String find) {
-        int[] places = Words.indexes(text, find).toArray();
+        int[] places = WordSearch.indexes(text, find).toArray();
         if (places.length == 0) {
-            List<Words.Range> similar = new Words(find).in(text);
+            List<WordSearch.Range> similar = new WordSearch(find).in(text);
             require(similar.isEmpty(), "The text does not have %s in this spelling. Copy it from here, and keep its"
                     + " markup:%s", Errors.quote(find), surroundings(text, similar));
             throw Errors.invalid("The text does not have %s. Copy the words exactly as you have read them, without the"
@@ -42,13 +42,13 @@ final class Texts {
         } else if (places.length > 1) {
             throw Errors.invalid("%s occurs several times (%d). Add words around it, or use replace_all:%s",
                     Errors.quote(find), places.length, surroundings(text,
-                            IntStream.of(places).mapToObj(at -> new Words.Range(at, at + find.length())).toList()));
+                            IntStream.of(places).mapToObj(at -> new WordSearch.Range(at, at + find.length())).toList()));
         }
         return places[0];
     }
 
     /** Returns a line for each of the first places, each after a line feed. */
-    static String surroundings(String text, List<Words.Range> places) {
+    static String surroundings(String text, List<WordSearch.Range> places) {
         return places.stream().limit(MAX_PLACES).map(place -> {
             int from = Math.max(text.lastIndexOf('\n', place.from() - 1) + 1, place.from() - CONTEXT);
             int lineEnd = text.indexOf('\n', place.to());
@@ -61,7 +61,7 @@ final class Texts {
     /** Returns the characters of a string for words that a model may have copied with their Markdown. */
     static String spelling(SharedString text, String find) {
         String plain = plain(text);
-        List<Words.Range> similar = plain.contains(find) ? List.of() : new Words(find).in(plain);
+        List<WordSearch.Range> similar = plain.contains(find) ? List.of() : new WordSearch(find).in(plain);
         return similar.size() == 1 ? plain.substring(similar.getFirst().from(), similar.getFirst().to()) : find;
     }
 
@@ -87,10 +87,10 @@ final class Texts {
         TextChange least = difference(0, find, with);
         int from = least.from();
         int to = least.to();
-        while (Words.isInside(find, from) || Words.isInside(with, from)) {
+        while (WordSearch.isInside(find, from) || WordSearch.isInside(with, from)) {
             from--;
         }
-        while (Words.isInside(find, to) || Words.isInside(with, to + least.growth())) {
+        while (WordSearch.isInside(find, to) || WordSearch.isInside(with, to + least.growth())) {
             to++;
         }
         return new TextChange(index + from, index + to, with.substring(from, to + least.growth()));

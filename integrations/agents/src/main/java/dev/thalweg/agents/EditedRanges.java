@@ -1,7 +1,7 @@
 package dev.thalweg.agents;
 
-import dev.thalweg.agents.Texts.TextChange;
-import dev.thalweg.agents.Words.Range;
+import dev.thalweg.agents.Replacements.TextChange;
+import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
@@ -11,7 +11,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the places that one edit has changed in a plain text through the later changes of that text. */
-final class ChangedWords {
+final class EditedRanges {
     /* The whole words in which it has inserted or removed characters. */
     private final List<Range> words = new ArrayList<>();
     /* Where it has removed some, and inserted none. An undo or a person may put them back there. */
@@ -19,7 +19,7 @@ final class ChangedWords {
     private final StringBuilder text;
 
     /** @param result the text after the changes */
-    ChangedWords(List<Change> changes, String result) {
+    EditedRanges(List<Change> changes, String result) {
         text = new StringBuilder(result);
         for (Change change : changes) {
             TextChange edit = edit(change);
@@ -29,7 +29,7 @@ final class ChangedWords {
         words.stream()
                 .filter(range -> words.stream().noneMatch(other -> other.from() < other.to() && other.touches(range)))
                 .forEach(gaps::add);
-        words.replaceAll(range -> Words.whole(result, range));
+        words.replaceAll(range -> WordSearch.whole(result, range));
     }
 
     /**
@@ -84,7 +84,7 @@ final class ChangedWords {
     /** Returns whether the later changes have extended none of the words, as from 45 to 450. */
     boolean areWhole() {
         String now = text.toString();
-        return words.stream().allMatch(range -> Words.whole(now, range).equals(range));
+        return words.stream().allMatch(range -> WordSearch.whole(now, range).equals(range));
     }
 
     private static Range moved(Range range, TextChange edit) {

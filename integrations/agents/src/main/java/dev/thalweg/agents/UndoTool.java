@@ -26,7 +26,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** The tool that undoes. It reverts an edit in a draft of the state after that edit, so the merge keeps later work. */
-final class Undo {
+final class UndoTool {
     private final Call call;
     private final Conflicts later;
     private final Draft<Container> before;
@@ -35,7 +35,7 @@ final class Undo {
     private final List<Consumer<Container>> steps = new ArrayList<>();
     private final Set<String> kept = new LinkedHashSet<>();
 
-    private Undo(Call call, Conflicts later, Draft<Container> before, Draft<Container> after, Draft<Container> latest) {
+    private UndoTool(Call call, Conflicts later, Draft<Container> before, Draft<Container> after, Draft<Container> latest) {
         this.call = call;
         this.later = later;
         this.before = before;
@@ -52,7 +52,7 @@ final class Undo {
             try (Draft<Container> before = call.draft(point - 1);
                     Draft<Container> after = call.draft(point);
                     Draft<Container> latest = call.draft()) {
-                return new Undo(call, new Conflicts(edits.subList(1, edits.size())), before, after, latest)
+                return new UndoTool(call, new Conflicts(edits.subList(1, edits.size())), before, after, latest)
                         .revert(edits.getFirst().changes());
             }
         });
@@ -134,8 +134,8 @@ final class Undo {
             revertPlainText(handle, changes);
             return;
         }
-        Set<String> known = Texts.ids(then);
-        Set<String> old = Texts.ids(earlier);
+        Set<String> known = Replacements.ids(then);
+        Set<String> old = Replacements.ids(earlier);
         if (!known.containsAll(old)) {
             kept.add("Suggestions that this edit has replaced do not come back.");
         }
@@ -143,7 +143,7 @@ final class Undo {
         List<String> withdrawn = new ArrayList<>();
         for (Suggestion made : then.stream().filter(each -> !old.contains(each.id())).toList()) {
             Suggestion present = now.stream().filter(each -> each.id().equals(made.id())).findFirst().orElse(null);
-            if (present != null && Texts.effect(present).equals(Texts.effect(made)) && now.stream().noneMatch(
+            if (present != null && Replacements.effect(present).equals(Replacements.effect(made)) && now.stream().noneMatch(
                     other -> !known.contains(other.id()) && other.from() < present.to()
                             && present.from() < other.to())) {
                 withdrawn.add(made.id());
@@ -158,13 +158,13 @@ final class Undo {
     }
 
     private void revertPlainText(Handle handle, List<Change> changes) {
-        ChangedWords words = new ChangedWords(changes.reversed(),
-                after.read(document -> Texts.plain(text(document, handle))));
+        EditedRanges words = new EditedRanges(changes.reversed(),
+                after.read(document -> Replacements.plain(text(document, handle))));
         require(later.edits().stream().flatMap(edit -> edit.changes().stream())
                 .filter(change -> handle.equals(change.structure()) && !change.listsContent()).allMatch(words::survive)
                 && words.areWhole(),
                 "The words of this edit have been changed or taken back since. Read them, and use replace instead.");
-        ChangedWords.inverse(changes).forEach(edit -> steps.add(document -> edit.apply(text(document, handle), 0)));
+        EditedRanges.inverse(changes).forEach(edit -> steps.add(document -> edit.apply(text(document, handle), 0)));
     }
 
     private static List<Suggestion> suggestions(Draft<Container> state, Handle handle) {

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * The tool that changes. It edits a draft of the version that the agent has read, and merges it. So paths stay valid
  * while people insert rows, and rules learn that the edit is concurrent.
  */
-final class Changes {
+final class ChangeTool {
     static final int MAX = 100;
     private static final int MAX_LABEL = 1000;
 
@@ -51,12 +51,12 @@ final class Changes {
     private final List<Consumer<Container>> trials = new ArrayList<>();
     private final Map<SharedString, PlainEdits> plainTexts = new HashMap<>();
     /* The changes of each rich text, by their numbers. */
-    private final Map<SharedString, Map<Integer, Rewrite.Request>> richTexts = new LinkedHashMap<>();
+    private final Map<SharedString, Map<Integer, RichEdits.Request>> richTexts = new LinkedHashMap<>();
     /* Comments on words that only this call may suggest. */
     private final Map<Integer, Runnable> lastSteps = new TreeMap<>();
     private @Nullable Set<String> visibleThreads;
 
-    private Changes(Call call, int version) {
+    private ChangeTool(Call call, int version) {
         this.call = call;
         this.version = version;
         fields = new Fields(call.layout());
@@ -69,7 +69,7 @@ final class Changes {
         require(WriteScopes.allowAny(call.scopes()), "You may only read this document.");
         return call.inTurn(() -> {
             try (Draft<Container> draft = call.draft(version)) {
-                return new Changes(call, version).store(draft, changes);
+                return new ChangeTool(call, version).store(draft, changes);
             }
         });
     }
@@ -85,7 +85,7 @@ final class Changes {
                 numbered(i, steps.get(i));
             }
             richTexts.forEach((text, requests) -> suggest(document.handle(text), text, requests));
-            lastSteps.forEach(Changes::numbered);
+            lastSteps.forEach(ChangeTool::numbered);
             fields.requireReadable();
         });
         int base = draft.sequenceNumber();
@@ -147,13 +147,13 @@ final class Changes {
         return switch (op) {
             case "replace" -> write(number, place,
                     change.get("find") instanceof JsonString find && !find.value().isEmpty()
-                            ? new Rewrite.Replace(find.value(), string(change, "with"))
-                            : new Rewrite.Fill(words(change, "with")));
+                            ? new RichEdits.Replace(find.value(), string(change, "with"))
+                            : new RichEdits.Fill(words(change, "with")));
             case "replace_all" ->
-                    write(number, place, new Rewrite.Rename(new Term(string(change, "find"), string(change, "with"))));
-            case "append" -> write(number, place, new Rewrite.Append(words(change, "with"), isEmpty(place.text())));
+                    write(number, place, new RichEdits.Rename(new Term(string(change, "find"), string(change, "with"))));
+            case "append" -> write(number, place, new RichEdits.Append(words(change, "with"), isEmpty(place.text())));
             case "comment" -> comment(number, place, change);
-            case "set" -> place.text() != null ? write(number, place, new Rewrite.Fill(words(change, "value")))
+            case "set" -> place.text() != null ? write(number, place, new RichEdits.Fill(words(change, "value")))
                     : set(number, place, Values.accepted(place.type(), value(change)), change);
             case "clear" -> set(number, place, null, change);
             default -> editRows(number, op, place, change);
@@ -199,13 +199,13 @@ final class Changes {
         String body = string(change, "body");
         SharedString text = place.text();
         if (text != null && change.get("find") instanceof JsonString find && !find.value().isEmpty()) {
-            String words = Texts.spelling(text, find.value());
+            String words = Replacements.spelling(text, find.value());
             Runnable add = () -> report(number, "thread " + comments.add(text, words, call.agent(), body));
-            if (!call.layout().richTexts().contains(place.field()) || Wording.base(text).text.contains(words)) {
+            if (!call.layout().richTexts().contains(place.field()) || CharacterView.base(text).text.contains(words)) {
                 return add;
             }
-            Wording accepted = Wording.accepted(text);
-            List<Words.Range> found = new Words(words).in(accepted.text);
+            CharacterView accepted = CharacterView.accepted(text);
+            List<WordSearch.Range> found = new WordSearch(words).in(accepted.text);
             return found.size() != 1 ? () -> lastSteps.put(number, add)
                     : () -> report(number, "thread " + comments.add(text, accepted.position(found.getFirst().from()),
                             accepted.position(found.getFirst().to() - 1) + 1, call.agent(), body));
@@ -218,7 +218,7 @@ final class Changes {
         return Errors.cut(target.field().isEmpty() ? target.part() : target.field(), MAX_LABEL);
     }
 
-    private Runnable write(int number, Place place, Rewrite.Request request) {
+    private Runnable write(int number, Place place, RichEdits.Request request) {
         SharedString text = place.text();
         if (text == null) {
             throw Errors.invalid("%s is no text. Use set.", place.path());
@@ -231,7 +231,7 @@ final class Changes {
         requireEditable(place);
         PlainEdits edits = plainTexts.computeIfAbsent(text, PlainEdits::new);
         tryInLatest(place.document().handle(text),
-                latest -> requireCurrent(number, edits.applies(request, Texts.plain(latest))));
+                latest -> requireCurrent(number, edits.applies(request, Replacements.plain(latest))));
         return () -> {
             String result = edits.apply(request);
             if (!result.isEmpty()) {
@@ -240,14 +240,14 @@ final class Changes {
         };
     }
 
-    private void suggest(Handle handle, SharedString text, Map<Integer, Rewrite.Request> requests) {
+    private void suggest(Handle handle, SharedString text, Map<Integer, RichEdits.Request> requests) {
         Supplier<String> ids = () -> group + "~" + suggestions++;
-        Rewrite rewrite = new Rewrite(text, call.agent(), ids);
+        RichEdits rewrite = new RichEdits(text, call.agent(), ids);
         requests.forEach((number, request) -> numbered(number, () -> rewrite.add(number, request)));
-        Map<Integer, Rewrite.Outcome> outcomes = rewrite.store();
+        Map<Integer, RichEdits.Outcome> outcomes = rewrite.store();
         outcomes.forEach((number, outcome) -> report(number, outcome.report()));
         tryInLatest(handle, latest -> {
-            Rewrite again = new Rewrite(latest, call.agent(), ids);
+            RichEdits again = new RichEdits(latest, call.agent(), ids);
             requests.forEach((number, request) -> {
                 try {
                     again.add(number, request);

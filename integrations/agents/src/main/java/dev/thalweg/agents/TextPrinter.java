@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes a text or its outline to a page. Suggestions and threads follow the paragraph in which they begin. */
-final class TextLines {
+final class TextPrinter {
     private record Paragraph(String text, List<Note> notes) {}
 
     private final List<Paragraph> paragraphs = new ArrayList<>();
@@ -28,12 +28,12 @@ final class TextLines {
     private final Outline outline;
 
     /** @param source null for a plain text */
-    TextLines(SharedString text, @Nullable MarkdownSource source, List<CommentThread> threads) {
+    TextPrinter(SharedString text, @Nullable MarkdownSource source, List<CommentThread> threads) {
         List<Passage> passages = source == null ? List.of() : source.passages();
         outline = new Outline(passages);
         int start = 0;
         if (source == null) {
-            for (String line : Texts.plain(text).split("(?<=\n)", -1)) {
+            for (String line : Replacements.plain(text).split("(?<=\n)", -1)) {
                 add(line, start);
                 start += line.length();
             }

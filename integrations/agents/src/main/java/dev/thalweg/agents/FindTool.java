@@ -15,7 +15,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The tool that finds documents. Of the application's results, it returns only those that the agent can read. */
-record Finding(Documents documents, BiFunction<Caller, String, List<Found>> finder) implements AgentTool.Action {
+record FindTool(Documents documents, BiFunction<Caller, String, List<Found>> finder) implements AgentTool.Action {
     static final int MAX = 20;
     private static final int MAX_WORDS = 1000;
     private static final int MAX_TITLE = 200;

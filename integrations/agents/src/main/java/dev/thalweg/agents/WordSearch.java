@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Finds words as a reader sees them, whatever their case, formatting, escapes, spaces and quotation marks. */
-final class Words {
+final class WordSearch {
     record Range(int from, int to) {
         String of(String text) {
             return text.substring(from, to);
@@ -28,7 +28,7 @@ final class Words {
     record Searched(String visible, List<Range> sources) {
         static Searched of(String text) {
             List<Range> sources = new ArrayList<>();
-            return new Searched(Words.visible(text, sources), sources);
+            return new Searched(WordSearch.visible(text, sources), sources);
         }
     }
 
@@ -40,7 +40,7 @@ final class Words {
     private final String visible;
 
     /** @param words not empty */
-    Words(String words) {
+    WordSearch(String words) {
         literal = Pattern.compile(words, Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
         // With only punctuation, the markup is what is searched for.
         visible = words.codePoints().anyMatch(Character::isLetterOrDigit) ? visible(words, new ArrayList<>()) : "";
