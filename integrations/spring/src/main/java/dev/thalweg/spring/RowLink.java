@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
 
 /**
  * Makes documents the shared forms of rows that other code also writes. Each edit is written to the tables before the
@@ -28,6 +30,23 @@ import org.jspecify.annotations.Nullable;
  * a component that cannot be mapped, stops the start of the application. Thread-safe.
  */
 public final class RowLink {
+    /**
+     * The application's part of each write.
+     *
+     * @param <E> the root entity
+     */
+    @FunctionalInterface
+    public interface Around<E> {
+        /**
+         * Checks and completes an edit in its transaction, with the author's {@code Authentication}. An exception rolls
+         * the transaction back. One edit can take several transactions, so send mails only after the commit.
+         *
+         * @param entity the locked root, as the table has it
+         * @param edit   changes the entities and flushes them. Run it once on the calling thread, or throw
+         */
+        void write(E entity, Runnable edit, Rows.Write<?> write);
+    }
+
     private final LinkDefinition definition;
     private final @Nullable String tenantId;
 
@@ -37,8 +56,9 @@ public final class RowLink {
     }
 
     /**
-     * Links a record to a JPA entity. Each component stands for the attribute with its name: a list for a one-to-many
-     * association, a nested record for an embeddable, and a key for a reference to another entity.
+     * Links a record to a JPA entity. Each component stands for the attribute with its name: a list of records for a
+     * one-to-many association, a nested record for an embeddable, a key for a reference to another entity, a list of keys
+     * for a many-to-many association, and a list of values for an element collection.
      *
      * @param prefix the id of a document is this text followed by the key of its row. No other document may begin with it
      * @param type   has one tree whose root is the record, and may have further parts, such as comments
@@ -75,13 +95,34 @@ public final class RowLink {
     }
 
     /**
-     * Lets edits change a reference to another JPA entity, which is otherwise read-only.
+     * Lets edits change a reference to another JPA entity, or a list of such keys. Both are otherwise read-only.
      *
-     * @param check returns whether the author may choose an entity. It runs in the transaction of the edit, with the
+     * @param check returns whether the author may choose or add an entity. It runs in the transaction of the edit, with the
      *              author's {@code Authentication}. Users can send any key, also that of another customer's row
      */
     public <E> RowLink allowReference(String path, Class<E> entity, BiPredicate<? super E, Rows.Write<?>> check) {
         return with(copy -> copy.references.put(path, new LinkDefinition.Reference<>(entity, check)));
+    }
+
+    /**
+     * Runs the application's code around each write of a JPA link, for example to check the state of a workflow or to
+     * compute a total. Forms receive its changes with the next refresh. A further hook runs inside the earlier ones.
+     *
+     * @param entity the class of the root entity
+     */
+    public <E> RowLink around(Class<E> entity, Around<E> hook) {
+        return with(copy -> copy.hooks.add(new LinkDefinition.Hook<>(Objects.requireNonNull(entity, "entity"),
+                Objects.requireNonNull(hook, "hook"))));
+    }
+
+    /**
+     * Gives each write an {@code Authentication} with the application's own kind of principal.
+     *
+     * @param author gets one with the user's id as its name, and the authorities from the token. It runs before the
+     *               transaction, inside the {@link #tenantScope}
+     */
+    public RowLink author(Function<Authentication, Authentication> author) {
+        return with(copy -> copy.author = Objects.requireNonNull(author, "author"));
     }
 
     /**

@@ -60,9 +60,13 @@ public final class DocumentTokens {
 
     /** What a document needs before an authorized user opens it. */
     interface Preparation {
-        /** Returns why it cannot be opened, or null. */
+        /**
+         * Returns why it cannot be opened, or null.
+         *
+         * @param endsRequest whether the caller's request makes no further queries
+         */
         @Nullable
-        Failure prepare(@Nullable String tenantId, String documentId);
+        Failure prepare(@Nullable String tenantId, String documentId, boolean endsRequest);
     }
 
     /** Returns whether a user has logged in. */
@@ -107,7 +111,7 @@ public final class DocumentTokens {
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
         try {
-            Grant grant = grant(user, tenantId, documentId);
+            Grant grant = grant(user, tenantId, documentId, true);
             String token = grant.signer().sign(documentId, grant.user(), grant.scopes());
             issued.increment();
             return token;
@@ -126,6 +130,11 @@ public final class DocumentTokens {
 
     /** Decides like {@link #issue}. */
     Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested) throws Refusal {
+        return grant(login, tenantId, requested, false);
+    }
+
+    private Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
+            boolean endsRequest) throws Refusal {
         Authentication user = requireLogin(login);
         boolean internal = requested.startsWith(ReservedIds.INTERNAL);
         // The application is asked only about the ids that it knows.
@@ -167,10 +176,6 @@ public final class DocumentTokens {
         if (id.value().equals(backend)) {
             throw new Refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
         }
-        Failure obstacle = preparation.prepare(tenant == null ? null : tenant.id(), documentId);
-        if (obstacle != null) {
-            throw new Refusal(obstacle.code(), obstacle.message());
-        }
         TokenIssuer limited = signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
         List<String> scopes = new ArrayList<>(switch (role) {
             case VIEWER -> internal ? List.of(Scopes.READ) : viewerScopes(authorizer, user, documentId);
@@ -187,6 +192,11 @@ public final class DocumentTokens {
         if (tenant != null && tenantId == null) {
             // The page may still show the tenant from which its user has switched.
             scopes.add(SyncRequests.SERVICE_ONLY);
+        }
+        // Last, because the authorizer may need the connection that this releases.
+        Failure obstacle = preparation.prepare(tenant == null ? null : tenant.id(), documentId, endsRequest);
+        if (obstacle != null) {
+            throw new Refusal(obstacle.code(), obstacle.message());
         }
         return new Grant(tenant == null ? null : tenant.id(), claim, scopes, limited);
     }

@@ -140,7 +140,7 @@ public final class ServiceBeans {
                     + "), but thalweg.url selects a remote service, which would not write to their tables.",
                     "Use the embedded service, or remove these links.");
         }
-        return new RowLinks(context, ServiceLifecycle.PHASE + 1);
+        return new RowLinks(context, ServiceLifecycle.PHASE + 1, properties.embedded().linkConnections());
     }
 
     @Bean
@@ -232,6 +232,6 @@ public final class ServiceBeans {
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
                 InstantSource.system(), () -> service.getObject().hasRules(),
                 resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())),
-                (tenantId, documentId) -> links.getObject().prepare(tenantId, documentId));
+                (tenantId, documentId, endsRequest) -> links.getObject().prepare(tenantId, documentId, endsRequest));
     }
 }

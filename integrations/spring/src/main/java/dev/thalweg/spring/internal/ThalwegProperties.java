@@ -37,7 +37,8 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             @DefaultValue("127.0.0.1") String host, @Nullable Integer port, boolean sharedPort,
             @DefaultValue List<String> origins, @Nullable @DurationUnit(ChronoUnit.DAYS) Duration retention,
             @Nullable @DurationUnit(ChronoUnit.DAYS) Duration collectAfter, @DefaultValue Cluster cluster,
-            boolean traceRules, @DefaultValue S3 s3, @DefaultValue("1") int listenerThreads) {
+            boolean traceRules, @DefaultValue S3 s3, @DefaultValue("1") int listenerThreads,
+            @Nullable Integer linkConnections) {
         /** Returns the port of the service itself. Beside a shared one, a fixed port could only be in the way. */
         int ownPort() {
             return port != null ? port : sharedPort ? 0 : 7070;
@@ -154,6 +155,10 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
         if (embedded.ownPort() < 0 || embedded.ownPort() > 65_535) {
             throw new SetupException("thalweg.embedded.port is " + embedded.ownPort() + ".",
                     "Set it to a port from 1 to 65535, or to 0 for any free one.");
+        }
+        if (embedded.linkConnections() != null && embedded.linkConnections() < 1) {
+            throw new SetupException("thalweg.embedded.link-connections is " + embedded.linkConnections() + ".",
+                    "Set it to at least 1, or remove it.");
         }
         String database = embedded.database().url();
         if (!database.isEmpty() && !database.startsWith("jdbc:postgresql:")) {

@@ -57,6 +57,7 @@ class SetupTest {
             tenant=a embedded.in-memory=true embedded.cluster.enabled=true       | share no database
             tenant=a embedded.in-memory=true embedded.collect-after=0            | thalweg.embedded.collect-after is invalid
             tenant=a embedded.in-memory=true embedded.listener-threads=0         | thalweg.embedded.listener-threads is invalid
+            tenant=a embedded.in-memory=true embedded.link-connections=0         | thalweg.embedded.link-connections is 0
             tenant=a embedded.in-memory=true token-lifetime=10                   | thalweg.token-lifetime is 10s
             tenant=a embedded.in-memory=true path=tokens/                        | thalweg.path is 'tokens/'
             tenant=a embedded.in-memory=true public-url=ws://127.0.0.1           | thalweg.public-url is

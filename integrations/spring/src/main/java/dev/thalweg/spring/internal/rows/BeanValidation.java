@@ -12,13 +12,21 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContextHolder;
+import org.springframework.util.ClassUtils;
+import org.springframework.validation.DirectFieldBindingResult;
+import org.springframework.validation.Errors;
+import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
 /** Turns violated constraints of Bean Validation into rejections. Loaded only if the application has that library. */
 final class BeanValidation {
     private final @Nullable Validator validator;
+    private final MessageSource messages;
 
     BeanValidation(ApplicationContext context) {
         validator = context.getBeanProvider(Validator.class).getIfUnique();
+        messages = context;
     }
 
     /** Checks the constraints on the components of the record. Hibernate checks those of an entity. */
@@ -37,25 +45,56 @@ final class BeanValidation {
         }
     }
 
+    /** Checks the constraints on a collection, which Hibernate skips unless it also updates the entity's own row. */
+    void check(Object entity, Difference.Cell set) {
+        if (validator != null) {
+            validator.validateProperty(entity, set.column().name).stream().map(this::message).sorted().findFirst()
+                    .ifPresent(message -> {
+                        throw new Rejected(set.field(), Rejected.INVALID, message);
+                    });
+        }
+    }
+
     Optional<Rejected> rejection(Throwable failure, Difference edit) {
         List<ConstraintViolation<?>> violations = new ArrayList<>(
                 Failures.cause(failure, ConstraintViolationException.class)
                         .map(ConstraintViolationException::getConstraintViolations).orElse(Set.of()));
-        violations.sort(Comparator.comparing(BeanValidation::describe));
+        violations.sort(Comparator.comparing(each -> each.getPropertyPath() + ": " + each.getMessage()));
         for (ConstraintViolation<?> violation : violations) {
             Optional<Difference.Cell> edited = edit.entered().stream()
                     .filter(cell -> ("." + violation.getPropertyPath()).endsWith("." + cell.column().name))
                     .max(Comparator.comparing(cell -> Row.same(cell.value(), violation.getInvalidValue())));
             if (edited.isPresent()) {
-                return Optional.of(new Rejected(edited.get().field(), Rejected.INVALID, violation.getMessage()));
+                return Optional.of(new Rejected(edited.get().field(), Rejected.INVALID, message(violation)));
             }
         }
         return violations.isEmpty() ? Optional.empty() : Optional.of(new Rejected(null, Rejected.INVALID_ROW,
-                violations.stream().map(BeanValidation::describe).collect(Collectors.joining("; "))));
+                violations.stream().map(this::describe).collect(Collectors.joining("; "))));
     }
 
-    private static String describe(ConstraintViolation<?> violation) {
+    private String describe(ConstraintViolation<?> violation) {
         String path = violation.getPropertyPath().toString();
-        return path.isEmpty() ? violation.getMessage() : path + ": " + violation.getMessage();
+        return path.isEmpty() ? message(violation) : path + ": " + message(violation);
+    }
+
+    /* Hibernate's validator lacks the application's bundles, so the entity is validated again as Spring MVC does it. */
+    private String message(ConstraintViolation<?> violation) {
+        Object entity = violation.getRootBean();
+        if (validator == null || entity == null) {
+            return violation.getMessage();
+        }
+        try {
+            Errors errors = new DirectFieldBindingResult(entity, ClassUtils.getShortNameAsProperty(entity.getClass()));
+            new SpringValidatorAdapter(validator).validate(entity, errors);
+            return errors.getAllErrors().stream().filter(error -> {
+                ConstraintViolation<?> again = error.unwrap(ConstraintViolation.class);
+                return again.getPropertyPath().toString().equals(violation.getPropertyPath().toString())
+                        && again.getMessageTemplate().equals(violation.getMessageTemplate());
+            }).map(error -> messages.getMessage(error, LocaleContextHolder.getLocale())).findFirst()
+                    .orElse(violation.getMessage());
+        } catch (RuntimeException e) {
+            // A validator may fail after the failed flush. The value is invalid in any case.
+            return violation.getMessage();
+        }
     }
 }

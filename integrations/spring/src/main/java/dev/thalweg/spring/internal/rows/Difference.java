@@ -48,12 +48,14 @@ final class Difference {
     final List<RowList> reordered = new ArrayList<>();
     /** Unlike the others, these are from the state before the edit. */
     final List<Row> removed = new ArrayList<>();
+    /** All rows of the document after the edit, by identifier. */
+    final Map<String, Row> after;
     private final Map<String, Row> before;
 
     /** @throws Rejected if the options of the link do not permit the edit */
     Difference(Row oldRoot, Row newRoot, boolean restores) {
         before = oldRoot.byId();
-        Map<String, Row> after = newRoot.byId();
+        after = newRoot.byId();
         for (Row row : after.values()) {
             Row old = before.get(row.id);
             if (old == null) {

@@ -82,7 +82,8 @@ final class EditWriter {
                 }
             }
             Difference edit = new Difference(before, after, RestoreClient.is(submission.client()));
-            return edit.isEmpty() ? Decision.ACCEPT : tables.write(submission.document(), author(submission), edit);
+            return edit.isEmpty() ? Decision.ACCEPT
+                    : tables.write(polls.form(submission.document()), author(submission), edit);
         } catch (Rejected e) {
             return e.decision("");
         }

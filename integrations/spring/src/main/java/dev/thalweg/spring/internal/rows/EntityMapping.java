@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
+import jakarta.persistence.ElementCollection;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OrderBy;
 import jakarta.persistence.OrderColumn;
@@ -8,6 +10,7 @@ import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.ManagedType;
 import jakarta.persistence.metamodel.PluralAttribute;
 import jakarta.persistence.metamodel.SingularAttribute;
+import jakarta.persistence.metamodel.Type;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -16,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -51,7 +55,13 @@ final class EntityMapping {
     /** The attribute that refers to the parent; empty if the parent owns the association. */
     final String mappedBy;
     final Map<Table.Column, Keyed> references = new HashMap<>();
-    /** Selects the key, then the parent's key or the root's tenant, and then the columns, for the roots in {@code :keys}. */
+    /** For the columns that are no references: the class of the attribute, or of its elements. */
+    final Map<Table.Column, Class<?>> types = new HashMap<>();
+    /** For the inverse sides of many-to-many associations: the attribute of the other entity that owns them. */
+    final Map<Table.Column, String> owningSides = new HashMap<>();
+    /** For each set, the query for pairs of a row's key and an element. */
+    final Map<Table.Column, String> setQueries = new HashMap<>();
+    /** Selects the key, then the parent's key or the root's tenant, and the single values, for the roots in {@code :keys}. */
     final String query;
     private final String alias;
     private final String from;
@@ -95,6 +105,12 @@ final class EntityMapping {
             map(link, column);
             Keyed target = references.get(column);
             String value = alias + "." + column.name;
+            if (column.isSet) {
+                String element = target == null ? "s" : "s." + target.id.getName();
+                setQueries.put(column, "select " + key() + ", " + element + from + " join " + value + " s" + where
+                        + (target == null ? "" : " order by " + element));
+                continue;
+            }
             if (target != null) {
                 String joined = "r" + selected.size();
                 joins.append(" left join ").append(value).append(' ').append(joined);
@@ -131,16 +147,30 @@ final class EntityMapping {
                     "is in a nested record, which needs an embeddable");
             owner = (ManagedType<?>) ((SingularAttribute<?, ?>) outer).getType();
         }
-        if (!(attribute(owner, names.getLast(), path) instanceof SingularAttribute<?, ?> attribute)) {
-            throw new IllegalArgumentException("'" + path + "' must be a list");
-        }
+        Attribute<?, ?> attribute = attribute(owner, names.getLast(), path);
         MergedAnnotations annotations = annotations(attribute);
         LinkDefinition.Reference<?> check = link.references.get(path);
-        boolean writable = !attribute.isVersion() && !column.name.equals(mappedBy)
+        boolean writable = !column.name.equals(mappedBy)
                 && !(link.tenantAttribute != null && Table.isWithin(link.tenantAttribute, column.name))
-                && annotations.stream().noneMatch(each -> MANAGED.contains(each.getType().getSimpleName())
-                        || !each.getValue("mappedBy", String.class).orElse("").isEmpty());
-        if (attribute.getType() instanceof EntityType<?> type) {
+                && annotations.stream().noneMatch(each -> MANAGED.contains(each.getType().getSimpleName()));
+        Optional<String> owningSide = annotations.stream()
+                .flatMap(each -> each.getValue("mappedBy", String.class).stream()).filter(name -> !name.isEmpty())
+                .findFirst();
+        Type<?> values;
+        if (column.isSet) {
+            values = elementType(attribute, path);
+            owningSide.ifPresent(name -> {
+                Type<?> unused = elementType(attribute((ManagedType<?>) values, name, path), path);
+                owningSides.put(column, name);
+            });
+        } else if (attribute instanceof SingularAttribute<?, ?> single) {
+            values = single.getType();
+            writable &= !single.isVersion() && owningSide.isEmpty();
+            column.updatable &= !single.isId();
+        } else {
+            throw new IllegalArgumentException("'" + path + "' must be a list");
+        }
+        if (values instanceof EntityType<?> type) {
             Keyed target = Keyed.of(type, path);
             references.put(column, target);
             Table.require(column.type == target.keyType || column.type == String.class, path,
@@ -150,13 +180,24 @@ final class EntityMapping {
             writable &= check != null;
         } else {
             Table.require(check == null, path, "is no reference to an entity");
-            Table.require(column.type == javaType(owner, attribute), path,
-                    "is a " + column.type.getName() + ", but its attribute is a "
-                            + javaType(owner, attribute).getName());
+            Class<?> stored = column.isSet ? values.getJavaType() : javaType(owner, attribute);
+            Table.require(Conversions.exists(column.type, stored), path,
+                    "is a " + column.type.getName() + ", but its attribute is a " + stored.getName());
+            types.put(column, stored);
         }
         column.insertable &= writable && permits(annotations, "insertable");
-        column.updatable &= writable && permits(annotations, "updatable") && !attribute.isId()
+        column.updatable &= writable && permits(annotations, "updatable")
                 && !entity.type.getJavaType().isAnnotationPresent(org.hibernate.annotations.Immutable.class);
+    }
+
+    private static Type<?> elementType(Attribute<?, ?> set, String path) {
+        MergedAnnotations annotations = annotations(set);
+        Table.require((annotations.isPresent(ManyToMany.class) || annotations.isPresent(ElementCollection.class))
+                && Collection.class.isAssignableFrom(set.getJavaType()), path,
+                "needs a list or set with @ManyToMany or @ElementCollection");
+        Table.require(!annotations.isPresent(OrderColumn.class), path,
+                "has an @OrderColumn, but the order of single values is not saved");
+        return ((PluralAttribute<?, ?, ?>) set).getElementType();
     }
 
     private static boolean permits(MergedAnnotations annotations, String flag) {

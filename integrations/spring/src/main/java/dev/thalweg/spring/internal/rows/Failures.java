@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.security.access.AccessDeniedException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionTimedOutException;
 
@@ -22,8 +23,8 @@ final class Failures {
     /* Connections, rollbacks, resources, shutdowns and cancelled statements, locks, and a standby during a failover. */
     private static final List<String> TRANSIENT_STATES = List.of("08", "40", "53", "57", "70100", "55P03", "HYT",
             "25006");
-    /* MariaDB has no states for a changed row, a full disk or table, a lock timeout and a read-only server. */
-    private static final Set<Integer> TRANSIENT_CODES = Set.of(1020, 1021, 1114, 1205, 1290);
+    /* MariaDB and MySQL have no states for a changed row, a full disk or table, a read-only server, and locks. */
+    private static final Set<Integer> TRANSIENT_CODES = Set.of(1020, 1021, 1114, 1205, 1290, 3572);
     /* By name, because JPA is optional. */
     private static final Set<String> TRANSIENT_CLASSES = Set.of("jakarta.persistence.OptimisticLockException",
             "jakarta.persistence.PessimisticLockException", "jakarta.persistence.LockTimeoutException",
@@ -61,6 +62,12 @@ final class Failures {
     static boolean isRace(Throwable failure) {
         return cause(failure, SQLException.class).map(sql -> String.valueOf(sql.getSQLState()).startsWith("40"))
                 .orElse(failure instanceof ConcurrencyFailureException);
+    }
+
+    /** Returns the rejection for a refusal by Spring Security, whose own message is not meant for users. */
+    static Optional<Rejected> ofAccess(Throwable failure) {
+        return cause(failure, AccessDeniedException.class)
+                .map(denied -> new Rejected(null, Rejected.DENIED, "You are not permitted to make this change"));
     }
 
     /** Returns the rejection for a violated constraint of the database. Its own message can contain SQL and other rows. */

@@ -7,6 +7,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
+import jakarta.persistence.TypedQuery;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
 import java.util.Collection;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
 import org.jspecify.annotations.Nullable;
@@ -31,14 +33,24 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /** The rows of JPA entities. It reads columns, which no cache has, and writes entities, so that their listeners run. */
 final class JpaStore implements RowStore {
+    /* A locked root must not occupy one of the few connections for long. */
+    private static final Map<String, Object> SHORT_WAIT = Map.of("jakarta.persistence.query.timeout", 1000);
+    /* Whoever has another row may need the root next, and the database could abort them to end the deadlock. */
+    private static final Map<String, Object> NO_WAIT = Map.of("jakarta.persistence.lock.timeout", 0);
+
     private final LinkDefinition link;
     private final EntityManagerFactory factory;
     /* Parents first. */
     private final Map<Table, EntityMapping> mappings = new LinkedHashMap<>();
     private final EntityMapping root;
+    private final @Nullable BeanValidation validation;
 
-    JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager) {
+    JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
+            @Nullable BeanValidation validation) {
         this.link = link;
+        this.validation = validation;
+        link.hooks.forEach(hook -> Table.require(hook.entity().isAssignableFrom(entity), "around",
+                "is for " + hook.entity().getName() + ", but the root is a " + entity.getName()));
         factory = Objects.requireNonNull(((JpaTransactionManager) manager).getEntityManagerFactory());
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
@@ -78,14 +90,25 @@ final class JpaStore implements RowStore {
 
     @Override
     public Map<String, Row> load(String tenantId, Collection<String> keys) {
+        return load(tenantId, keys, mappings.values());
+    }
+
+    @Override
+    public @Nullable Row readBack(String tenantId, Merge merge) {
+        Set<Table> locked = merge.locked().stream().map(row -> row.table).collect(Collectors.toSet());
+        return load(tenantId, List.of(merge.root.key()),
+                mappings.values().stream().filter(each -> each.table.all().anyMatch(locked::contains)).toList())
+                .get(merge.root.key());
+    }
+
+    private Map<String, Row> load(String tenantId, Collection<String> keys, Collection<EntityMapping> tables) {
         List<?> typed = keys.stream().map(key -> RowStore.key(keyType(), key)).toList();
         Map<Table, Map<String, Row>> loaded = new HashMap<>();
-        for (EntityMapping mapping : mappings.values()) {
+        for (EntityMapping mapping : tables) {
             Map<String, Row> parents = loaded.get(mapping.table.parent);
             Map<String, Row> rows = new HashMap<>();
             loaded.put(mapping.table, rows);
-            for (Object[] values : entities().createQuery(mapping.query, Object[].class).setParameter("keys", typed)
-                    .getResultList()) {
+            for (Object[] values : select(mapping.query, typed)) {
                 Row row = row(mapping, values);
                 String owner = Objects.toString(values[1], "");
                 Row parent = parents == null ? null : parents.get(owner);
@@ -97,8 +120,20 @@ final class JpaStore implements RowStore {
                     rows.put(row.key(), row);
                 }
             }
+            mapping.setQueries.forEach((column, query) -> {
+                Map<String, List<Object>> sets = select(query, typed).stream().filter(pair -> pair[1] != null)
+                        .collect(Collectors.groupingBy(pair -> pair[0].toString(), Collectors
+                                .mapping(pair -> Conversions.toComponent(pair[1], column.type), Collectors.toList())));
+                rows.forEach((key, row) -> row.set(column, sets.getOrDefault(key, List.of())));
+            });
         }
         return Objects.requireNonNull(loaded.get(root.table));
+    }
+
+    /* With @SoftDelete, Hibernate makes a join an outer one, so that an empty list has a row without a key. */
+    private List<Object[]> select(String query, List<?> keys) {
+        return entities().createQuery(query, Object[].class).setParameter("keys", keys).getResultList().stream()
+                .filter(values -> values[0] != null).toList();
     }
 
     private static Row row(EntityMapping mapping, Object[] values) {
@@ -106,8 +141,10 @@ final class JpaStore implements RowStore {
         row.key = values[0].toString();
         int index = 2;
         for (Table.Column column : mapping.table.columns) {
-            Object value = values[index++];
-            row.set(column, value != null && column.type == String.class ? value.toString() : value);
+            if (!column.isSet) {
+                Object value = values[index++];
+                row.set(column, value == null ? null : Conversions.toComponent(value, column.type));
+            }
         }
         return row;
     }
@@ -117,7 +154,7 @@ final class JpaStore implements RowStore {
         entities().setFlushMode(FlushModeType.COMMIT);
         entities().setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
         entities().setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.REFRESH);
-        lock(root, List.of(key));
+        lock(root.entity, List.of(key), SHORT_WAIT);
         Set<List<Object>> locked = new HashSet<>(Set.of(List.of(root.table, key)));
         // Only the merge tells which rows are written, and it must be repeated once they are locked.
         while (true) {
@@ -125,38 +162,83 @@ final class JpaStore implements RowStore {
             Set<Row> unlocked = result.touched();
             unlocked.removeIf(row -> !locked.add(List.of(row.table, row.key())));
             if (unlocked.isEmpty()) {
+                lockOwningSides(result);
                 return result;
             }
-            mappings.forEach((table, mapping) -> lock(mapping,
-                    unlocked.stream().filter(row -> row.table == table).map(Row::key).toList()));
+            mappings.forEach((table, mapping) -> lock(mapping.entity,
+                    unlocked.stream().filter(row -> row.table == table).map(Row::key).toList(), NO_WAIT));
         }
     }
 
+    /* Hibernate may write such a collection as a whole, and would revert what the form of another root has added. */
+    private void lockOwningSides(Merge merge) {
+        Map<Difference.Cell, ValueSets.Change> sets = new HashMap<>(merge.sets);
+        merge.inserts.forEach(row -> sets.putAll(initialSets(row)));
+        merge.deletes.forEach(row -> sets.putAll(emptiedSets(row)));
+        sets.forEach((cell, change) -> {
+            EntityMapping mapping = mapping(cell.row().table);
+            if (mapping.owningSides.containsKey(cell.column())) {
+                lock(Objects.requireNonNull(mapping.references.get(cell.column())), Stream
+                        .concat(change.added().stream(), change.removed().stream()).map(Object::toString).toList(),
+                        NO_WAIT);
+            }
+        });
+    }
+
     /* An entity that was loaded before its lock, for example with its parent, would write its outdated columns back. */
-    private void lock(EntityMapping mapping, List<String> keys) {
-        if (!keys.isEmpty()) {
-            EntityMapping.Keyed entity = mapping.entity;
+    private void lock(EntityMapping.Keyed entity, List<String> keys, Map<String, Object> hints) {
+        List<?> typed = keys.stream().flatMap(key -> Stream.ofNullable(RowStore.parse(entity.keyType(), key))).toList();
+        if (!typed.isEmpty()) {
             entities().clear();
-            entities()
+            TypedQuery<?> query = entities()
                     .createQuery("select e from " + entity.type().getName() + " e where e." + entity.id().getName()
                             + " in :keys", entity.type().getJavaType())
-                    .setParameter("keys", keys.stream().map(key -> RowStore.key(entity.keyType(), key)).toList())
-                    .setLockMode(LockModeType.PESSIMISTIC_WRITE).getResultList();
+                    .setParameter("keys", typed).setLockMode(LockModeType.PESSIMISTIC_WRITE);
+            hints.forEach(query::setHint);
+            query.getResultList();
         }
     }
 
     @Override
     public void write(String tenantId, Merge merge) {
         Rows.Write<?> write = new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), Map.of());
+        Runnable edit = () -> flushing(FlushModeType.COMMIT, () -> apply(merge, write));
+        for (LinkDefinition.Hook<?> hook : link.hooks.reversed()) {
+            Runnable inner = edit;
+            edit = () -> flushing(FlushModeType.AUTO, () -> {
+                hook.write(find(merge.root), inner, write);
+                entities().flush();
+            });
+        }
+        edit.run();
+    }
+
+    /* The queries of a hook expect a flush, but those in the check of a reference must not write half an edit. */
+    private void flushing(FlushModeType mode, Runnable work) {
+        FlushModeType earlier = entities().getFlushMode();
+        entities().setFlushMode(mode);
+        try {
+            work.run();
+        } finally {
+            entities().setFlushMode(earlier);
+        }
+    }
+
+    private void apply(Merge merge, Rows.Write<?> write) {
         Object version = version(merge.root);
         merge.updates.stream().collect(Collectors.groupingBy(Difference.Cell::row))
                 .forEach((row, cells) -> set(find(row), cells, write));
+        merge.sets.forEach((cell, change) -> {
+            Object entity = find(cell.row());
+            changeSet(entity, cell, change, write);
+            changeOwningSide(entity, cell, change);
+        });
         merge.inserts.forEach(row -> insert(row, find(merge.root), write));
         for (Merge.Move move : merge.moves) {
             Row row = move.row();
             String mappedBy = mapping(row.table).mappedBy;
             if (mappedBy.isEmpty()) {
-                remove(move.from(), row);
+                remove(children(move.from(), row.table), find(row));
                 children(row.parent(), row.table).add(find(row));
             } else {
                 // If it left the collection, it could be deleted as an orphan.
@@ -164,13 +246,16 @@ final class JpaStore implements RowStore {
             }
         }
         if (!merge.moves.isEmpty()) {
-            // The deletion of a former parent must not cascade to a moved row.
+            // Neither a hook, the second-level cache nor the deletion of a former parent may find a row in its old list.
             entities().flush();
-            entities().clear();
+            merge.moves.stream().filter(move -> !mapping(move.row().table).mappedBy.isEmpty())
+                    .flatMap(move -> Stream.of(move.from(), move.row().parent())).distinct()
+                    .forEach(parent -> entities().refresh(find(parent)));
         }
         for (Row row : merge.deletes) {
             Object entity = find(row);
-            remove(row.parent(), row);
+            emptiedSets(row).forEach((cell, change) -> changeOwningSide(entity, cell, change));
+            remove(children(row.parent(), row.table), entity);
             entities().remove(entity);
         }
         for (Difference.RowList list : merge.orders) {
@@ -195,19 +280,22 @@ final class JpaStore implements RowStore {
     private void insert(Row row, Object rootEntity, Rows.Write<?> write) {
         EntityMapping mapping = mapping(row.table);
         Object entity = BeanUtils.instantiateClass(mapping.entity.type().getJavaType());
-        set(entity, row.table.columns.stream().filter(column -> column.insertable && row.get(column) != null)
+        set(entity, row.table.columns.stream()
+                .filter(column -> column.insertable && !column.isSet && row.get(column) != null)
                 .map(column -> new Difference.Cell(row, column)).toList(), write);
         String tenant = link.tenantAttribute == null ? "" : link.tenantAttribute.split("\\.", -1)[0];
         if (mapping.has(tenant) && !tenant.equals(mapping.entity.id().getName())) {
             Attributes.set(entity, tenant, Attributes.get(rootEntity, tenant));
         }
-        for (Table child : row.table.children) {
-            String name = mapping(child).collection;
-            if (Attributes.get(entity, name) == null) {
-                Class<?> type = Attributes.typeOf(entity.getClass(), name);
-                Attributes.set(entity, name, CollectionFactory.createCollection(type, 1));
-            }
-        }
+        Map<Difference.Cell, ValueSets.Change> sets = initialSets(row);
+        Stream.concat(row.table.children.stream().map(child -> mapping(child).collection),
+                mapping.setQueries.keySet().stream().map(column -> column.name))
+                .filter(name -> Attributes.get(entity, name) == null).forEach(name -> createCollection(entity, name));
+        sets.forEach((cell, change) -> {
+            // The author's elements replace the default, which may be immutable.
+            createCollection(entity, cell.column().name);
+            changeSet(entity, cell, change, write);
+        });
         if (!mapping.mappedBy.isEmpty()) {
             Attributes.set(entity, mapping.mappedBy, find(row.parent()));
         }
@@ -217,23 +305,69 @@ final class JpaStore implements RowStore {
         }
         entities().persist(entity);
         row.key = factory.getPersistenceUnitUtil().getIdentifier(entity).toString();
+        sets.forEach((cell, change) -> changeOwningSide(entity, cell, change));
+    }
+
+    private static void createCollection(Object entity, String name) {
+        Attributes.set(entity, name, CollectionFactory.createCollection(Attributes.typeOf(entity.getClass(), name), 1));
+    }
+
+    private static Map<Difference.Cell, ValueSets.Change> initialSets(Row added) {
+        return added.table.columns.stream()
+                .filter(column -> column.isSet && column.insertable && !added.elements(column).isEmpty())
+                .collect(Collectors.toMap(column -> new Difference.Cell(added, column),
+                        column -> new ValueSets.Change(added.elements(column), List.of())));
+    }
+
+    private static Map<Difference.Cell, ValueSets.Change> emptiedSets(Row deleted) {
+        return deleted.table.columns.stream().filter(column -> column.isSet && column.updatable)
+                .collect(Collectors.toMap(column -> new Difference.Cell(deleted, column),
+                        column -> new ValueSets.Change(List.of(), deleted.elements(column))));
+    }
+
+    private void changeSet(Object entity, Difference.Cell cell, ValueSets.Change change, Rows.Write<?> write) {
+        boolean hasKeys = mapping(cell.row().table).references.containsKey(cell.column());
+        Function<Object, Object> shown = element -> Row.comparable(Conversions.toComponent(
+                hasKeys ? factory.getPersistenceUnitUtil().getIdentifier(element) : element, cell.column().type));
+        Collection<Object> elements = collection(entity, cell.column().name);
+        Set<Object> removed = ValueSets.counts(change.removed()).keySet();
+        elements.removeIf(element -> element != null && removed.contains(shown.apply(element)));
+        change.added().forEach(value -> elements.add(attributeValue(cell, value, write)));
+        if (validation != null) {
+            validation.check(entity, cell);
+        }
+    }
+
+    /* Hibernate does not write the inverse side of an association. */
+    private void changeOwningSide(Object entity, Difference.Cell cell, ValueSets.Change change) {
+        EntityMapping mapping = mapping(cell.row().table);
+        String name = mapping.owningSides.get(cell.column());
+        if (name != null) {
+            EntityMapping.Keyed target = Objects.requireNonNull(mapping.references.get(cell.column()));
+            Function<Object, Stream<Collection<Object>>> owning = key -> Stream.ofNullable(find(target, key))
+                    .map(owner -> collection(owner, name));
+            change.removed().stream().flatMap(owning).forEach(elements -> remove(elements, entity));
+            change.added().stream().flatMap(owning).forEach(elements -> elements.add(entity));
+        }
     }
 
     private void set(Object entity, List<Difference.Cell> cells, Rows.Write<?> write) {
         Map<String, @Nullable Object> values = new LinkedHashMap<>();
-        cells.forEach(cell -> values.put(cell.column().name, attributeValue(cell, write)));
+        for (Difference.Cell cell : cells) {
+            Object value = cell.value();
+            values.put(cell.column().name, value == null ? null : attributeValue(cell, value, write));
+        }
         Attributes.set(entity.getClass(), entity, values);
     }
 
-    private @Nullable Object attributeValue(Difference.Cell cell, Rows.Write<?> write) {
+    private Object attributeValue(Difference.Cell cell, Object value, Rows.Write<?> write) {
         Table table = cell.row().table;
         EntityMapping.Keyed target = mapping(table).references.get(cell.column());
-        Object value = cell.value();
-        if (target == null || value == null) {
-            return value;
+        if (target == null) {
+            return Conversions.toAttribute(value, Objects.requireNonNull(mapping(table).types.get(cell.column())),
+                    cell);
         }
-        Object key = RowStore.parse(target.keyType(), value.toString());
-        Object entity = key == null ? null : Hibernate.unproxy(entities().find(target.type().getJavaType(), key));
+        Object entity = find(target, value);
         LinkDefinition.Reference<?> check = link.references.get(table.pathOf(cell.column()));
         if (entity == null || check == null || !check.permits(entity, write)) {
             // The same text for both, so that users cannot find out which keys other customers have.
@@ -243,19 +377,25 @@ final class JpaStore implements RowStore {
     }
 
     private Object find(Row row) {
-        EntityMapping.Keyed entity = mapping(row.table).entity;
-        return Hibernate.unproxy(Objects.requireNonNull(
-                entities().find(entity.type().getJavaType(), RowStore.key(entity.keyType(), row.key()))));
+        return Objects.requireNonNull(find(mapping(row.table).entity, row.key()));
+    }
+
+    private @Nullable Object find(EntityMapping.Keyed entity, Object key) {
+        Object typed = RowStore.parse(entity.keyType(), key.toString());
+        return typed == null ? null : Hibernate.unproxy(entities().find(entity.type().getJavaType(), typed));
     }
 
     /* By identity, because two entities can be equal. */
-    private void remove(Row parent, Row row) {
-        Object entity = find(row);
-        children(parent, row.table).removeIf(child -> Hibernate.unproxy(child) == entity);
+    private static void remove(Collection<Object> elements, Object entity) {
+        elements.removeIf(element -> Hibernate.unproxy(element) == entity);
+    }
+
+    private Collection<Object> children(Row parent, Table table) {
+        return collection(find(parent), mapping(table).collection);
     }
 
     @SuppressWarnings("unchecked") // The mapping has checked the attribute.
-    private Collection<Object> children(Row parent, Table table) {
-        return (Collection<Object>) Objects.requireNonNull(Attributes.get(find(parent), mapping(table).collection));
+    private static Collection<Object> collection(Object entity, String name) {
+        return (Collection<Object>) Objects.requireNonNull(Attributes.get(entity, name));
     }
 }

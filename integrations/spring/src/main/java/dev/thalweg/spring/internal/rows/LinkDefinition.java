@@ -1,15 +1,20 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.Rows;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
 
 /** What an application has declared about a link. Options are set only in a new {@link #copy}. */
 public final class LinkDefinition {
@@ -26,6 +31,13 @@ public final class LinkDefinition {
     public record Reference<E>(Class<E> entity, BiPredicate<? super E, Rows.Write<?>> check) {
         boolean permits(Object target, Rows.Write<?> write) {
             return check.test(entity.cast(target), write);
+        }
+    }
+
+    /** The application's code around each write. */
+    public record Hook<E>(Class<E> entity, RowLink.Around<E> around) {
+        void write(Object root, Runnable edit, Rows.Write<?> write) {
+            HookedEdit.passTo(checked -> around.write(entity.cast(root), checked, write), edit);
         }
     }
 
@@ -47,6 +59,8 @@ public final class LinkDefinition {
     public final Set<String> deletable = new HashSet<>();
     public final Set<String> ordered = new HashSet<>();
     public final Map<String, Reference<?>> references = new HashMap<>();
+    public final List<Hook<?>> hooks = new ArrayList<>();
+    public @Nullable Function<Authentication, Authentication> author;
     public @Nullable String tenantAttribute;
     public @Nullable BiConsumer<String, Runnable> tenantScope;
     final Class<?> record;
@@ -71,6 +85,8 @@ public final class LinkDefinition {
         copy.deletable.addAll(deletable);
         copy.ordered.addAll(ordered);
         copy.references.putAll(references);
+        copy.hooks.addAll(hooks);
+        copy.author = author;
         copy.tenantAttribute = tenantAttribute;
         copy.tenantScope = tenantScope;
         return copy;

@@ -8,8 +8,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** The threads of all links. Those that work in the background are few, because each takes a connection of the application. */
+/** The threads of all links. Those that work in the background are few, so that edits get their turn at the connections. */
 final class LinkThreads {
     private final ThreadFactory factory = Thread.ofPlatform().name("thalweg-rows-", 1).daemon()
             .inheritInheritableThreadLocals(false).factory();
@@ -21,6 +22,13 @@ final class LinkThreads {
     final ExecutorService refreshes = pool(3);
     /** For the refreshes that the application asks for. A job's thousands must not delay those of open forms. */
     final ExecutorService requests = pool(1);
+    /** Limits how many of the {@link #calls} are in a transaction. */
+    final ConnectionLimits connections;
+
+    /** @param maxConnections of each pool; null for half of it */
+    LinkThreads(@Nullable Integer maxConnections) {
+        connections = new ConnectionLimits(maxConnections);
+    }
 
     private Thread thread(Runnable work) {
         Thread thread = factory.newThread(work);

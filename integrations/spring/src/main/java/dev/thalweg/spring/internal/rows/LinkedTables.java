@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +22,8 @@ import org.springframework.util.ClassUtils;
 /** The side of a link that is in the application's database. Thread-safe. */
 final class LinkedTables {
     static final String UNAVAILABLE = "The database is busy or cannot be reached";
+    static final boolean HAS_JPA = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
+            && isPresent("org.hibernate.Hibernate");
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
 
@@ -36,21 +37,21 @@ final class LinkedTables {
      * @param millis the time limit of each call
      * @throws IllegalArgumentException if the link does not fit the application
      */
-    LinkedTables(LinkDefinition link, ApplicationContext context, Executor threads, long millis) {
+    LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
         prefix = link.prefix;
         root = Table.of(link);
-        boolean jpa = isPresent("org.springframework.orm.jpa.JpaTransactionManager")
-                && isPresent("org.hibernate.Hibernate");
+        validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
         PlatformTransactionManager manager;
         switch (link.source) {
             case LinkDefinition.Entity entity -> {
-                Table.require(jpa, entity.type().getName(), "needs spring-boot-starter-data-jpa");
+                Table.require(HAS_JPA, entity.type().getName(), "needs spring-boot-starter-data-jpa");
                 manager = JpaStore.managerOf(context, entity.type());
-                store = new JpaStore(link, root, entity.type(), manager);
+                store = new JpaStore(link, root, entity.type(), manager, validation);
             }
             case LinkDefinition.Custom<?, ?> custom -> {
                 Table.require(link.tenantAttribute == null, "tenantAttribute", "needs JPA; use tenantScope");
                 Table.require(link.references.isEmpty(), "allowReference", "needs JPA; check it in Rows.write");
+                Table.require(link.hooks.isEmpty(), "around", "needs JPA; put its code into Rows.write");
                 Table.require(RowStore.isKey(custom.keys()), custom.keys().getName(),
                         "cannot be a key; use Long, Integer, UUID or String");
                 manager = context.getBean(PlatformTransactionManager.class);
@@ -58,12 +59,11 @@ final class LinkedTables {
             }
         }
         DataSource source = manager instanceof DataSourceTransactionManager jdbc ? jdbc.getDataSource()
-                : jpa ? JpaStore.dataSource(manager) : null;
+                : HAS_JPA ? JpaStore.dataSource(manager) : null;
         if (source == null) {
             throw new IllegalArgumentException(manager.getClass().getName() + " has no DataSource");
         }
-        transactions = new Transactions(manager, source, link.tenantScope, threads, millis, hasLists());
-        validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
+        transactions = new Transactions(manager, source, link, threads, millis, hasLists());
     }
 
     private static boolean isPresent(String name) {
@@ -125,13 +125,16 @@ final class LinkedTables {
     }
 
     /** Writes an edit, and accepts it if the tables have it afterwards. */
-    Decision write(DocumentKey document, Authentication author, Difference edit) {
+    Decision write(OpenForm form, Authentication author, Difference edit) {
+        DocumentKey document = form.document;
         try {
-            return transactions.write(document.tenantId(), author, () -> write(document, edit));
+            form.normalized = transactions.write(document.tenantId(), author,
+                    () -> write(document, edit, form.normalized));
+            return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Optional<Rejected> known = Failures.cause(e, Rejected.class)
                     .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit))
-                    .or(() -> Failures.ofConstraint(e, edit));
+                    .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
             if (known.isEmpty() && Failures.isTransient(e)) {
                 LOG.log(Level.DEBUG, "An edit of " + document + " waits for the database", e);
                 return new Decision.Defer(UNAVAILABLE, 1);
@@ -142,22 +145,35 @@ final class LinkedTables {
         }
     }
 
-    private Decision write(DocumentKey document, Difference edit) {
+    private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized) {
         if (validation != null) {
             validation.check(edit);
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
         Merge merge = store.lock(document.tenantId(), key,
-                rows -> new Merge(edit, keys.identify(existing(rows)), keys));
-        if (!merge.isEmpty()) {
-            store.write(document.tenantId(), merge);
-            if (edit.changesLists()) {
-                keys.store(transactions.sql, merge);
-                merge.verify(keys.identify(existing(store.load(document.tenantId(), List.of(key)).get(key))));
-            }
+                rows -> new Merge(edit, keys.identify(existing(rows)), keys, normalized));
+        if (merge.isEmpty()) {
+            return normalized;
         }
-        return Decision.ACCEPT;
+        try {
+            store.write(document.tenantId(), merge);
+        } catch (RuntimeException e) {
+            // Finding the messages runs the application's validators, which may need its tenant and transaction.
+            Optional<Rejected> invalid = validation == null || e instanceof Rejected ? Optional.empty()
+                    : validation.rejection(e, edit);
+            throw invalid.isPresent() ? invalid.get() : e;
+        }
+        Row written;
+        if (edit.changesLists()) {
+            keys.store(transactions.sql, merge);
+            written = store.load(document.tenantId(), List.of(key)).get(key);
+            merge.verify(keys.identify(existing(written)));
+        } else {
+            written = store.readBack(document.tenantId(), merge);
+        }
+        // An edit may hide its own root, for example by archiving it.
+        return written == null ? normalized : normalized.after(edit, merge, keys.identify(written));
     }
 
     private static Row existing(@Nullable Row stored) {

@@ -1,10 +1,9 @@
 package dev.thalweg.spring.internal.rows;
 
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +27,8 @@ final class Merge {
     /** The record of the stored rows without the edit, with keys as identifiers. */
     final Object original;
     final List<Difference.Cell> updates = new ArrayList<>();
+    /** The changed sets of existing rows, which are not among the updates. */
+    final Map<Difference.Cell, ValueSets.Change> sets = new LinkedHashMap<>();
     final List<Row> inserts = new ArrayList<>();
     final List<Move> moves = new ArrayList<>();
     final List<Row> deletes = new ArrayList<>();
@@ -35,16 +36,18 @@ final class Merge {
     final Set<Difference.RowList> orders = new LinkedHashSet<>();
     private final Difference edit;
     private final RowKeys keys;
+    private final NormalizedValues normalized;
     private final Map<String, Row> stored;
 
     /**
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Row root, RowKeys keys) {
+    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized) {
         this.edit = edit;
         this.root = root;
         this.keys = keys;
+        this.normalized = normalized;
         original = root.table.record(root, Row::key);
         stored = root.byId();
         edit.changed.forEach(this::update);
@@ -55,13 +58,14 @@ final class Merge {
     }
 
     boolean isEmpty() {
-        return updates.isEmpty() && inserts.isEmpty() && moves.isEmpty() && deletes.isEmpty() && orders.isEmpty();
+        return updates.isEmpty() && sets.isEmpty() && inserts.isEmpty() && moves.isEmpty() && deletes.isEmpty()
+                && orders.isEmpty();
     }
 
     /** Returns the existing rows that a write may change. */
     Set<Row> touched() {
         Set<Row> rows = new HashSet<>(deletes);
-        updates.forEach(cell -> rows.add(cell.row()));
+        Stream.concat(updates.stream(), sets.keySet().stream()).forEach(cell -> rows.add(cell.row()));
         Stream.concat(inserts.stream(), deletes.stream()).forEach(row -> rows.add(row.parent()));
         moves.forEach(move -> rows.addAll(List.of(move.row, move.from, move.row.parent())));
         for (Difference.RowList list : orders) {
@@ -72,22 +76,32 @@ final class Merge {
         return rows;
     }
 
-    private void update(Difference.Cell cell) {
-        Row row = existing(cell.row());
-        Object now = row.get(cell.column());
-        if (!Row.same(now, cell.value())) {
-            if (!isStoredAs(edit.before(cell.row()).get(cell.column()), now)) {
-                throw new Rejected(cell.field(), Rejected.CONFLICT, "This value has just been changed elsewhere");
-            }
-            row.set(cell.column(), cell.value());
-            updates.add(new Difference.Cell(row, cell.column()));
-        }
+    /** Returns the rows that no other transaction can change until the write is committed. */
+    Set<Row> locked() {
+        Set<Row> rows = touched();
+        rows.add(root);
+        rows.addAll(inserts);
+        return rows;
     }
 
-    /* The next edit can arrive before the refresh that brings a rounded value. */
-    private static boolean isStoredAs(@Nullable Object shown, @Nullable Object now) {
-        return Row.same(shown instanceof BigDecimal exact && now instanceof BigDecimal rounded
-                ? exact.setScale(rounded.scale(), RoundingMode.HALF_UP) : shown, now);
+    private void update(Difference.Cell cell) {
+        Row row = existing(cell.row());
+        Row before = edit.before(cell.row());
+        Table.Column column = cell.column();
+        if (column.isSet) {
+            ValueSets.Change change = ValueSets.change(before.elements(column), cell.row().elements(column),
+                    row.elements(column));
+            if (!change.isEmpty()) {
+                row.set(column, change.applyTo(row.elements(column)));
+                sets.put(new Difference.Cell(row, column), change);
+            }
+        } else if (!Row.same(row.get(column), cell.value())) {
+            if (!normalized.agree(before, row, column)) {
+                throw new Rejected(cell.field(), Rejected.CONFLICT, "This value has just been changed elsewhere");
+            }
+            row.set(column, cell.value());
+            updates.add(new Difference.Cell(row, column));
+        }
     }
 
     private void reorder(Difference.RowList wanted) {
@@ -117,7 +131,8 @@ final class Merge {
         }
         Row row = new Row(added.table);
         row.id = added.id;
-        added.table.columns.forEach(column -> row.set(column, added.get(column)));
+        added.table.columns.forEach(column -> row.set(column,
+                column.isSet ? added.elements(column).stream().distinct().toList() : added.get(column)));
         stored.put(row.id, row);
         place(row, added);
         inserts.add(row);
@@ -142,7 +157,7 @@ final class Merge {
         }
         Row row = existing(removed);
         if (row.all().count() > 1 || !row.parent().id.equals(removed.parent().id)
-                || !row.table.columns.stream().allMatch(column -> isStoredAs(removed.get(column), row.get(column)))) {
+                || !row.table.columns.stream().allMatch(column -> normalized.agree(removed, row, column))) {
             throw conflict(removed);
         }
         detach(row);
@@ -213,7 +228,7 @@ final class Merge {
 
     /* A required component of a new row needs some value. */
     private static boolean isBlank(@Nullable Object value) {
-        return value == null || value.equals("") || value.equals(false)
+        return value == null || value.equals("") || value.equals(false) || value.equals(List.of())
                 || (value instanceof Number number && number.doubleValue() == 0);
     }
 }

@@ -17,6 +17,7 @@ final class OpenForm {
     final AtomicBoolean closed = new AtomicBoolean();
     /** Whether its rows are loaded alone, because they might make the query for all documents fail. */
     volatile boolean unreadable;
+    volatile NormalizedValues normalized = NormalizedValues.NONE;
     private boolean refreshing;
     /* In polls: the pause after the last refresh, and how much of it is left. */
     private int pause;

@@ -5,6 +5,7 @@ import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -33,12 +34,14 @@ final class Polls {
         this.threads = threads;
     }
 
+    /** Returns what is known about a document, which is nothing if it has just been unloaded. */
+    OpenForm form(DocumentKey document) {
+        return Objects.requireNonNullElseGet(open.get(document), () -> new OpenForm(document));
+    }
+
     /** Called for each accepted edit of the record. */
     void shows(DocumentKey document, @Nullable Row rows) {
-        OpenForm form = open.get(document);
-        if (form != null) {
-            form.shown.set(rows);
-        }
+        form(document).shown.set(rows);
     }
 
     /** Starts a poll for each tenant whose last one has ended. */

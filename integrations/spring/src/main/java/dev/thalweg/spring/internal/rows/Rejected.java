@@ -11,6 +11,7 @@ final class Rejected extends RuntimeException {
     /** Another column than the edited ones is invalid, or the row as a whole. Forms send the value again with the next. */
     static final String INVALID_ROW = "row-invalid";
     static final String READ_ONLY = "row-read-only";
+    static final String DENIED = "row-access-denied";
     static final String CONFLICT = "row-changed";
     static final String MISSING = "row-missing";
     static final String EXISTS = "row-exists";

@@ -28,21 +28,33 @@ final class Row {
     Row(Table table) {
         this.table = table;
         table.children.forEach(child -> lists.put(child, new ArrayList<>()));
+        table.columns.stream().filter(column -> column.isSet).forEach(column -> values.put(column, List.of()));
     }
 
-    /** Compares two values of a column. Databases keep neither the scale of a decimal nor the zone of a time. */
+    /** Compares two values of a column. */
     static boolean same(@Nullable Object first, @Nullable Object second) {
-        return switch (first) {
-            case BigDecimal one when second instanceof BigDecimal other -> one.compareTo(other) == 0;
-            case OffsetDateTime one when second instanceof OffsetDateTime other -> one.isEqual(other);
-            case ZonedDateTime one when second instanceof ZonedDateTime other -> one.isEqual(other);
-            case null, default -> Objects.equals(first, second);
+        return Objects.equals(first, second)
+                || (first != null && second != null && comparable(first).equals(comparable(second)));
+    }
+
+    /** Removes what databases do not keep: the scale of a decimal, the zone of a time, and the order of a set. */
+    static Object comparable(Object value) {
+        return switch (value) {
+            case BigDecimal decimal -> decimal.stripTrailingZeros();
+            case OffsetDateTime time -> time.toInstant();
+            case ZonedDateTime time -> time.toInstant();
+            case List<?> elements -> ValueSets.counts(elements);
+            default -> value;
         };
     }
 
     @Nullable
     Object get(Table.Column column) {
         return values.get(column);
+    }
+
+    List<?> elements(Table.Column set) {
+        return (List<?>) Objects.requireNonNull(get(set));
     }
 
     void set(Table.Column column, @Nullable Object value) {

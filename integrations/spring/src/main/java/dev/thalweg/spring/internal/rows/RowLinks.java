@@ -35,14 +35,18 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     private final ApplicationContext context;
     private final Map<String, LinkDefinition> definitions = new LinkedHashMap<>();
     private final Map<DocumentKey, OpenForm> open = new ConcurrentHashMap<>();
-    private final LinkThreads threads = new LinkThreads();
+    private final LinkThreads threads;
     private final int phase;
     private volatile boolean attached;
     private volatile List<RunningLink> links = List.of();
     private volatile @Nullable Future<?> polling;
 
-    /** @param phase of the lifecycle in which the polls run */
-    public RowLinks(ApplicationContext context, int phase) {
+    /**
+     * @param phase          of the lifecycle in which the polls run
+     * @param maxConnections that all links together take from a pool; null for half of it
+     */
+    public RowLinks(ApplicationContext context, int phase, @Nullable Integer maxConnections) {
+        threads = new LinkThreads(maxConnections);
         this.context = context;
         this.phase = phase;
         BeanFactoryUtils.beansOfTypeIncludingAncestors(context, RowLink.class)
@@ -153,11 +157,16 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     /**
      * Creates or refreshes a document if it is linked.
      *
-     * @param tenantId null for the tenant of an application without a resolver
+     * @param tenantId    null for the tenant of an application without a resolver
+     * @param endsRequest whether the caller's request makes no further queries
      * @return why it cannot be opened, or null
      */
-    public @Nullable Failure prepare(@Nullable String tenantId, String documentId) {
+    public @Nullable Failure prepare(@Nullable String tenantId, String documentId, boolean endsRequest) {
         RunningLink link = linkOf(documentId);
+        if (link != null && endsRequest && LinkedTables.HAS_JPA) {
+            // Otherwise such requests can hold all connections while each waits for a second one.
+            OpenInView.releaseConnections();
+        }
         try {
             return link == null || link.prepare(
                     tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId) ? null

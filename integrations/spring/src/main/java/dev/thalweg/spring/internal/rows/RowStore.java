@@ -28,6 +28,11 @@ interface RowStore {
     /** Writes the result of {@link #lock}, and sets the keys of its new rows. */
     void write(String tenantId, Merge merge);
 
+    /** Reads a root again after a write. It may lack the rows of tables in which the merge has locked nothing. */
+    default @Nullable Row readBack(String tenantId, Merge merge) {
+        return load(tenantId, Set.of(merge.root.key())).get(merge.root.key());
+    }
+
     /** Returns whether the values of a class can be keys. */
     static boolean isKey(Class<?> type) {
         return Set.of(String.class, UUID.class, Long.class, Integer.class, Short.class, BigInteger.class)

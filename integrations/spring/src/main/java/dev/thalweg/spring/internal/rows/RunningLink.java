@@ -29,7 +29,7 @@ final class RunningLink implements LinkDefinition.Running {
         onlyTenant = hasTenants ? null : service.tenant();
         // The link must decide before the service gives up on it.
         long millis = service.server().replicas().limits().get(Limit.CHECK_TIME) * 4 / 5;
-        LinkedTables tables = new LinkedTables(link, context, threads.calls, millis);
+        LinkedTables tables = new LinkedTables(link, context, threads, millis);
         LinkedTree tree = new LinkedTree(link, tables.root);
         refresher = new Refresher(service, tree, tables);
         polls = new Polls(prefix, open, tables, refresher, problems, threads);

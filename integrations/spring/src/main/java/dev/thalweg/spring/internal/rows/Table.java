@@ -6,6 +6,7 @@ import dev.thalweg.jvm.tree.internal.RecordField;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -15,23 +16,27 @@ import org.springframework.util.ClassUtils;
 
 /** The root record of a link, or the elements of one of its lists, as columns and child tables. Fixed after the start. */
 final class Table {
-    /** A component with one value. The components of a nested record are columns of the row that contains it. */
+    /** A component with one value or a set. Those of a nested record are columns of the row that contains it. */
     static final class Column {
         /** Its path in the row, such as {@code address.city}. */
         final String name;
         /** The same with stored keys, by which forms know it. */
         final String field;
         final RecordField component;
-        /** Never a primitive type. */
+        /** That of its value or its elements; never a primitive type. */
         final Class<?> type;
+        /** Whether its value is a list of single values, which is never null. */
+        final boolean isSet;
         boolean insertable;
         boolean updatable;
 
-        private Column(String name, String field, RecordField component, Class<?> type, boolean writable) {
+        private Column(String name, String field, RecordField component, Class<?> type, boolean isSet,
+                boolean writable) {
             this.name = name;
             this.field = field;
             this.component = component;
             this.type = ClassUtils.resolvePrimitiveIfNecessary(type);
+            this.isSet = isSet;
             insertable = writable;
             updatable = writable;
         }
@@ -121,18 +126,19 @@ final class Table {
             Class<?> values = declared.toClass();
             require(outerName.isEmpty() || (!component.identifier() && values != List.class), whole,
                     "cannot be in a nested record");
+            boolean isList = values == List.class;
+            Class<?> element = isList ? declared.getGeneric(0).toClass() : values;
             if (component.identifier()) {
                 parts.add(new Id());
-            } else if (values == List.class) {
-                Class<?> element = declared.getGeneric(0).toClass();
-                require(RecordClass.isRecord(element), whole, "must be a list of records");
+            } else if (Leaf.of(element) != null) {
+                columns.add(new Column(name, key, component, element, isList, !isReadOnly(link, whole)));
+                parts.add(new Value(columns.getLast()));
+            } else if (isList) {
+                require(RecordClass.isRecord(element), whole, "must be a list of records or of single values");
                 children.add(new Table(link, element, whole, key, this));
                 parts.add(new Children(children.getLast()));
-            } else if (Leaf.of(values) != null) {
-                columns.add(new Column(name, key, component, values, !isReadOnly(link, whole)));
-                parts.add(new Value(columns.getLast()));
             } else {
-                require(RecordClass.isRecord(values), whole, "must be a single value, a record or a list of records");
+                require(RecordClass.isRecord(values), whole, "must be a single value, a record or a list");
                 parts.add(group(link, values, name, key, open));
             }
         }
@@ -159,7 +165,8 @@ final class Table {
                 return keys.size() <= 2 || child.declares(keys.subList(2, keys.size()));
             }
         }
-        return columns.stream().anyMatch(column -> isWithin(column.field, String.join(".", keys)))
+        return columns.stream().anyMatch(column -> isWithin(column.field, String.join(".", keys))
+                || (column.isSet && column.field.equals(keys.getFirst())))
                 || layout.record.fields().stream().anyMatch(each -> keys.equals(List.of(each.key())));
     }
 
@@ -176,7 +183,8 @@ final class Table {
         }
         switch (part) {
             case Id id -> row.id = parent == null ? "" : (String) value;
-            case Value single -> row.set(single.column, value);
+            case Value single -> row.set(single.column,
+                    value instanceof List<?> set ? set.stream().filter(Objects::nonNull).toList() : value);
             case Children list -> ((List<?>) value).forEach(each -> row.add(list.table.read(each)));
             case Group group -> {
                 for (int i = 0; i < group.parts.size(); i++) {

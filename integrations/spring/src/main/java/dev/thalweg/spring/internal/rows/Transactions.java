@@ -1,23 +1,24 @@
 package dev.thalweg.spring.internal.rows;
 
+import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
 import org.springframework.jdbc.BadSqlGrammarException;
-import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.core.Authentication;
@@ -35,21 +36,26 @@ import org.springframework.transaction.support.TransactionTemplate;
  */
 final class Transactions {
     private static final int MAX_ATTEMPTS = 4;
+    private static final String ACTIVE_TRANSACTION = "25001";
 
     final JdbcClient sql;
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager manager;
     private final BiConsumer<String, Runnable> scope;
-    private final Executor threads;
+    private final @Nullable Function<Authentication, Authentication> principals;
+    private final DataSource source;
+    private final LinkThreads threads;
     private final long millis;
     private final boolean needsKeys;
-    /* The product names of the databases that are set up, by tenant. Tenants can have schemas of their own. */
-    private final Map<String, String> products = new ConcurrentHashMap<>();
+    /* The databases that are set up, by tenant. Tenants can have schemas of their own. */
+    private final Map<String, Database> databases = new ConcurrentHashMap<>();
 
-    Transactions(PlatformTransactionManager manager, DataSource source, @Nullable BiConsumer<String, Runnable> scope,
-            Executor threads, long millis, boolean needsKeys) {
+    Transactions(PlatformTransactionManager manager, DataSource source, LinkDefinition link, LinkThreads threads,
+            long millis, boolean needsKeys) {
         this.manager = manager;
-        this.scope = scope == null ? (tenant, work) -> work.run() : scope;
+        this.source = source;
+        scope = link.tenantScope == null ? (tenant, work) -> work.run() : link.tenantScope;
+        principals = link.author;
         this.threads = threads;
         this.millis = millis;
         this.needsKeys = needsKeys;
@@ -84,7 +90,7 @@ final class Transactions {
 
         T await() {
             try {
-                threads.execute(this::run);
+                threads.calls.execute(this::run);
                 return result.get(millis, TimeUnit.MILLISECONDS);
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
@@ -117,7 +123,7 @@ final class Transactions {
             SecurityContextHolder
                     .setContext(author == null ? new SecurityContextImpl() : new SecurityContextImpl(author));
             try {
-                scope.accept(tenantId, () -> result.complete(attempts()));
+                scope.accept(tenantId, () -> result.complete(withPermit()));
                 if (!result.isDone()) {
                     throw new IllegalStateException("the tenantScope has not run the transaction");
                 }
@@ -131,28 +137,53 @@ final class Transactions {
             }
         }
 
+        private T withPermit() {
+            Semaphore permits = threads.connections.of(source);
+            proceed(Thread.currentThread());
+            try {
+                permits.acquire();
+            } catch (InterruptedException e) {
+                throw new QueryTimeoutException("all connections of the links are in use", e);
+            }
+            try {
+                proceed(null);
+                if (author != null && principals != null) {
+                    SecurityContextHolder.setContext(new SecurityContextImpl(
+                            Objects.requireNonNull(principals.apply(author), "the option author has returned null")));
+                }
+                return attempts();
+            } finally {
+                permits.release();
+            }
+        }
+
         private T attempts() {
-            // Hibernate's lock in PostgreSQL does not keep out new children, to which a deletion could cascade. With a
-            // snapshot, that fails. In other databases, a snapshot would hide what was committed before a lock.
-            boolean snapshot = product().equals("PostgreSQL") || author == null;
             for (int attempt = 1;; attempt++) {
+                Database database = database();
                 try {
-                    return transaction(snapshot, work);
+                    return transaction(database.definition(author != null, millis), () -> {
+                        database.statements(author != null).forEach(jdbc::execute);
+                        return work.get();
+                    });
                 } catch (RuntimeException e) {
-                    if (attempt == MAX_ATTEMPTS || !Failures.isRace(e)) {
+                    if (database.isolatesBySql() && Failures.cause(e, SQLException.class)
+                            .filter(cause -> ACTIVE_TRANSACTION.equals(cause.getSQLState())).isPresent()) {
+                        // The application begins its transactions with a query, after which the level is fixed.
+                        databases.put(tenantId, database.isolatingByJdbc());
+                    } else if (attempt >= MAX_ATTEMPTS || !Failures.isRace(e)) {
                         throw e;
                     }
                 }
             }
         }
 
-        private <V> V transaction(boolean snapshot, Supplier<V> body) {
-            TransactionTemplate template = new TransactionTemplate(manager);
+        private <V> V transaction(Supplier<V> body) {
+            return transaction(TransactionDefinition.withDefaults(), body);
+        }
+
+        private <V> V transaction(TransactionDefinition definition, Supplier<V> body) {
+            TransactionTemplate template = new TransactionTemplate(manager, definition);
             template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-            template.setIsolationLevel(snapshot ? TransactionDefinition.ISOLATION_REPEATABLE_READ
-                    : TransactionDefinition.ISOLATION_READ_COMMITTED);
-            // Hibernate rounds the remaining seconds down, and fails at zero.
-            template.setTimeout((int) Math.max(2, millis / 1000));
             AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
             proceed(Thread.currentThread());
             try {
@@ -173,23 +204,23 @@ final class Transactions {
             }
         }
 
-        private String product() {
-            String product = products.get(tenantId);
-            if (product == null) {
-                product = transaction(false, () -> Objects.requireNonNull(jdbc.execute(
-                        (ConnectionCallback<String>) connection -> connection.getMetaData().getDatabaseProductName())));
+        private Database database() {
+            Database database = databases.get(tenantId);
+            if (database == null) {
+                database = transaction(() -> Database.of(jdbc));
                 if (needsKeys && !hasKeyTable()) {
-                    createKeyTable(RowKeys.CREATE + (product.matches("MariaDB|MySQL") ? RowKeys.MARIADB_OPTIONS : ""));
+                    createKeyTable(RowKeys.CREATE
+                            + (database.product() == Database.Product.MARIADB ? RowKeys.MARIADB_OPTIONS : ""));
                 }
-                products.put(tenantId, product);
+                databases.put(tenantId, database);
             }
-            return product;
+            return database;
         }
 
         /* A user without the right to create tables cannot run "create table if not exists" either. */
         private boolean hasKeyTable() {
             try {
-                return transaction(false,
+                return transaction(
                         () -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows()
                                 .isEmpty());
             } catch (BadSqlGrammarException e) {
@@ -199,7 +230,7 @@ final class Transactions {
 
         private void createKeyTable(String statement) {
             try {
-                int unused = transaction(false, () -> sql.sql(statement).update());
+                int unused = transaction(() -> sql.sql(statement).update());
             } catch (DataAccessException e) {
                 // Another instance may have been faster.
                 if (!hasKeyTable()) {

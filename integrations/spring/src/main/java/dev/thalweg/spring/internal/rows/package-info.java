@@ -1,4 +1,19 @@
-/** The implementation of {@link dev.thalweg.spring.RowLink}. Not API. */
+/**
+ * Keeps the documents of a {@link dev.thalweg.spring.RowLink} equal to their rows. It is no API. {@code RowLinks} starts
+ * a {@code RunningLink} for each bean. A {@code Table} describes the record, and a {@code Row} has its values on either
+ * side. The five executors named below are those of {@code LinkThreads}.
+ *
+ * <p><b>An edit</b> reaches {@code EditWriter} on the thread of the service's round, after all other checks.
+ * {@code Difference} compares the form before and after it, and checks the options. {@code LinkedTables} then waits for
+ * a transaction, which {@code Transactions} runs on {@code calls}, within the {@code ConnectionLimits}. There, a
+ * {@code RowStore} locks and reads the rows, {@code Merge} applies the edit to them or finds a conflict, and the store
+ * writes the result: {@code JpaStore} inside the application's hooks, or {@code CustomStore} with its queries.
+ *
+ * <p><b>A change of the table</b> is found by {@code Polls}, which {@code timer} starts once a second. On {@code polls},
+ * it compares the rows with each {@code OpenForm}. If they differ, {@code Refresher} merges a draft with the rows into
+ * the document, on {@code refreshes}. It runs on {@code requests} for {@code RowLink.refresh}, and on the caller's thread
+ * for a token or {@code RowLink.prepare}. The queries of all these steps run on {@code calls}.
+ */
 @NullMarked
 package dev.thalweg.spring.internal.rows;
 

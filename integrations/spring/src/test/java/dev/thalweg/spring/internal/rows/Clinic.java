@@ -14,6 +14,7 @@ import dev.thalweg.spring.ThalwegAutoConfiguration;
 import dev.thalweg.spring.test.TestClients;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityListeners;
@@ -24,6 +25,7 @@ import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.GenerationType;
 import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
+import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OrderColumn;
@@ -37,6 +39,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
+import org.hibernate.annotations.Cache;
+import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -123,6 +128,14 @@ class Clinic {
         String editor;
         @OneToMany(mappedBy = "owner", cascade = CascadeType.ALL, orphanRemoval = true, fetch = FetchType.EAGER)
         List<Pet> pets;
+        @ManyToMany
+        Set<Kind> kinds;
+        @ElementCollection
+        Set<String> tags;
+
+        String visitCounts() {
+            return pets.stream().map(pet -> pet.name + pet.visits.size()).sorted().collect(Collectors.joining());
+        }
     }
 
     @Entity(name = "Pet")
@@ -139,6 +152,7 @@ class Clinic {
         @ManyToOne
         Kind kind;
         @OneToMany(mappedBy = "pet", cascade = CascadeType.ALL, orphanRemoval = true)
+        @Cache(usage = CacheConcurrencyStrategy.READ_WRITE)
         Set<Visit> visits;
         @OneToMany(cascade = CascadeType.ALL)
         @JoinColumn(name = "pet_id")

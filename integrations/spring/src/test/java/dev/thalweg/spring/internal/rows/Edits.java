@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import static org.awaitility.Awaitility.await;
 
+import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.platform.Subscription;
@@ -26,6 +27,12 @@ final class Edits {
     static <T> void save(SharedDocument<T> document, Consumer<T> edit) {
         document.edit(edit);
         result(document.synced());
+    }
+
+    static CompletableFuture<DeferredEdit> deferral(SharedDocument<?> form) {
+        CompletableFuture<DeferredEdit> deferred = new CompletableFuture<>();
+        form.onDeferredEdit(deferred::complete);
+        return deferred;
     }
 
     /** Returns the field, the code and the reason. */

@@ -5,10 +5,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 @Tag("deep")
-class H2LinkTest extends JpaLinkTest {
+class H2LinkTest extends ApplicationLinkTest {
     @Override
     DatabaseServer startServer(Path folder) throws IOException {
         return null;
+    }
+
+    @Override
+    String sessionSettings() {
+        return "select setting_value from information_schema.settings where setting_name = 'QUERY_TIMEOUT'";
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import static dev.thalweg.spring.internal.rows.Edits.deferral;
 import static dev.thalweg.spring.internal.rows.Edits.rejection;
 import static dev.thalweg.spring.internal.rows.Edits.result;
 import static dev.thalweg.spring.internal.rows.Edits.save;
@@ -8,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
-import dev.thalweg.container.DeferredEdit;
 import dev.thalweg.embedded.Tenant;
 import dev.thalweg.embedded.TenantQuota;
 import dev.thalweg.embedded.ThalwegTenants;
@@ -159,12 +159,6 @@ class JdbcLinkTest {
         return sql.queryForObject("select concat(city, ' ', phone) from customers where id = 1", String.class);
     }
 
-    private static CompletableFuture<DeferredEdit> deferral(SharedDocument<?> form) {
-        CompletableFuture<DeferredEdit> deferred = new CompletableFuture<>();
-        form.onDeferredEdit(deferred::complete);
-        return deferred;
-    }
-
     private ApplicationContextRunner impatient() {
         return linked.withBean(EmbeddedServiceCustomizer.class, () -> builder -> builder
                 .settings(settings -> settings.withLimits(settings.limits().with(Limit.CHECK_TIME, 1500))));
@@ -274,6 +268,32 @@ class JdbcLinkTest {
             form.connect();
             soon().until(() -> row().equals("Newtown 222"));
         });
+    }
+
+    @Test
+    void theApplicationGetsItsOwnListWithTheAdditionsAndRemovalsOfAnEdit() {
+        record Tagged(List<String> tags) {}
+        Rows<Integer, Tagged> rows = new Rows<>() {
+            @Override
+            public Map<Integer, Tagged> load(Load<Integer> load) {
+                return Map.of(1, new Tagged(List.of(
+                        sql.queryForObject("select city from customers where id = 1", String.class).split(","))));
+            }
+
+            @Override
+            public void write(Tagged before, Tagged after, Write<Integer> write) {
+                sql.update("update customers set city = ?", String.join(",", after.tags()));
+            }
+        };
+        var type = typeOf(Tagged.class);
+        plain.withBean(RowLink.class, () -> RowLink.of("tagged-", type, Tagged.class, Integer.class, rows))
+                .run(context -> {
+                    context.getBean(RowLinks.class).stop();
+                    var form = result(context.getBean(TestClients.class).of("ada").open("tagged-1", type));
+                    sql.update("update customers set city = 'z,Oldtown,a,z'");
+                    save(form, tree -> tree.root().set("tags", List.of("b", "a")));
+                    assertThat(row()).isEqualTo("z,a,z,b 111");
+                });
     }
 
     @Test

@@ -33,6 +33,7 @@ import dev.thalweg.spring.internal.rows.Clinic.TaskRow;
 import dev.thalweg.spring.internal.rows.Clinic.VisitRow;
 import dev.thalweg.spring.test.TestClients;
 import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.OrderColumn;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.actuate.health.HealthIndicator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -69,6 +71,7 @@ abstract class JpaLinkTest {
     private static final DocumentType<TypedTree<KindForm>> KIND = DocumentType
             .of(parts -> parts.tree("kind", TreeTypes.of("clinic", KindForm.class)));
 
+    @Import(Quotes.class)
     static class Links {
         @Bean
         RowLink owners() {
@@ -80,6 +83,16 @@ abstract class JpaLinkTest {
         RowLink strict() {
             return Clinic.link("strict-").tenantAttribute("tenant").readOnly("phone", "pets.tasks")
                     .allowDeleting("pets");
+        }
+
+        @Bean
+        RowLink counted() {
+            return Clinic.link("counted-").tenantAttribute("tenant").allowDeleting("pets").around(Owner.class,
+                    (owner, edit, write) -> {
+                        owner.unmapped = owner.visitCounts();
+                        edit.run();
+                        owner.unmapped = owner.visitCounts();
+                    });
         }
 
         @Bean
@@ -151,7 +164,7 @@ abstract class JpaLinkTest {
         clients.clear();
     }
 
-    private ThalwegClient client(String user) {
+    ThalwegClient client(String user) {
         clients.add(application.getBean(TestClients.class).of(user, "ROLE_VET"));
         return clients.getLast();
     }
@@ -178,7 +191,7 @@ abstract class JpaLinkTest {
         sql.update("update owner set " + assignments + " where id = ?", key);
     }
 
-    private String owner(String column) {
+    String owner(String column) {
         return sql.queryForObject("select " + column + " from owner where id = ?", String.class, key);
     }
 
@@ -220,13 +233,20 @@ abstract class JpaLinkTest {
     }
 
     @Test
-    void anEditWaitsForTheLockOfAChildAndKeepsThatTransactionsChange() throws SQLException {
+    void anEditGivesWayToTheLockOfAChildAndKeepsThatTransactionsChange() throws SQLException {
         try (Connection job = sql.getDataSource().getConnection(); Statement statement = job.createStatement()) {
             job.setAutoCommit(false);
             statement.execute("update pet set unmapped = 'job' where id = " + pets("id").getFirst());
             save(ada, form -> form.pets().get(1).set("name", "Mia"));
+            var deferred = Edits.deferral(ada);
             ada.edit(form -> form.pets().get(0).set("name", "Lea"));
-            soon().until(this::waitsForLock);
+            if (server == null) {
+                // Hibernate 6 has no NOWAIT for H2.
+                soon().until(this::waitsForLock);
+            } else {
+                soon().failFast(this::waitsForLock).until(deferred::isDone);
+                statement.execute("update owner set unmapped = 'job' where id = " + key);
+            }
             job.commit();
         }
         result(ada.synced());
@@ -244,8 +264,9 @@ abstract class JpaLinkTest {
             job.setAutoCommit(false);
             statement.execute(
                     "insert into visit (pet_id, code, note) values (" + pets("id").getLast() + ", 'b', 'booked')");
+            var deferred = Edits.deferral(ada);
             ada.edit(form -> form.pets().remove(1));
-            soon().until(this::waitsForLock);
+            soon().until(() -> waitsForLock() || deferred.isDone());
             job.commit();
         }
         assertThat(result(rejected).code()).isEqualTo("row-changed");
@@ -536,7 +557,7 @@ abstract class JpaLinkTest {
                 "'pets' has no @OrderColumn", Clinic.link("x-").allowReordering("pets"),
                 "'customer' is no attribute", Clinic.link("x-").tenantAttribute("customer"))
                 .forEach((message, wrong) -> assertThatThrownBy(
-                        () -> new LinkedTables(wrong.definition(), application, Runnable::run, 1000))
+                        () -> new LinkedTables(wrong.definition(), application, new LinkThreads(1), 1000))
                         .hasMessageContaining(message));
     }
 }

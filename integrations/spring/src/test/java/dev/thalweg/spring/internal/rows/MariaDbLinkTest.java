@@ -5,10 +5,15 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 
 @Tag("deep")
-class MariaDbLinkTest extends JpaLinkTest {
+class MariaDbLinkTest extends ApplicationLinkTest {
     @Override
     DatabaseServer startServer(Path folder) throws IOException {
         return DatabaseServer.mariaDb(folder);
+    }
+
+    @Override
+    String sessionSettings() {
+        return "select concat(@@session.tx_isolation, @@session.innodb_lock_wait_timeout)";
     }
 
     @Override

@@ -1,0 +1,47 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.sql.SQLException;
+import java.util.Collections;
+import java.util.Map;
+import java.util.WeakHashMap;
+import java.util.concurrent.Semaphore;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.PropertyAccessorFactory;
+
+/** Limits the connections that all links together take from each pool of the application. Thread-safe. */
+final class ConnectionLimits {
+    /* Half of the smallest default among the pools that Spring Boot supports, that of DBCP. */
+    private static final int OF_UNKNOWN_POOL = 4;
+    private static final String SIZE = "maximumPoolSize";
+
+    private final @Nullable Integer configured;
+    private final Map<Object, Semaphore> pools = Collections.synchronizedMap(new WeakHashMap<>());
+
+    /** @param configured null for half of each pool */
+    ConnectionLimits(@Nullable Integer configured) {
+        this.configured = configured;
+    }
+
+    /** Returns the permits for a data source. Call it in the scope of a tenant, which may have a pool of its own. */
+    Semaphore of(DataSource source) {
+        return pools.computeIfAbsent(poolOf(source),
+                pool -> new Semaphore(configured == null ? halfOf(pool) : configured, true));
+    }
+
+    private static Object poolOf(DataSource source) {
+        try {
+            Class<?> hikari = Class.forName("com.zaxxer.hikari.HikariDataSource");
+            return source.isWrapperFor(hikari) ? source.unwrap(hikari) : source;
+        } catch (ClassNotFoundException | SQLException | RuntimeException unknownPool) {
+            return source;
+        }
+    }
+
+    private static int halfOf(Object pool) {
+        BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(pool);
+        return properties.isReadableProperty(SIZE) && properties.getPropertyValue(SIZE) instanceof Integer size
+                && size > 0 ? Math.max(1, size / 2) : OF_UNKNOWN_POOL;
+    }
+}

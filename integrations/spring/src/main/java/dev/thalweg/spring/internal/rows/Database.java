@@ -1,0 +1,77 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.util.List;
+import java.util.Objects;
+import org.springframework.jdbc.core.ConnectionCallback;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.DefaultTransactionDefinition;
+
+/**
+ * How a transaction gets its settings in one database, so that they end with it. JDBC sets the isolation level of a
+ * whole session, which a proxy such as PgBouncer passes on to the application's other transactions.
+ *
+ * @param isolatesBySql whether a statement sets the isolation level, instead of JDBC
+ * @param lockMillis    how long PostgreSQL waits for a lock
+ */
+record Database(Product product, boolean isolatesBySql, int lockMillis) {
+    /** MySQL counts as MariaDB. */
+    enum Product { POSTGRESQL, MARIADB, H2, OTHER }
+
+    private static final int MAX_LOCK_MILLIS = 200;
+
+    /** Asks the database of the current transaction. */
+    static Database of(JdbcTemplate jdbc) {
+        return switch (Objects.requireNonNull(jdbc.execute(
+                (ConnectionCallback<String>) connection -> connection.getMetaData().getDatabaseProductName()))) {
+            // In a deadlock, the link must give up before PostgreSQL looks for a transaction to abort.
+            case "PostgreSQL" -> new Database(Product.POSTGRESQL, true,
+                    jdbc.queryForList("select setting from pg_settings where name = 'deadlock_timeout'", Integer.class)
+                            .stream().map(millis -> Math.clamp(millis / 5, 1, MAX_LOCK_MILLIS)).findFirst()
+                            .orElse(MAX_LOCK_MILLIS));
+            case "MariaDB", "MySQL" -> new Database(Product.MARIADB, true, 0);
+            case "H2" -> new Database(Product.H2, false, 0);
+            default -> new Database(Product.OTHER, false, 0);
+        };
+    }
+
+    Database isolatingByJdbc() {
+        return new Database(product, false, lockMillis);
+    }
+
+    /*
+     * Hibernate's lock in PostgreSQL does not keep out new children, to which a deletion could cascade. With a snapshot,
+     * that fails. In other databases, a snapshot would hide what was committed before a lock.
+     */
+    private boolean needsSnapshot(boolean writes) {
+        return product == Product.POSTGRESQL || !writes;
+    }
+
+    /** Returns the settings that Spring applies. */
+    TransactionDefinition definition(boolean writes, long millis) {
+        DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
+        if (!isolatesBySql) {
+            definition.setIsolationLevel(needsSnapshot(writes) ? TransactionDefinition.ISOLATION_REPEATABLE_READ
+                    : TransactionDefinition.ISOLATION_READ_COMMITTED);
+        }
+        // H2 keeps the timeout of a statement for its connection.
+        if (product != Product.H2) {
+            // Hibernate rounds the remaining seconds down, and fails at zero.
+            definition.setTimeout((int) Math.max(2, millis / 1000));
+        }
+        return definition;
+    }
+
+    /** Returns the first statements of a transaction. */
+    List<String> statements(boolean writes) {
+        String isolation = "set transaction isolation level "
+                + (needsSnapshot(writes) ? "repeatable read" : "read committed");
+        return switch (product) {
+            case POSTGRESQL ->
+                    List.of((isolatesBySql ? isolation + "; " : "") + "set local lock_timeout = " + lockMillis);
+            // The level is that of the next transaction, which must be this one even if it reads no table.
+            case MARIADB -> isolatesBySql ? List.of(isolation, "start transaction") : List.of();
+            case H2, OTHER -> List.of();
+        };
+    }
+}

@@ -1,0 +1,66 @@
+package dev.thalweg.spring.internal.rows;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values of a document that its own writes have stored differently, because of a setter, a hook or the database.
+ * The next edit can arrive before the refresh that brings them, and must not count them as conflicts. Immutable.
+ */
+final class NormalizedValues {
+    static final NormalizedValues NONE = new NormalizedValues(Map.of());
+
+    private record Place(String rowId, Table.Column column) {}
+
+    private record Value(@Nullable Object shown, @Nullable Object stored) {}
+
+    private final Map<Place, Value> values;
+
+    private NormalizedValues(Map<Place, Value> values) {
+        this.values = values;
+    }
+
+    /** Returns whether a stored row still has the value that a document shows, or what a write has made of it. */
+    boolean agree(Row shown, Row stored, Table.Column column) {
+        Object value = shown.get(column);
+        Object now = stored.get(column);
+        Value known = values.get(new Place(shown.id, column));
+        if (known != null && Row.same(known.shown, value) && Row.same(known.stored, now)) {
+            return true;
+        }
+        return switch (value) {
+            // An element that two users have added is stored once.
+            case List<?> set ->
+                    ValueSets.counts(set).keySet().equals(ValueSets.counts(stored.elements(column)).keySet());
+            // Rounding is also recognized after a restart.
+            case BigDecimal exact when now instanceof BigDecimal rounded ->
+                    Row.same(exact.setScale(rounded.scale(), RoundingMode.HALF_UP), rounded);
+            case null, default -> Row.same(value, now);
+        };
+    }
+
+    /** Returns the values after a write, given the rows that were read back in its transaction. */
+    NormalizedValues after(Difference edit, Merge merge, Row written) {
+        Map<Place, Value> next = new HashMap<>(values);
+        next.entrySet().removeIf(entry -> {
+            Row shown = edit.after.get(entry.getKey().rowId);
+            return shown == null || !Row.same(shown.get(entry.getKey().column), entry.getValue().shown);
+        });
+        Map<String, Row> rows = written.byId();
+        for (Row merged : merge.locked()) {
+            Row shown = edit.after.get(merged.id);
+            Row stored = rows.get(merged.id);
+            for (Table.Column column : merged.table.columns) {
+                if (shown != null && stored != null && !Row.same(merged.get(column), stored.get(column))
+                        && agree(shown, merged, column)) {
+                    next.put(new Place(shown.id, column), new Value(shown.get(column), stored.get(column)));
+                }
+            }
+        }
+        return new NormalizedValues(next);
+    }
+}
