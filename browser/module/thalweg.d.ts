@@ -218,6 +218,13 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
      */
     readonly undoAll?: boolean | undefined;
     /**
+     * Collects the edits of a `SharedString` for this many milliseconds, at most 10,000, and sends them as one edit. Use it
+     * where each edit is expensive, as in a text that is linked to a column. Meanwhile the document is {@link Container.dirty},
+     * and the edits of others wait. Any other edit, `synced()`, `stored()`, the end of an input method's composition, and
+     * hiding or closing the page end the wait. The default is 0.
+     */
+    readonly typingInterval?: number | undefined;
+    /**
      * Keeps the document and its pending edits on this device: the name of a database in browsers, and a folder in Node.js. A
      * stored document opens without waiting for the service. The promise rejects with status 412 if the store has edits of
      * this document for another service. A store is not encrypted: use one for each user. By default, it is

@@ -162,6 +162,7 @@ public final class JsClient {
         private final JSObject initialize;
         private final @Nullable String store;
         private final boolean undoAll;
+        private final int typingInterval;
         private @Nullable JsContainer created;
 
         Opening(JSObject schema, JSObject options) {
@@ -169,6 +170,7 @@ public final class JsClient {
             this.schema = truthy(Js.member(options, "addMissing"))
                     ? new Structures.Schema(wanted.structures().addMissing(), wanted.typed()) : wanted;
             undoAll = truthy(Js.member(options, "undoAll"));
+            typingInterval = TypingInterval.of(options);
             initialize = Js.member(options, "initialize");
             String own = Js.optionalText(Js.member(options, "store"), "store");
             store = own == null ? defaultStore : own;
@@ -210,6 +212,7 @@ public final class JsClient {
             JsContainer made = created;
             JsContainer result = made != null && made.container() == container ? made : wrap(container, schema);
             JsStore.assign(opened, result, url.endpoint().tenant());
+            result.setTypingInterval(typingInterval);
             return result.recordingEdits(undoAll);
         }
     }

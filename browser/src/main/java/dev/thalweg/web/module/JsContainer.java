@@ -64,6 +64,7 @@ public class JsContainer {
     /* How many of the container's unsent edits were reported while it was open. */
     private int refusals;
     private boolean undoAll;
+    private int typingInterval;
     private boolean followed;
     private boolean offline;
     private @Nullable JsAudience audience;
@@ -124,6 +125,11 @@ public class JsContainer {
         undo = manager;
         undoAll = all;
         return this;
+    }
+
+    void setTypingInterval(int millis) {
+        typingInterval = millis;
+        TypingInterval.apply(container, millis);
     }
 
     Container container() {
@@ -523,6 +529,7 @@ public class JsContainer {
                 WorkHooks.install(client, next);
             }
             next.unsent = unsent;
+            next.setTypingInterval(typingInterval);
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;
             JSObject event = Js.object();

@@ -52,6 +52,7 @@ final class PendingWrites {
         if (reports.failIfUnreceived(outcome)) {
             return;
         }
+        container.batchOrder().sendTyping();
         int latest = container.batchOrder().latest();
         boolean[] failed = {false};
         this.<Boolean>whilePermitted(done -> {
@@ -70,6 +71,7 @@ final class PendingWrites {
 
     /** Runs a task as soon as no edit can be sent any more, and at the latest after some milliseconds. */
     void awaitEdits(Timers timers, double millis, Runnable task) {
+        container.batchOrder().sendTyping();
         if (!container.attached() || !container.dirty() || areRefused()) {
             task.run();
             return;

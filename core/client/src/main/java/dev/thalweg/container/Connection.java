@@ -3,6 +3,7 @@ package dev.thalweg.container;
 import dev.thalweg.container.internal.DeferredJoin;
 import dev.thalweg.driver.DocumentService;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Backoff;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -10,6 +11,7 @@ import dev.thalweg.platform.RetryPolicy;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Connected;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import java.util.ArrayList;
 import java.util.List;
@@ -172,6 +174,20 @@ final class Connection {
         container.stores.close("the container was closed: " + failure.message());
         deferrals.update();
         container.events.tell(new ContainerEvent.Closed(failure));
+    }
+
+    /** See {@link Container#propose}. */
+    void propose(String key, JsonValue value) {
+        if (state != ConnectionState.CONNECTED) {
+            throw new IllegalStateException("not connected");
+        }
+        container.flush();
+        JsonObject proposal = JsonObject.builder().put("key", key).put("value", value).build();
+        whenWriting(() -> {
+            container.noops.sent();
+            send(List.of(OutboundMessage.of(MessageType.PROPOSE, proposal.toJson(), null)),
+                    container.sequenceNumber());
+        });
     }
 
     /** Runs a task that requires write access, immediately or after a reconnect with write access. */
@@ -342,6 +358,7 @@ final class Connection {
     private void drop(Failure failure) {
         ConnectionAttempt old = attempt;
         attempt = null;
+        container.submissions.burst.end();
         nacks.disconnected();
         stopTimer();
         if (old != null) {

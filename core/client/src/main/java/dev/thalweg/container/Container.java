@@ -417,6 +417,7 @@ public final class Container {
 
     /** Closes the container permanently. Unacknowledged edits are lost unless it has a store on the device. */
     public void dispose() {
+        submissions.burst.end();
         connection.close(Failure.permanent(0, "disposed"));
     }
 
@@ -561,7 +562,7 @@ public final class Container {
      */
     public void propose(String key, JsonValue value) {
         requireWritable();
-        submissions.propose(key, value);
+        connection.propose(key, value);
     }
 
     /** Adds a listener for events until the returned subscription is cancelled. */

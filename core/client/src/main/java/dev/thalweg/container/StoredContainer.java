@@ -419,7 +419,10 @@ public final class StoredContainer {
     /** Called before each write. */
     void prepare() {
         Container container = container();
-        update();
+        // Writes are more frequent than bursts. The next one gets these keys.
+        if (container.submissions.burst.operations.isEmpty()) {
+            update();
+        }
         OtherSlots owner = helped;
         if (owner != null && !container.dirty() && !container.disposed()) {
             opening.store.open.remove(hooks);

@@ -6,10 +6,7 @@ import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.OperationContext;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
-import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.ServiceConfiguration;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +44,7 @@ final class Submissions implements BatchOrder {
     final SendWindow window = new SendWindow(pending);
     final RejectedTyping typing = new RejectedTyping();
     final Returns returns;
+    final TypingBurst burst;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
     /** The edits that could not be made again when they were resubmitted, unless a store has taken them over. */
@@ -68,13 +66,14 @@ final class Submissions implements BatchOrder {
     Submissions(Container container) {
         this.container = container;
         returns = new Returns(container);
+        burst = new TypingBurst(container);
         outbox = new Outbox(container.services.timers(), this);
         limit(container.services.options().maxMessageSize());
     }
 
     /** Returns the number of unacknowledged operations. */
     int count() {
-        return outbox.size() + pending.count() + taken.size();
+        return outbox.size() + burst.operations.size() + pending.count() + taken.size();
     }
 
     /** Sets the maximum message size that the service has announced. */
@@ -161,6 +160,20 @@ final class Submissions implements BatchOrder {
 
     void flush() {
         outbox.flush();
+        burst.end();
+    }
+
+    @Override
+    public void setTypingInterval(int millis) {
+        burst.interval = millis;
+        burst.end();
+    }
+
+    @Override
+    public void sendTyping() {
+        if (burst.interval > 0) {
+            flush();
+        }
     }
 
     /**
@@ -186,6 +199,7 @@ final class Submissions implements BatchOrder {
 
     /** Returns the operations that a task submits, without sending them. */
     List<PendingOp> collect(Runnable edits) {
+        flush();
         return outbox.collect(edits);
     }
 
@@ -223,6 +237,10 @@ final class Submissions implements BatchOrder {
      * @param together whether the operations must not be split into several batches
      */
     void send(List<PendingOp> operations, @Nullable String batchId, boolean together) {
+        if (lag == 0 && !withheld && burst.add(operations)) {
+            return;
+        }
+        burst.end();
         int from = 0;
         int bytes = 0;
         for (int i = 0; !together && i < operations.size(); i++) {
@@ -237,7 +255,7 @@ final class Submissions implements BatchOrder {
         sendTogether(from == 0 ? operations : Outbox.part(operations, from, operations.size()), batchId);
     }
 
-    private void sendTogether(List<PendingOp> operations, @Nullable String batchId) {
+    void sendTogether(List<PendingOp> operations, @Nullable String batchId) {
         StoreHooks store = container.store;
         // A part is added before a store follows the container, and a store recognizes batches only by their ids.
         PendingBatch batch = new PendingBatch(operations, store != null ? store.nextBatchId()
@@ -335,23 +353,9 @@ final class Submissions implements BatchOrder {
         }
     }
 
-    /** See {@link Container#propose}. */
-    void propose(String key, JsonValue value) {
-        if (container.connection.state() != ConnectionState.CONNECTED) {
-            throw new IllegalStateException("not connected");
-        }
-        flush();
-        JsonObject proposal = JsonObject.builder().put("key", key).put("value", value).build();
-        container.connection.whenWriting(() -> {
-            container.noops.sent();
-            container.connection.send(List.of(OutboundMessage.of(MessageType.PROPOSE, proposal.toJson(), null)),
-                    container.sequenceNumber());
-        });
-    }
-
     @Override
     public int latest() {
-        return outbox.size() > 0 ? made + 1 : made;
+        return made + (burst.operations.isEmpty() ? 0 : 1) + (outbox.size() > 0 ? 1 : 0);
     }
 
     @Override
@@ -418,13 +422,13 @@ final class Submissions implements BatchOrder {
         return all;
     }
 
-    /** Sends batches that are resubmitted. Consecutive ones are joined if there are many, or if typing is rejected. */
+    /** Sends batches that are resubmitted. Consecutive ones are joined if there are many, and so may be typing. */
     void transmitAll(List<PendingBatch> batches) {
         container.deltas.runs.run(() -> joinAndTransmit(batches));
     }
 
     private void joinAndTransmit(List<PendingBatch> batches) {
-        int limit = batches.size() > MAX_SEPARATE_BATCHES ? MAX_JOINED_BYTES : -1;
+        boolean many = batches.size() > MAX_SEPARATE_BATCHES;
         int keys = typing.together(batches);
         for (int next = 0; next < batches.size();) {
             boolean typed = next == 0 && keys > 1;
@@ -437,7 +441,8 @@ final class Submissions implements BatchOrder {
                 operations.addAll(batches.get(next).operations);
                 parts.add(batches.get(next++));
             } while ((typed ? next < keys : next > separate && next < batches.size())
-                    && bytes + batches.get(next).bytes() <= (typed ? MAX_BATCH_BYTES : limit)
+                    && bytes + batches.get(next).bytes() <= (typed ? MAX_BATCH_BYTES : MAX_JOINED_BYTES)
+                    && (typed || many || burst.joins(batches, next))
                     && (container.store == null
                             || StoredBatch.distance(id, batches.get(next).batchId) == parts.size()));
             PendingBatch joined = new PendingBatch(operations, id);
@@ -482,6 +487,7 @@ final class Submissions implements BatchOrder {
     void forEach(Listener<PendingOp> visitor) {
         taken.forEach(visitor::on);
         pending.forEach(visitor);
+        burst.operations.forEach(visitor::on);
         outbox.forEach(visitor);
     }
 

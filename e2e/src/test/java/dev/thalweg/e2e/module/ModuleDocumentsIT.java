@@ -91,6 +91,12 @@ class ModuleDocumentsIT {
     }
 
     @Test
+    void keysWaitForTheTypingInterval() throws Exception {
+        assertThat(run("typing-interval.mjs", "thalweg-full.js")).containsExactly("invalid values", "synced", "hidden",
+                "left", "closed");
+    }
+
+    @Test
     void oneUndoStackCoversTheDocument() throws Exception {
         assertThat(run("undo.mjs", "thalweg-full.js")).containsExactly("handles", "editors", "without the option");
         assertThat(run("undo-restore.mjs", "thalweg-full.js")).containsExactly("of another user", "own", "offline");

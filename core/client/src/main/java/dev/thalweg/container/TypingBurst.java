@@ -1,0 +1,86 @@
+package dev.thalweg.container;
+
+import dev.thalweg.platform.Subscription;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Collects the edits of one string for the typing interval, so that they are sent as one batch. */
+/*
+ * All operations of a batch have the same reference sequence number, so incoming messages are held meanwhile. A burst
+ * exists only while the connection sends. At other times, each key is a batch, which a store gets at once, and the
+ * resubmission joins these.
+ */
+final class TypingBurst {
+    /** In milliseconds; 0 if nothing is collected. */
+    int interval;
+    /** Newer than all pending batches, and older than the operations of the {@link Outbox}. */
+    List<PendingOp> operations = new ArrayList<>();
+    private final Container container;
+    private @Nullable Subscription timer;
+    private int bytes;
+
+    TypingBurst(Container container) {
+        this.container = container;
+    }
+
+    /** Returns whether a resubmitted batch continues the typing of the one before it. */
+    boolean joins(List<PendingBatch> batches, int index) {
+        List<PendingOp> earlier = batches.get(index - 1).operations;
+        // The oldest stays alone, so that its deferral is reported, and a table that has it already can recognize it.
+        return interval > 0 && index > 1 && !earlier.isEmpty() && isTyping(earlier, earlier.get(0))
+                && isTyping(batches.get(index).operations, earlier.get(0));
+    }
+
+    /* The service rejects a decision on a suggestion if another user was faster, which must not cost the keys around it. */
+    private static boolean isTyping(List<PendingOp> batch, PendingOp first) {
+        for (PendingOp operation : batch) {
+            if (operation.owner() != first.owner() || !RejectedTyping.editsText(operation)
+                    || operation.knownText().contains(SuggestionKeys.DECIDED)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Takes the operations of a turn or a transaction, unless they must be sent at once. */
+    boolean add(List<PendingOp> batch) {
+        if (interval == 0 || !container.connection.sends()
+                || !isTyping(batch, (timer == null ? batch : operations).get(0))) {
+            return false;
+        }
+        int total = bytes;
+        for (PendingOp operation : batch) {
+            total += Outbox.bytes(operation);
+        }
+        if (total > Submissions.MAX_BATCH_BYTES) {
+            return false;
+        }
+        bytes = total;
+        operations.addAll(batch);
+        if (timer == null) {
+            container.deltas.hold();
+            timer = container.services.timers().schedule(interval, this::end);
+        }
+        return true;
+    }
+
+    /** Sends what was collected. */
+    void end() {
+        if (timer == null) {
+            return;
+        }
+        timer.cancel();
+        timer = null;
+        List<PendingOp> typed = operations;
+        operations = new ArrayList<>();
+        bytes = 0;
+        // The caller may have further operations for the present state.
+        container.services.timers().afterTurn(() -> {
+            container.deltas.release();
+            container.connection.nacks.proceed();
+        });
+        container.submissions.sendTogether(typed, null);
+    }
+}
