@@ -10,7 +10,6 @@ import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,10 +20,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeSet;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
+import org.sqlite.JDBC;
 
 /**
  * Stores streams in two tables of a database, {@code thalweg_stream} and {@code thalweg_record}, which it creates.
@@ -83,7 +84,8 @@ public final class SqlJournal implements BlockingJournal {
 
     /** Opens a journal in an SQLite file. Every commit is synced. */
     public static SqlJournal sqlite(Path file) throws IOException {
-        return new SqlJournal(() -> DriverManager.getConnection("jdbc:sqlite:" + file), SqlDialect.SQLITE);
+        // DriverManager does not find the drivers inside a WAR.
+        return new SqlJournal(() -> new JDBC().connect(JDBC.PREFIX + file, new Properties()), SqlDialect.SQLITE);
     }
 
     /**

@@ -1,8 +1,8 @@
 package dev.thalweg.server.storage;
 
+import dev.thalweg.server.storage.internal.SqliteDriver;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -68,7 +68,7 @@ final class SqliteSchema {
 
     /** Opens the database for writing and creates missing tables. */
     static Connection openForWriting(Path file) throws SQLException {
-        Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Connection connection = SqliteDriver.open(file.toString());
         try (Statement statement = connection.createStatement()) {
             statement.execute("PRAGMA journal_mode = WAL");
             statement.execute("PRAGMA synchronous = FULL");
@@ -124,11 +124,11 @@ final class SqliteSchema {
     }
 
     static Connection openForCheckpoints(Path file) throws SQLException {
-        return DriverManager.getConnection("jdbc:sqlite:" + file);
+        return SqliteDriver.open(file.toString());
     }
 
     static Connection openForReading(Path file) throws SQLException {
-        Connection connection = DriverManager.getConnection("jdbc:sqlite:" + file);
+        Connection connection = SqliteDriver.open(file.toString());
         try (Statement statement = connection.createStatement()) {
             statement.execute("PRAGMA query_only = true");
             statement.execute("PRAGMA busy_timeout = 5000");

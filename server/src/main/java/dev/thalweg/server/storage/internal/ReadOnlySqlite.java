@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -25,7 +24,7 @@ public final class ReadOnlySqlite implements AutoCloseable {
         this.file = file;
         this.locking = locking;
         modified = Files.getLastModifiedTime(file);
-        connection = DriverManager.getConnection("jdbc:sqlite:" + file.toUri() + "?" + parameter);
+        connection = SqliteDriver.open(file.toUri() + "?" + parameter);
         try (Statement statement = connection.createStatement()) {
             statement.execute("PRAGMA query_only = true");
             statement.execute("PRAGMA busy_timeout = 10000");
