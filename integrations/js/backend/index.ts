@@ -161,6 +161,10 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
         throw new BackendError("the user is not logged in", 401, false);
     }
     const body = object(text);
+    if (response.ok && /^\s*</.test(text)) {
+        // Single-page applications serve their page for all unknown paths. It may also be a notice of maintenance, which ends.
+        throw new BackendError(`${url} responded with HTML instead of JSON: check that it reaches the backend's thalweg.path`, 0, true);
+    }
     if (response.ok) return body ?? {};
     // A refusal has a store hand its edits over. Error pages are none: neither a proxy's, nor that of Spring Boot, which has
     // a timestamp. Without an entry point, Spring Security sends it with 403 after a login has expired.

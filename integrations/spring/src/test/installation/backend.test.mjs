@@ -41,6 +41,11 @@ test("only the backend's refusals are final", async () => {
     }
 });
 
+test("the page of a single-page application is reported with the property to set", async () => {
+    const page = responding(200, "\n<!doctype html><app-root></app-root>");
+    await assert.rejects(backendOptions(BASE, page), { retryable: true, message: /service responded with HTML.*thalweg\.path/ });
+});
+
 test("a preloaded token is used once, and only if it is recent and no failure", async (t) => {
     t.after(() => delete globalThis.document);
     for (const [documentId, status, age, expected] of [["a", 200, 0, "early"], ["b", 401, 0, "new"], ["c", 200, 60_000, "new"]]) {
