@@ -1,7 +1,7 @@
 // Signals for Angular 19 and later. Call the functions in an injection context, such as the initializer of a field. An argument
 // that can change is a signal or a function. While it is undefined, so is the result.
 
-import { computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
+import { afterRenderEffect, computed, effect, inject, InjectionToken, signal, type Provider, type Signal } from "@angular/core";
 import { bindForm, bindInput, type FormBinding, type FormOptions, type InputOptions } from "../forms/index.js";
 import { stableOptions } from "../forms/stable.js";
 import { bindOrDisable } from "../forms/waiting.js";
@@ -17,6 +17,7 @@ import { provideClient } from "../stores/work.js";
 import type { TextOptions } from "../thalweg-local.js";
 import type { NodeFromSchema, SharedTree, TreeNode, TreeViewConfiguration } from "../thalweg-tree.js";
 import type { Container, ContainerSchema, Handle, JsonValue, ReturnedWork, Structure, ThalwegClient } from "../thalweg.js";
+import { reportValues, warnOfControls } from "./reactive.js";
 import { injectStore, injectSubscription, toSignal, type MaybeSignal, type Missing } from "./store.js";
 
 export type { BlobUrl, DocumentOptions, MaybeSignal, OpenText, OtherValue, Status, ValueSource };
@@ -186,9 +187,24 @@ function injectBinding<E extends HTMLElement, O extends object>(
 /**
  * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. When the
  * options become undefined, the controls are reset and disabled.
+ *
+ * @param settings with `reactive`, the controls may also belong to a reactive form, which then follows the document: a control sends
+ *     `input` and `change` when the binding has changed its value, so your handlers also run for the edits of other users
  */
-export function injectForm(element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>): void {
-    injectBinding(bindForm, element, options);
+export function injectForm(
+    element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>, settings: { readonly reactive?: boolean } = {},
+): void {
+    const view = toSignal(element);
+    const root = computed(() => view()?.nativeElement);
+    injectSubscription(root, warnOfControls);
+    if (!settings.reactive) {
+        return injectBinding(bindForm, view, options);
+    }
+    injectSubscription(root, reportValues);
+    // When it first renders a control, Angular overwrites its value, and only then listens to it.
+    const rendered = signal<ReturnType<typeof view>>(undefined);
+    afterRenderEffect(() => rendered.set(view()));
+    injectBinding(bindForm, rendered, options);
 }
 
 /** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */

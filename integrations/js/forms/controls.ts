@@ -19,7 +19,7 @@ import type { Interrupted } from "./unsaved.js";
 import {
     choiceStates, chosenIn, editsDate, isChoice, isDate, isTyping, parse, parseText, setError, show, showChosen, textOf, type Control, type Parsed,
 } from "./values.js";
-import { announceUpdate, isUpdating } from "./widgets.js";
+import { announceUpdate, changeValues, isUpdating } from "./widgets.js";
 
 /* The controls whose value comes from a binding, not from a user who has typed before the document was open, with their present field. */
 const bound = new WeakMap<Element, Field | undefined>();
@@ -118,7 +118,7 @@ export class ControlField extends Field {
     }
 
     #showChosen(values: readonly string[]): void {
-        showChosen(this.controls, values);
+        changeValues(this.controls, () => showChosen(this.controls, values));
         this.#control = this.controls.find((control) => (control as HTMLInputElement).checked) ?? this.#control;
         this.#choices = undefined;
         announceUpdate(this.#control);
@@ -177,7 +177,7 @@ export class ControlField extends Field {
         if (isChoice(this.#control)) {
             this.#showChosen(text === "" ? [] : text.split("\n"));
         } else if (this.#control.value !== text) {
-            this.#control.value = text;
+            changeValues(this.controls, () => (this.#control.value = text));
             announceUpdate(this.#control);
         }
     }
@@ -268,7 +268,7 @@ export class ControlField extends Field {
             this.shown = textOf(this.#control, slot);
         } else if (!this.#text && (changed || !isChoice(controls[0]!) || !sameChoices())) {
             const before = this.text;
-            show(controls, slot);
+            changeValues(controls, () => show(controls, slot));
             // A listener can add the option for a new value.
             [this.#choices, this.#byKey] = [choiceStates(controls), false];
             if (this.text !== before || changed && !this.writing) {

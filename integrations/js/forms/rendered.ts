@@ -1,6 +1,7 @@
 // The values that the HTML of a page has, and what the user has changed in them before the document was open.
 
 import { isChoice, isSelect, isTyping, type Control } from "./values.js";
+import { formModel } from "./widgets.js";
 
 /** Whether the browser may have filled in the values of an earlier visit of the page. */
 export function isRevisited(): boolean {
@@ -31,7 +32,7 @@ export function asRendered(control: Control): Control {
 
 /** Whether the text of a control that has never been bound differs from that of its HTML. */
 export function isTypedEarly(control: Control): boolean {
-    return (isTyping(control) || control.type === "range" || control.type === "color")
+    return (isTyping(control) || control.type === "range" || control.type === "color") && !formModel.hasFilled?.(control)
         && (control.validity.badInput || control.value !== control.defaultValue && control.value !== asRendered(control).value);
 }
 

@@ -7,6 +7,7 @@ import { isActive } from "../internal/focus.js";
 import type { Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { directionOf } from "./undo.js";
+import { changeValues, isUpdating } from "./widgets.js";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 
@@ -48,7 +49,7 @@ export class TextControl {
     constructor(private readonly control: TextElement, readonly text: SharedString, private readonly edit: (edit: () => void) => boolean) {
         this.#binding = new Binding({ text }, {
             dom: control,
-            changed: (edits) => this.#show(edits),
+            changed: (edits) => changeValues([control], () => this.#show(edits)),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
             // Any change of the value ends a composition.
             draftRange: () => [0, Infinity],
@@ -59,7 +60,7 @@ export class TextControl {
         this.#load();
         const element: HTMLElement = control;
         const { signal } = this.#closed;
-        element.addEventListener("input", () => this.#write(), { signal });
+        element.addEventListener("input", () => isUpdating(control) || this.#write(), { signal });
         // The browser's own undo would also take back what others have typed.
         for (const type of ["beforeinput", "keydown"] as const) {
             element.addEventListener(type, (event) => this.#revert(event), { signal, capture: true });
@@ -75,7 +76,7 @@ export class TextControl {
     #load(): void {
         this.#shown = this.#visible(this.#binding.load().map((edit) => ("insert" in edit ? edit.insert : "")).join(""));
         if (this.control.value !== this.#shown) {
-            this.control.value = this.#shown;
+            changeValues([this.control], () => (this.control.value = this.#shown));
         }
     }
 
@@ -115,7 +116,7 @@ export class TextControl {
 
     /** Replaces the text as the user would, and returns whether that has succeeded. */
     replace(text: string): boolean {
-        this.control.value = text;
+        changeValues([this.control], () => (this.control.value = text));
         this.#write();
         return this.control.value === text;
     }

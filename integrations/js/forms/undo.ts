@@ -2,6 +2,7 @@
 // They would then double text, change another field, or put the text of one record into the next.
 
 import { isActive } from "../internal/focus.js";
+import { isUpdating } from "./widgets.js";
 
 type TextElement = HTMLInputElement | HTMLTextAreaElement;
 type Direction = "undo" | "redo";
@@ -47,6 +48,9 @@ export class ControlUndo {
         const element: HTMLElement = control;
         element.addEventListener("beforeinput", (event) => (directionOf(event) ? this.#handle(event) : this.#record(event)));
         element.addEventListener("input", (event) => {
+            if (isUpdating(control)) {
+                return;
+            }
             const hadPoint = this.#hidesPoint || /\D/.test(this.#latest.value.replace("-", "") + ((event as InputEvent).data ?? "").replace("-", ""));
             this.#hidesPoint = event.isTrusted && control.type === "number" && hadPoint && /^-?\d+$/.test(control.value);
             this.#latest = this.#state();

@@ -8,7 +8,7 @@ import { setEnabled } from "./marks.js";
 import { reset } from "./rendered.js";
 import { isPassword } from "./secrets.js";
 import type { Control } from "./values.js";
-import { announceUpdate } from "./widgets.js";
+import { announceUpdate, changeValues } from "./widgets.js";
 
 const CONTROLS = ":is(input, textarea, select):is([name], [data-name]):not([data-unbound], [type=submit], [type=reset], [type=button], [type=image], [type=file])";
 const BUTTONS = "button:is([data-set], [data-add], [data-remove], [data-move])";
@@ -40,7 +40,7 @@ export function bindOrDisable<E extends HTMLElement, O>(bind: (element: E, optio
         disable(controls.length > 0 ? [...controls, ...element.querySelectorAll(BUTTONS)] : []);
     };
     // They show the previous document.
-    outdated.forEach(reset);
+    changeValues(outdated, () => outdated.forEach(reset));
     update();
     const stop = watchPage(update);
     return Object.assign(() => (stop(), disable([])), { refresh() {} });

@@ -1,11 +1,28 @@
 // Supports widgets that draw a control themselves, such as searchable selects and date pickers.
 
 import type { Unsubscribe } from "../stores/store.js";
+import type { Control } from "./values.js";
 
 /* Some widgets delay their event by up to 300 ms. */
 const PATIENCE_MILLIS = 350;
 
-const updating = new WeakSet<Element>();
+/** The controls whose events are no edits at present. */
+export const updating = new WeakSet<Element>();
+
+/** Set by a framework that has its own copy of the values of controls. */
+export const formModel: {
+    /** Called before the binding sets the values of controls. Its result is called afterwards. */
+    watch?: (controls: readonly Control[]) => () => void;
+    /** Whether the text of a control comes from the framework, not from the user. */
+    hasFilled?: (control: Control) => boolean;
+} = {};
+
+/** Runs a function that sets the values of controls. */
+export function changeValues(controls: readonly Control[], change: () => unknown): void {
+    const changed = formModel.watch?.(controls);
+    change();
+    changed?.();
+}
 
 /** Tells the page that the binding has changed the value of a control, or whether it is disabled. */
 export function announceUpdate(control: Element): void {
