@@ -52,6 +52,7 @@
     <module>server-stub</module>
     <module>service</module>
     <module>integrations/spring</module>
+    <module>integrations/spring-starter</module>
     <module>samples</module>
     <module>samples/notes</module>
     <module>samples/game</module>

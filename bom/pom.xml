@@ -126,6 +126,11 @@
       </dependency>
       <dependency>
         <groupId>dev.thalweg</groupId>
+        <artifactId>thalweg-spring-boot</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.thalweg</groupId>
         <artifactId>thalweg-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>

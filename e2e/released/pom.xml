@@ -67,7 +67,7 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
-      <artifactId>thalweg-spring-boot-starter</artifactId>
+      <artifactId>thalweg-spring-boot</artifactId>
       <scope>test</scope>
       <exclusions>
         <exclusion>

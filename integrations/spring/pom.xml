@@ -9,8 +9,8 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>thalweg-spring-boot-starter</artifactId>
-  <name>Thalweg: Spring Boot starter</name>
+  <artifactId>thalweg-spring-boot</artifactId>
+  <name>Thalweg: Spring Boot</name>
   <description>Shared documents for Spring Boot applications, with an embedded or a remote service.</description>
 
   <properties>
@@ -27,6 +27,7 @@
     <logback.version>1.5.34</logback.version>
     <mariadb.version>3.5.8</mariadb.version>
     <micrometer.version>1.15.12</micrometer.version>
+    <slf4j-api.version>2.0.17</slf4j-api.version>
     <spring-security.version>6.5.11</spring-security.version>
   </properties>
 
@@ -43,30 +44,36 @@
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-jackson</artifactId>
     </dependency>
+    <!-- Add nothing here that Spring Boot configures when it finds it. That belongs in integrations/spring-starter. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot-3.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <version>${spring-security.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+      <version>${slf4j-api.version}</version>
+    </dependency>
+
+    <!-- Used if the application has them. -->
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-web</artifactId>
       <version>${spring-boot-3.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-security</artifactId>
       <version>${spring-boot-3.version}</version>
+      <optional>true</optional>
     </dependency>
-
-    <!-- For an embedded service on PostgreSQL. UnusedFlyway keeps Spring Boot 3 from migrating the application's database. -->
-    <dependency>
-      <groupId>com.zaxxer</groupId>
-      <artifactId>HikariCP</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.flywaydb</groupId>
-      <artifactId>flyway-database-postgresql</artifactId>
-      <scope>runtime</scope>
-    </dependency>
-
-    <!-- Used if the application has them. -->
     <dependency>
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-s3</artifactId>
@@ -159,6 +166,23 @@
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-service-cluster</artifactId>
       <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webflux</artifactId>
+      <version>${spring-boot-3.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>org.springframework.boot</groupId>
+          <artifactId>spring-boot-starter-reactor-netty</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>

@@ -137,7 +137,7 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
-      <artifactId>thalweg-spring-boot-starter</artifactId>
+      <artifactId>thalweg-spring-boot</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

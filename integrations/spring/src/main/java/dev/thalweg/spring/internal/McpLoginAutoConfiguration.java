@@ -26,26 +26,31 @@ import org.springframework.util.ClassUtils;
 @ConditionalOnBean(ThalwegProperties.class)
 @Conditional(McpLoginAutoConfiguration.OnUrl.class)
 public final class McpLoginAutoConfiguration {
-    private static final List<String> LIBRARIES = List.of("org.springframework.security.oauth2.jwt.JwtDecoder",
-            "org.springframework.security.oauth2.server.resource.BearerTokenError");
-
     McpLoginAutoConfiguration() {}
 
+    /* It checks the libraries, because Spring cannot read the methods of the outer class without them. */
     static final class OnUrl implements Condition {
+        private static final List<String> LIBRARIES = List.of("org.springframework.security.oauth2.jwt.JwtDecoder",
+                "org.springframework.security.oauth2.server.resource.BearerTokenError",
+                "org.springframework.security.config.Customizer");
+
         @Override
         public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return !context.getEnvironment().getProperty("thalweg.mcp.url", "").isEmpty();
+            if (context.getEnvironment().getProperty("thalweg.mcp.url", "").isEmpty()) {
+                return false;
+            }
+            if (!LIBRARIES.stream().allMatch(name -> ClassUtils.isPresent(name, context.getClassLoader()))) {
+                throw new SetupException("thalweg.mcp.url needs Spring Security's resource server.",
+                        "Add spring-boot-starter-security-oauth2-resource-server, or with Spring Boot 3"
+                                + " spring-boot-starter-oauth2-resource-server.");
+            }
+            return true;
         }
     }
 
     @Bean
     @Order(Ordered.HIGHEST_PRECEDENCE)
     SecurityFilterChain thalwegMcpLogin(ThalwegProperties properties, ApplicationContext context) throws Exception {
-        if (!LIBRARIES.stream().allMatch(name -> ClassUtils.isPresent(name, context.getClassLoader()))) {
-            throw new SetupException("thalweg.mcp.url needs Spring Security's resource server.",
-                    "Add spring-boot-starter-security-oauth2-resource-server, or with Spring Boot 3"
-                            + " spring-boot-starter-oauth2-resource-server.");
-        }
         if (context.getBeanNamesForType(SecurityFilterChain.class).length < 2) {
             throw new SetupException("With thalweg.mcp.url, only the MCP endpoint would require a login.",
                     "Declare a SecurityFilterChain bean for your pages.");

@@ -4,13 +4,17 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.http.CacheControl;
 import org.springframework.http.MediaType;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.util.StringUtils;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -27,12 +31,14 @@ final class PageRoutes {
     private final ThalwegProperties properties;
     private final DocumentTokens tokens;
     private final String address;
+    private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, String address) {
+    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, String address, boolean hasSecurityFilters) {
         this.properties = properties;
         this.tokens = tokens;
         this.address = address;
+        this.hasSecurityFilters = hasSecurityFilters;
     }
 
     RouterFunction<ServerResponse> routes() {
@@ -42,8 +48,7 @@ final class PageRoutes {
 
     private ServerResponse token(ServerRequest request) {
         try {
-            String token = tokens.issue(SecurityContextHolder.getContext().getAuthentication(),
-                    tenant(request), request.param("document").orElse(""));
+            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""));
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
             return refused(refusal);
@@ -52,13 +57,27 @@ final class PageRoutes {
 
     private ServerResponse service(ServerRequest request) {
         try {
-            String tenant = tokens.tenant(SecurityContextHolder.getContext().getAuthentication(), tenant(request));
+            String tenant = tokens.tenant(user(request), tenant(request));
             return json(200, JsonObject.builder().put("url", url(request))
                     .put("tenant", tenant == null ? properties.tenant() : tenant)
                     .putIfPresent("multiTenant", tenant == null ? null : JsonValue.of(true)).build());
         } catch (DocumentTokens.Refusal refusal) {
             return refused(refusal);
         }
+    }
+
+    private @Nullable Authentication user(ServerRequest request) {
+        Authentication known = SecurityContextHolder.getContext().getAuthentication();
+        // Where Spring Security decides, the container or another filter must not log in a user past it.
+        if (known != null || hasSecurityFilters) {
+            return known;
+        }
+        // Reading has created an empty context, which no filter would remove from the server's thread.
+        SecurityContextHolder.clearContext();
+        return request.principal().filter(principal -> StringUtils.hasText(principal.getName()))
+                .map(principal -> principal instanceof Authentication login ? login
+                        : UsernamePasswordAuthenticationToken.authenticated(principal, "", List.of()))
+                .orElse(null);
     }
 
     private static @Nullable String tenant(ServerRequest request) {

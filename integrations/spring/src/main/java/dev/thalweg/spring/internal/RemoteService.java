@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.bytes.Percent;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
@@ -15,13 +16,11 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
-import org.springframework.web.util.UriUtils;
 
 /** A service in another process. The application also starts while it is unreachable. */
 final class RemoteService implements Service {
@@ -64,7 +63,7 @@ final class RemoteService implements Service {
     @Override
     public void revoke(String userId, @Nullable String documentId) {
         String body = JsonObject.builder().put("user", userId).putIfPresent("document", documentId).build().toJson();
-        String path = "/api/accounts/tenants/" + UriUtils.encode(tenant, StandardCharsets.UTF_8) + "/revocations";
+        String path = "/api/accounts/tenants/" + Percent.encode(tenant) + "/revocations";
         HttpResponse<String> response = send(HttpRequest.newBuilder(URI.create(url + path)).timeout(REVOCATION_TIMEOUT)
                 .header("Authorization", "Bearer " + issuer.sign("", user, List.of(Scopes.READ, "tenant:revoke")))
                 .header("Content-Type", "application/json").POST(HttpRequest.BodyPublishers.ofString(body)));

@@ -22,6 +22,8 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -73,11 +75,25 @@ public final class ServiceBeans {
     @Lazy(false)
     static final class WebFlux {
         WebFlux() {
-            LogFactory.getLog(ServiceBeans.class).warn("This is a WebFlux application, but the routes of Thalweg's"
-                    + " starter need Spring MVC: its endpoints for pages, webhooks and shared port do not"
-                    + " exist here. Use Spring MVC, or give pages their tokens from a route of your own with"
-                    + " dev.thalweg.jvm.TokenIssuer and thalweg.key.");
+            warnOfMissingRoutes("a WebFlux application");
         }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+    @ConditionalOnMissingClass(WebBeans.MVC)
+    @Lazy(false)
+    static final class OtherServlets {
+        OtherServlets() {
+            warnOfMissingRoutes("an application with other servlets");
+        }
+    }
+
+    private static void warnOfMissingRoutes(String application) {
+        LogFactory.getLog(ServiceBeans.class).warn("This is " + application + ", but the routes of Thalweg's"
+                + " starter need Spring MVC: its endpoints for pages, webhooks and shared port do not"
+                + " exist here. Use Spring MVC, or give pages their tokens from a route of your own with"
+                + " dev.thalweg.jvm.TokenIssuer and thalweg.key.");
     }
 
     @Bean

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,7 +20,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 /** The routes of the starter. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+@ConditionalOnClass(name = WebBeans.MVC)
 public final class WebBeans {
+    static final String MVC = "org.springframework.web.servlet.DispatcherServlet";
+
     WebBeans() {}
 
     static final class OnWebhookSecret implements Condition {
@@ -49,8 +53,10 @@ public final class WebBeans {
     }
 
     @Bean
-    RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service) {
-        return new PageRoutes(properties, tokens, service.address()).routes();
+    RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
+            ConfigurableApplicationContext context) {
+        boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
+        return new PageRoutes(properties, tokens, service.address(), hasSecurityFilters).routes();
     }
 
     @Bean

@@ -83,6 +83,14 @@ class SetupTest {
     }
 
     @Test
+    void servletsWithoutSpringMvcStartWithoutRoutesAndAreWarned() {
+        runner.withClassLoader(new FilteredClassLoader("org.springframework.web.servlet"))
+                .withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0")
+                .run(context -> assertThat(context).hasSingleBean(ServiceBeans.OtherServlets.class)
+                        .hasBean("thalwegClient").doesNotHaveBean("thalwegRoutes"));
+    }
+
+    @Test
     void aRetentionThatCouldMeanMonthsIsNotApplied() {
         // As minutes, this would be refused.
         runner.withPropertyValues("thalweg.tenant=a", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0",

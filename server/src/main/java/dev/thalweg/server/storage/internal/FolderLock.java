@@ -28,6 +28,11 @@ public final class FolderLock implements AutoCloseable {
         this.file = file;
     }
 
+    /** Returns whether a store of this process has a folder. */
+    public static boolean isTakenHere(Path directory) throws IOException {
+        return TAKEN.contains(directory.toRealPath());
+    }
+
     /** Returns the lock of a folder, or null if another store has it. */
     public static @Nullable FolderLock take(Path directory) throws IOException {
         Path folder = directory.toRealPath();

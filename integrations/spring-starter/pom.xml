@@ -1,0 +1,108 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>dev.thalweg</groupId>
+    <artifactId>thalweg</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>thalweg-spring-boot-starter</artifactId>
+  <name>Thalweg: Spring Boot starter</name>
+  <description>Shared documents for new Spring Boot applications, with Spring MVC, Spring Security and the libraries for PostgreSQL.</description>
+
+  <properties>
+    <thalweg.module>dev.thalweg.spring.starter</thalweg.module>
+    <maven.source.skip>true</maven.source.skip>
+    <maven.javadoc.skip>true</maven.javadoc.skip>
+    <!-- The same as in integrations/spring. -->
+    <spring-boot-3.version>3.5.16</spring-boot-3.version>
+    <flyway.version>11.7.2</flyway.version>
+    <hikari.version>6.3.3</hikari.version>
+    <logback.version>1.5.34</logback.version>
+  </properties>
+
+  <!-- Applications rely on each of these, and their depth decides which versions Maven selects. -->
+  <dependencies>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-spring-boot</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-jvm</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-embedded</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-jackson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-web</artifactId>
+      <version>${spring-boot-3.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security</artifactId>
+      <version>${spring-boot-3.version}</version>
+    </dependency>
+
+    <!-- For an embedded service on PostgreSQL. UnusedFlyway keeps Spring Boot 3 from migrating the application's database. -->
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.flywaydb</groupId>
+      <artifactId>flyway-database-postgresql</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+  </dependencies>
+
+  <profiles>
+    <profile>
+      <!-- Maven Central requires these two jars, also of an artifact without Java. -->
+      <id>release</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-jar-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>sources</classifier>
+                  <classesDirectory>${project.basedir}/src/main/resources</classesDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>javadoc</id>
+                <goals>
+                  <goal>jar</goal>
+                </goals>
+                <configuration>
+                  <classifier>javadoc</classifier>
+                  <classesDirectory>${maven.multiModuleProjectDirectory}/docs</classesDirectory>
+                  <includes>
+                    <include>spring-boot.md</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
+</project>

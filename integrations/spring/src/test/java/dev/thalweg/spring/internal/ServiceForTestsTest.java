@@ -1,0 +1,89 @@
+package dev.thalweg.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.spring.ThalwegAutoConfiguration;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.test.context.ContextConfiguration;
+import org.springframework.test.context.DynamicPropertyRegistrar;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.TestContext;
+import org.springframework.test.context.TestContextManager;
+import org.springframework.test.context.TestPropertySource;
+
+/** The nested classes stand for the existing tests of an application. */
+@ExtendWith(OutputCaptureExtension.class)
+class ServiceForTestsTest {
+    @TempDir
+    static Path folder;
+
+    private final List<TestContext> started = new ArrayList<>();
+
+    @ContextConfiguration(classes = ThalwegAutoConfiguration.class)
+    static class Unconfigured {}
+
+    /* No way to set a property comes later. */
+    static class Folder implements DynamicPropertyRegistrar {
+        @Override
+        public void accept(DynamicPropertyRegistry registry) {
+            registry.add("thalweg.embedded.data", () -> folder.resolve("documents").toString());
+        }
+    }
+
+    @ContextConfiguration(classes = Folder.class)
+    @TestPropertySource(properties = {"thalweg.tenant=acme", "thalweg.embedded.port=0"})
+    static class Orders extends Unconfigured {}
+
+    static class Invoices extends Orders {}
+
+    @TestPropertySource(properties = "thalweg.embedded.port=7070")
+    static class Mail extends Orders {}
+
+    @TestPropertySource(properties = {"thalweg.tenant=acme", "thalweg.embedded.database.url=jdbc:postgresql:app"})
+    static class DatabaseWithoutKey extends Unconfigured {}
+
+    @AfterEach
+    void close() {
+        started.forEach(context -> context.markApplicationContextDirty(null));
+    }
+
+    @Test
+    void aContextWithoutAServiceGetsOne(CapturedOutput log) {
+        assertThat(start(Unconfigured.class).embedded().inMemory()).isTrue();
+        assertThat(log).containsOnlyOnce("in memory, because no service is configured");
+    }
+
+    @Test
+    void onlyTheSecondContextOnAFolderUsesMemory(CapturedOutput log) {
+        assertThat(start(Orders.class)).isSameAs(start(Invoices.class));
+        assertThat(folder.resolve("documents")).isNotEmptyDirectory();
+        assertThat(log).doesNotContain("in memory");
+
+        ThalwegProperties second = start(Mail.class);
+        assertThat(List.of(second.embedded().inMemory(), second.embedded().ownPort(), second.tenant()))
+                .isEqualTo(List.of(true, 0, "acme"));
+        assertThat(log).containsOnlyOnce("in memory, because another context uses the folder");
+
+        close();
+        assertThat(start(Orders.class).embedded().inMemory()).isFalse();
+    }
+
+    @Test
+    void aDatabaseIsNeverReplaced() {
+        assertThatThrownBy(() -> start(DatabaseWithoutKey.class)).hasStackTraceContaining("thalweg.key is not set");
+    }
+
+    private ThalwegProperties start(Class<?> test) {
+        started.add(new TestContextManager(test).getTestContext());
+        return started.getLast().getApplicationContext().getBean(ThalwegProperties.class);
+    }
+}
