@@ -7,6 +7,7 @@ import * as binding from "thalweg/prosemirror";
 import { actions, near, START } from "./commands.mjs";
 import { openCommented } from "./commented.mjs";
 import { doc, generator, p, schema } from "./documents.mjs";
+import { countTasks, replicas, returnFromOffline } from "./page-tests.mjs";
 import { assertDocument, Editor, kinds } from "./replicas.mjs";
 import { openSuggested } from "./suggested.mjs";
 
@@ -30,7 +31,7 @@ function onUpdate(editor, listener) {
     editor.dispatch = (tr) => {
         dispatch(tr);
         if (tr.docChanged && binding.isRemote(tr)) {
-            listener();
+            listener(tr);
         }
     };
 }
@@ -54,6 +55,25 @@ test("500 changes take 55 updates, and keep the caret, comments and undo", async
     ada.text.on("changed", () => seen.push(ada.doc.lastChild.textContent));
     await deliverAtOnce(ada, exchange, 2, typing(bob.at("three|")));
     assert.deepEqual(seen, ["threex", "threexx"], "later changes are shown one by one");
+});
+
+test("each return with an offline edit shows 50 keys one by one, and then a batch for each task", async (t) => {
+    const group = await replicas("service", 2);
+    t.after(group.close);
+    const { texts: [text], containers: [container] } = group;
+    binding.setInitialContent(text, CONTENT);
+    const ada = new Editor({ text, container });
+    const updates = [];
+    onUpdate(ada, (tr) => updates.push(tr));
+    for (const round of [1, 2]) {
+        const tasks = countTasks(text);
+        await returnFromOffline(group, "one", "three", 300);
+        assertDocument(ada.doc, doc(p(`${"!".repeat(round)}one two`), p(`${"x".repeat(300 * round)}three`)));
+        const missed = updates.splice(0).slice(1);
+        assert.ok(tasks() > 5 && missed.length <= 52 + tasks(), `${missed.length} updates in ${tasks()} tasks`);
+        assert.deepEqual(missed.slice(0, 50).map((tr) => tr.doc.nodeSize - tr.before.nodeSize), Array(50).fill(1));
+        assert.ok(missed.every(({ steps }) => steps.length === 1), "the keys of a batch are joined");
+    }
 });
 
 const reactions = {
@@ -125,5 +145,29 @@ for (let seed = 1; seed <= Number(process.env.RUNS ?? 2); seed++) {
         assertDocument(ada.doc, single.doc);
         assert.deepEqual(ada.state.selection.toJSON(), single.state.selection.toJSON());
         await settle();
+    });
+
+    test(`joined keys have the same result as single ones, with seed ${seed}`, async (t) => {
+        const random = generator(seed);
+        const { editors: [ada, bob], exchange } = await openSuggested(t, ["ada", "bob"], seed % 2 ? CONTENT : START);
+        bob.suggestions.suggesting = seed % 3 === 2;
+        const single = new Editor({ text: { collaborative: () => ada.text } });
+        const caret = near(ada.doc, random(ada.doc.content.size));
+        ada.hasFocus = () => false;
+        [ada, single, bob].forEach((editor) => editor.select(caret, caret));
+        await deliverAtOnce(ada, exchange, 300, () => {
+            if (random(20) === 0) {
+                const at = near(bob.doc, random(2) ? Math.min(caret, bob.doc.content.size) : random(bob.doc.content.size));
+                bob.select(at, at);
+            }
+            const { tr, selection: { $from, from } } = bob.state;
+            if (random(20) === 0 && $from.parent.type.allowsMarkType(schema.marks.bold)) {
+                tr.setStoredMarks(random(2) ? [schema.mark("bold")] : []);
+            }
+            const deletes = random(4) === 0 && /\w$/.test($from.nodeBefore?.text ?? "");
+            bob.dispatch(deletes ? tr.delete(from - 1, from) : tr.insertText("ab c"[random(4)]));
+        });
+        assertDocument(ada.doc, single.doc);
+        assert.deepEqual(ada.state.selection.toJSON(), single.state.selection.toJSON());
     });
 }

@@ -3,7 +3,7 @@ import { cursorCharLeft, cursorCharRight, cursorLineEnd, defaultKeymap, deleteCh
 import { Compartment, Transaction } from "@codemirror/state";
 import { EditorView, keymap } from "@codemirror/view";
 import { canRedo, canUndo, collaboration, redo, setInitialContent, undo } from "thalweg/codemirror";
-import { connect, countWrites, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countTasks, countWrites, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, returnFromOffline, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 
 /* With CodeMirror's own history, as in its basic setup. */
 async function edit(options, extensions = [], doc = undefined) {
@@ -30,6 +30,20 @@ const examples = {
         same([shown(view), view.state.selection.main.head], [`one ${"x".repeat(160)}two${kind === "local" ? "" : "!"}`, 165]);
         same(updates, kind === "local" ? 1 : 53);
         same(plain(text), shown(view));
+    },
+    async "a return with an offline edit is shown in batches"(group, kind) {
+        if (kind === "local") {
+            return;
+        }
+        const [text] = group.texts;
+        setInitialContent(text, "one two");
+        let updates = 0;
+        const counting = EditorView.updateListener.of(({ docChanged }) => (updates += Number(docChanged)));
+        const [view, tasks] = [await edit({ text, container: group.containers[0] }, counting, "one two"), countTasks(text)];
+        view.dispatch({ selection: { anchor: 5 } });
+        await returnFromOffline(group, "one", "two", 300);
+        same([shown(view), view.state.selection.main.head], [`!one ${"x".repeat(300)}two`, 306]);
+        same(updates <= 52 + tasks(), true, `${updates} updates in ${tasks()} tasks`);
     },
     async "opening replaces the editor's document and writes nothing"({ texts: [text] }) {
         text.collaborative().apply([{ insert: "one\r\ntwo\r" }]);

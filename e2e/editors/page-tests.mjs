@@ -32,17 +32,18 @@ export async function replicas(kind, count) {
     }
     const service = app.ThalwegClient.inMemory();
     const clients = names.map((name) => service.client(name));
-    const texts = [];
+    const containers = [];
     for (const client of clients) {
-        texts.push((await client.open("text", SCHEMA)).initialObjects.text);
+        containers.push(await client.open("text", SCHEMA));
     }
+    const texts = containers.map(({ initialObjects }) => initialObjects.text);
     const deliver = async (...some) => {
         some.forEach((client) => service.resume(client));
         await service.settled();
         service.pause();
     };
     await deliver();
-    return { texts, exchange: (one, other) => deliver(clients[one], clients[other]), settle: () => deliver(...clients), close: () => service.close() };
+    return { texts, containers, exchange: (one, other) => deliver(clients[one], clients[other]), settle: () => deliver(...clients), close: () => service.close() };
 }
 
 /** Returns the options of a binding whose right to write a test can change. */
@@ -74,6 +75,43 @@ export async function receiveTyping({ texts, settle }, word, count) {
     }
     await settle();
     release();
+}
+
+/**
+ * Lets the first replica put "!" before a word offline, miss some letters x before another one, and return. Each change takes it
+ * a millisecond, so that it catches up in short tasks.
+ */
+export async function returnFromOffline({ texts, containers, settle }, ownWord, word, count) {
+    await settle();
+    containers[0].disconnect();
+    insertBefore(texts[0], ownWord, "!");
+    for (let i = 0; i < count; i++) {
+        insertBefore(texts[1], word, "x");
+        await settle();
+    }
+    let changes = 0;
+    const stop = texts[0].collaborative().on("changed", () => {
+        changes++;
+        for (const end = performance.now() + 1; performance.now() < end;);
+    });
+    containers[0].connect();
+    while (plain(texts[0]) !== plain(texts[1])) {
+        await new Promise((resolve) => setTimeout(resolve));
+        await settle();
+    }
+    stop();
+    same(changes, count, "missed changes");
+}
+
+/** Returns a function that returns in how many tasks a text has changed since. */
+export function countTasks(text) {
+    let [tasks, counted] = [0, false];
+    text.collaborative().on("changed", () => {
+        tasks += Number(!counted);
+        counted = true;
+        queueMicrotask(() => (counted = false));
+    });
+    return () => tasks;
 }
 
 /** Returns a function that returns how many changes this replica has made since. */

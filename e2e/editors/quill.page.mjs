@@ -9,7 +9,7 @@ import { TextDocument } from "thalweg/local";
 import { collaboration, setInitialContent } from "thalweg/quill";
 import { baseOf } from "thalweg/suggestions";
 import * as tiptap from "thalweg/tiptap";
-import { connect, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
+import { connect, countTasks, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, returnFromOffline, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
 import * as released from "./target/a47e5cbc/quill/index.js";
 import * as released58de32c2 from "./target/58de32c2-editors/quill.js";
 import releasedText from "../released/data/a47e5cbc/editors/quill.json" with { type: "json" };
@@ -101,6 +101,20 @@ const examples = {
         same([quill.getText(), quill.getSelection().index], [`one ${"x".repeat(160)}two${kind === "local" ? "" : "!"}\n`, 165]);
         same(updates, kind === "local" ? 1 : 53);
         same(plain(text), M + quill.getText());
+    },
+    async "a return with an offline edit is shown in batches"(group, kind) {
+        if (kind === "local") {
+            return;
+        }
+        const [text] = group.texts;
+        setInitialContent(text, [{ insert: "one two\n" }]);
+        let updates = 0;
+        const [quill, tasks] = [edit({ text, container: group.containers[0] }), countTasks(text)];
+        quill.setSelection(5, 0);
+        quill.on("text-change", () => updates++);
+        await returnFromOffline(group, "one", "two", 300);
+        same([quill.getText(), quill.getSelection().index], [`!one ${"x".repeat(300)}two\n`, 306]);
+        same(updates <= 52 + tasks(), true, `${updates} updates in ${tasks()} tasks`);
     },
     async "suggestions are kept and reported"({ texts }) {
         same(await editSuggestions(texts[0], collaboration), [["suggestions"], `\n${M}1${M}st2ale\n`, "stale"]);

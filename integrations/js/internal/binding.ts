@@ -3,6 +3,7 @@
 import type { Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
 import { selectionHiders } from "./adapters.js";
+import { Batches } from "./batches.js";
 import { NULL_PREFIX, type Span } from "./blocks.js";
 import { Caret } from "./caret.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
@@ -19,10 +20,6 @@ const UNDO_PAUSE_MILLIS = 500;
 const MAX_HOLD_MILLIS = 5000;
 /** Editors read the composed text from the page shortly after the event. */
 export const COMPOSITION_END_MILLIS = 50;
-/* So many remote changes that arrive at once are shown one by one. Further ones are shown in batches. */
-const MAX_UNBATCHED = 50;
-/* Some plugins of ProseMirror need quadratic time in the steps of a transaction. */
-const MAX_BATCH = 100;
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
@@ -91,11 +88,12 @@ export function collaborativeText(text: Text): CollaborativeText {
     return found;
 }
 
-/** What tells the rights to the parts of a document. Containers have it, but {@link EditedContainer} was released without it. */
+/** The rights to the parts of a document, and its connection. Containers have these, but {@link EditedContainer} was released without them. */
 interface Parts {
     readonly initialObjects?: object;
+    readonly connectionState?: string;
     canEdit?(part: string): boolean;
-    on(event: "connected" | "channelAttached", listener: () => void): () => void;
+    on(event: "connected" | "channelAttached" | "connectionStateChanged", listener: () => void): () => void;
 }
 
 /** Returns a function that tells whether an editor must refuse edits at present. */
@@ -121,6 +119,7 @@ export class Binding {
     readonly #cursors: Cursors | undefined;
     /* Only the cursors of a shared string follow the undo of another user. */
     readonly #caret: Caret | undefined;
+    readonly #batches: Batches;
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
@@ -133,8 +132,6 @@ export class Binding {
     #delayed: (readonly Edit[])[] = [];
     /* Whether they are a batch. */
     #batching = false;
-    /* The number of remote changes since microtasks last ran. */
-    #arrived = 0;
     /* Whether they include struck text, which stays before what the user types at its place. */
     #striking = false;
     /* Whether they wait for the end of a command. */
@@ -165,6 +162,7 @@ export class Binding {
                 editor.select(position);
             }
         });
+        this.#batches = new Batches(container as Parts | undefined, () => this.showBatch());
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             editor.follow?.(edits);
             this.#cursors?.edited(edits);
@@ -182,7 +180,7 @@ export class Binding {
             }
             if (origin !== this && origin !== this.#unrecorded) {
                 // Only a shared string has a key. A local-first text needs no batches, because a merge is one change.
-                this.#changed(this.#checked(edits), !local && key !== "" && this.#countArrival() > MAX_UNBATCHED);
+                this.#changed(this.#checked(edits), !local && key !== "" && this.#batches.arrive());
             }
             if (local && origin !== undefined) {
                 this.#caret?.confirmed(edits);
@@ -216,6 +214,7 @@ export class Binding {
             for (const event of ["connected", "channelAttached"] as const) {
                 this.#ends.push((container as unknown as Parts).on(event, () => this.#followRights()));
             }
+            this.#ends.push((container as unknown as Parts).on("connectionStateChanged", () => this.#batches.reset()));
         }
         this.#listen("compositionstart", () => {
             this.#composed = false;
@@ -254,16 +253,6 @@ export class Binding {
         return edits;
     }
 
-    #countArrival(): number {
-        if (this.#arrived === 0) {
-            queueMicrotask(() => {
-                this.#arrived = 0;
-                this.showBatch();
-            });
-        }
-        return ++this.#arrived;
-    }
-
     /** Shows the remote changes that wait only for further ones. The editor then has the present text. */
     showBatch(): void {
         const batch = this.#batching ? this.#delayed.splice(0) : [];
@@ -276,11 +265,13 @@ export class Binding {
     #changed(edits: readonly Edit[], mayWait: boolean): void {
         this.#batching ||= mayWait && !this.#composing && !this.delaying;
         const draft = this.#hasDraft() ? this.editor.draftRange?.() : undefined;
-        if (this.#batching || this.delaying || draft && touches(edits, ...draft)) {
-            this.#delayed.push(edits);
-            if (!mayWait || this.#delayed.length >= MAX_BATCH) {
+        if (this.#batching && mayWait) {
+            if (!this.#batches.add(this.#delayed, edits)) {
                 this.showBatch();
             }
+        } else if (this.#batching || this.delaying || draft && touches(edits, ...draft)) {
+            this.#delayed.push(edits);
+            this.showBatch();
         } else {
             this.editor.changed(edits);
         }
