@@ -14,6 +14,7 @@ final class RuntimeParts {
     private static final String TABLE = "$$instead";
     private static final String JAVA_LANG = "jl_";
     private static final String HASH_FIELD = "$hashCode";
+    private static final String CHAR_AT = "String_charAt$this$index";
     private static final Set<String> DEBUGGED = Set.of("toString", "__teavm_class__");
 
     private RuntimeParts() {}
@@ -38,6 +39,10 @@ final class RuntimeParts {
                 value = value != null || !isJava(node) ? value : instead.remove(signature(node));
                 if (value != null) {
                     renameHashField(node, value);
+                    if (isJava(node) && signature(node).equals(CHAR_AT)) {
+                        // The original statements throw the exception for an invalid index.
+                        Trees.last(value).addChildrenToBack(Trees.last(Trees.first(node)).removeChildren());
+                    }
                     node.removeChildren();
                     node.addChildToBack(value);
                 } else if (node.getString().equals("$rt_newClassMetadata")) {

@@ -105,6 +105,13 @@ const $$instead = {
     $this.$nativeString.startsWith($prefix.$nativeString, $toffset) ? 1 : 0,
   String_replace$this$oldChar$newChar: ($this, $oldChar, $newChar) =>
     $rt_str($this.$nativeString.replaceAll(String.fromCharCode($oldChar), String.fromCharCode($newChar))),
+  // All strings pass here, so looking up their method or length is slow. TeaVM's statements follow, and throw its exception.
+  String_charAt$this$index: ($this, $index) => {
+    let unit = String.prototype.charCodeAt.call($this.$nativeString, $index);
+    if (unit >= 0) {
+      return unit;
+    }
+  },
   // TeaVM's loop multiplies doubles, and writes the field for each character. A summary is hashed as one string.
   String_hashCode$this: $this => {
     let hash = $this.$hashCode;

@@ -113,6 +113,19 @@ class JavaLangTest {
     }
 
     @Test
+    void charAtLooksUpNoMethodAndStillChecksItsIndex() {
+        assertThat(Shrink.shrink(PROGRAM + """
+                let jl_String_charAt0 = ($this, $index) => {
+                    if ($index >= 0 && $index < $this.$nativeString.length)
+                        return $this.$nativeString.charCodeAt($index);
+                    throw new RangeError("outside");
+                },
+                main = ($text, tell) => tell(jl_String_charAt0($text, tell()), jl_String_charAt0($text, tell()));
+                export { main };
+                """)).containsSubsequence("String.prototype.charCodeAt.call(", "throw", "outside");
+    }
+
+    @Test
     void charactersAreReadNatively() {
         assertThat(Shrink.shrink(PROGRAM + """
                 let main = ($text, tell) => {
