@@ -20,7 +20,7 @@ final class ContainerEvents {
     static void dispatch(ContainerEvent event, JsListener listener) {
         if (event instanceof ContainerEvent.ListenerFailed failed) {
             listener.dispatch("listenerFailed", "error", Errors.of(failed.failure()));
-        } else {
+        } else if (!(event instanceof ContainerEvent.Sequenced) || listener.accepts("op")) {
             listener.dispatch(describe(event));
         }
         if (event instanceof ContainerEvent.ConnectionChanged changed) {

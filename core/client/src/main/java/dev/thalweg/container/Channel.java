@@ -549,11 +549,23 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         if (prepared != null && !prepared.isEmpty() && prepared.getFirst().contents() == contents) {
             return prepared.removeFirst().text();
         }
+        return prefix() + contents.toJson() + "},\"type\":\"op\"}}}";
+    }
+
+    /** Keeps the stored envelope of the contents that are submitted next, unless it has another address. */
+    void reuse(JsonValue contents, String text) {
+        if (text.startsWith(prefix())) {
+            checked = contents;
+            checkedText = text;
+        }
+    }
+
+    private String prefix() {
         if (prefix == null) {
             prefix = "{\"type\":\"component\",\"contents\":{\"address\":" + quoted(dataStoreId)
                     + ",\"contents\":{\"content\":{\"address\":" + quoted(id) + ",\"contents\":";
         }
-        return prefix + contents.toJson() + "},\"type\":\"op\"}}}";
+        return prefix;
     }
 
     private static String quoted(String text) {

@@ -15,7 +15,9 @@ final class Outbox {
     private final Submissions submissions;
     private List<PendingOp> turn = new ArrayList<>();
     private boolean scheduled;
+    /* The size and number of the first operations of the turn. A resubmission needs no size, so it is counted late. */
     private int bytes;
+    private int counted;
     private int depth;
     private int transactions;
     private boolean inTransaction;
@@ -36,6 +38,9 @@ final class Outbox {
 
     /** Returns their size during a transaction, see {@link Submissions#bytesInBatch}. */
     int bytes() {
+        while (counted < turn.size()) {
+            bytes += submissions.bytesInBatch(turn.get(counted++).knownText());
+        }
         return bytes;
     }
 
@@ -61,9 +66,6 @@ final class Outbox {
 
     void add(PendingOp operation) {
         turn.add(operation);
-        if (depth > 0) {
-            bytes += submissions.bytesInBatch(operation.knownText());
-        }
         if (!scheduled && depth == 0) {
             scheduled = true;
             timers.afterTurn(() -> {
@@ -124,11 +126,14 @@ final class Outbox {
             List<PendingOp> all = turn;
             turn = new ArrayList<>();
             bytes = 0;
+            counted = 0;
             return all;
         }
         List<PendingOp> tail = part(turn, from, turn.size());
+        while (counted > from) {
+            bytes -= submissions.bytesInBatch(turn.get(--counted).knownText());
+        }
         turn = part(turn, 0, from);
-        tail.forEach(operation -> bytes -= submissions.bytesInBatch(operation.knownText()));
         return tail;
     }
 

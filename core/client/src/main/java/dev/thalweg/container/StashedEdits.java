@@ -19,9 +19,13 @@ final class StashedEdits {
      * @return false if that is impossible
      */
     static boolean apply(Container container, StoredOperation operation) {
-        String text = operation.text;
         JsonObject envelope = operation.envelope();
-        String path = StoredOperation.path(envelope);
+        return apply(container, operation, envelope, StoredOperation.path(envelope));
+    }
+
+    /** Does the same with an envelope that has been parsed, and its path. */
+    static boolean apply(Container container, StoredOperation operation, JsonObject envelope, String path) {
+        String text = operation.text;
         Submissions submissions = container.submissions;
         DataStores stores = container.stores;
         JsonValue edit = StoredOperation.edit(envelope);
@@ -29,7 +33,11 @@ final class StashedEdits {
             if (edit != null) {
                 Channel channel = stores.resolve(path);
                 SharedObject<?, ?> object = channel == null || channel.quarantine() != null ? null : channel.object();
-                return object != null && restore(object, edit, operation.undoes);
+                if (channel == null || object == null) {
+                    return false;
+                }
+                channel.reuse(edit, text);
+                return restore(object, edit, operation.undoes);
             }
             // The sequence number -1 marks what other clients cannot see yet.
             OperationContext unsequenced = new OperationContext(-1, -1, -1, "", container.quorum);

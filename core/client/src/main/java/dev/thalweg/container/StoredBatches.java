@@ -208,10 +208,11 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
 
     /** Submits a stored operation, and applies it if that is possible. */
     void restore(StoredOperation operation) {
-        String path = StoredOperation.path(operation.envelope());
+        JsonObject envelope = operation.envelope();
+        String path = StoredOperation.path(envelope);
         boolean withheld = operation.kind == StoredOperation.WITHHELD
                 || operation.kind == StoredOperation.DEPENDENT && withheldPaths.contains(path);
-        if (withheld || path.isEmpty() || !StashedEdits.apply(container, operation)) {
+        if (withheld || path.isEmpty() || !StashedEdits.apply(container, operation, envelope, path)) {
             if (operation.kind == StoredOperation.DEPENDENT) {
                 withheldPaths.add(path);
             }
