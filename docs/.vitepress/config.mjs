@@ -30,6 +30,7 @@ const sidebar = [
       page("Known faults", "known-faults"),
       page("Spring Boot", "spring-boot"),
       page("An existing application", "existing-application"),
+      page("An existing text column", "linked-texts"),
       page("Java", "java"),
       page("Kotlin", "kotlin"),
       page("JavaScript", "javascript"),

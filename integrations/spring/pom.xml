@@ -81,6 +81,11 @@
     </dependency>
     <dependency>
       <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-richtext</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-agents</artifactId>
       <optional>true</optional>
     </dependency>

@@ -1,7 +1,9 @@
 package dev.thalweg.spring;
 
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.internal.rows.HtmlText;
 import dev.thalweg.spring.internal.rows.LinkDefinition;
+import dev.thalweg.spring.internal.rows.PlainText;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -77,6 +79,42 @@ public final class RowLink {
             Rows<K, R> rows) {
         return new RowLink(new LinkDefinition(prefix, type, record, new LinkDefinition.Custom<>(keys, record, rows)),
                 null);
+    }
+
+    /**
+     * Lets users write together in a column with plain text, or with the source of Markdown. Each edit writes the whole
+     * column, so give pages a {@code typingInterval}.
+     *
+     * @param name of a {@code SharedString} in the document's type, and of a {@code String} attribute of the root entity
+     */
+    public RowLink text(String name) {
+        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new PlainText()));
+    }
+
+    /**
+     * Like {@link #text}, for rich text in a column with HTML. Edits write no scripts, event handlers or unsafe URLs. A
+     * value with {@linkplain #unsupportedHtml unsupported markup} is read-only.
+     *
+     * @throws IllegalStateException without the dependency {@code thalweg-richtext}
+     */
+    public RowLink html(String name) {
+        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText()));
+    }
+
+    /** Lets the first edit of some {@link #html} columns remove their {@linkplain #unsupportedHtml unsupported markup}. */
+    public RowLink allowSimplifying(String... names) {
+        return with(copy -> copy.simplified.addAll(List.of(names)));
+    }
+
+    /**
+     * Returns what an edit would remove from the value of an {@link #html} column, such as {@code <p class="lead">}. The
+     * descriptions quote the value, so escape them when you show them.
+     *
+     * @throws IllegalArgumentException if the HTML is nested too deeply to be read
+     * @throws IllegalStateException    without the dependency {@code thalweg-richtext}
+     */
+    public static List<String> unsupportedHtml(@Nullable String html) {
+        return new HtmlText().losses(Objects.requireNonNullElse(html, ""));
     }
 
     /** Rejects edits of some components. For a list or a nested record, that includes everything in it. */

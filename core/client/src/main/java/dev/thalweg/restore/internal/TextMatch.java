@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * words, so that no letters of unrelated words are kept.
  */
 @SuppressWarnings("ArrayRecordComponent") // The arrays are never changed.
-final class TextMatch {
+public final class TextMatch {
     private static final int FIRST_MARKER = Character.MAX_VALUE + 1;
 
     /**
@@ -65,6 +65,11 @@ final class TextMatch {
     static int[] of(Characters text, Characters other) {
         TextMatch match = new TextMatch();
         return match.match(match.units(text), match.units(other));
+    }
+
+    /** Returns for each position of a plain text the position in another one, or a negative number. */
+    public static int[] of(String text, String other) {
+        return new TextMatch().match(text.chars().toArray(), other.chars().toArray());
     }
 
     private int[] match(int[] units, int[] otherUnits) {

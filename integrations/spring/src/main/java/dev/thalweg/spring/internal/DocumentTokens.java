@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal;
 import dev.thalweg.embedded.Tenant;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
@@ -61,12 +62,12 @@ public final class DocumentTokens {
     /** What a document needs before an authorized user opens it. */
     interface Preparation {
         /**
-         * Returns why it cannot be opened, or null.
+         * Returns the scopes that the token may have, which can permit less than the requested ones.
          *
          * @param endsRequest whether the caller's request makes no further queries
+         * @throws ServiceException if it cannot be opened
          */
-        @Nullable
-        Failure prepare(@Nullable String tenantId, String documentId, boolean endsRequest);
+        List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes, boolean endsRequest);
     }
 
     /** Returns whether a user has logged in. */
@@ -193,12 +194,14 @@ public final class DocumentTokens {
             // The page may still show the tenant from which its user has switched.
             scopes.add(SyncRequests.SERVICE_ONLY);
         }
-        // Last, because the authorizer may need the connection that this releases.
-        Failure obstacle = preparation.prepare(tenant == null ? null : tenant.id(), documentId, endsRequest);
-        if (obstacle != null) {
-            throw new Refusal(obstacle.code(), obstacle.message());
+        String selected = tenant == null ? null : tenant.id();
+        try {
+            // Last, because the authorizer may need the connection that this releases.
+            List<String> permitted = preparation.prepare(selected, documentId, scopes, endsRequest);
+            return new Grant(selected, claim, internal ? scopes : permitted, limited);
+        } catch (ServiceException e) {
+            throw new Refusal(e.failure().code(), e.failure().message());
         }
-        return new Grant(tenant == null ? null : tenant.id(), claim, scopes, limited);
     }
 
     private static List<String> viewerScopes(DocumentAuthorizer authorizer, Authentication user, String documentId) {

@@ -248,6 +248,6 @@ public final class ServiceBeans {
         return new DocumentTokens(key.issuer, authorizer, properties.user(), properties.tokenLifetime(),
                 InstantSource.system(), () -> service.getObject().hasRules(),
                 resolver == null ? null : new UserTenants(resolver, () -> tenants(service.getObject())),
-                (tenantId, documentId, endsRequest) -> links.getObject().prepare(tenantId, documentId, endsRequest));
+                (tenantId, id, scopes, endsRequest) -> links.getObject().prepare(tenantId, id, scopes, endsRequest));
     }
 }

@@ -187,7 +187,7 @@ class DocumentTokensTest {
     private DocumentTokens tokens(DocumentAuthorizer authorizer) {
         return new DocumentTokens(new TokenIssuer("acme", "k".repeat(32)), authorizer, "backend",
                 Duration.ofMinutes(10),
-                () -> now, () -> false, null, (tenantId, documentId, endsRequest) -> null);
+                () -> now, () -> false, null, (tenantId, documentId, scopes, endsRequest) -> scopes);
     }
 
     private Failure refusal(DocumentAuthorizer authorizer, Authentication user, String documentId) {

@@ -4,9 +4,13 @@ import dev.thalweg.jvm.tree.internal.RecordField;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.Validator;
+import jakarta.validation.groups.Default;
+import jakarta.validation.metadata.ConstraintDescriptor;
+import jakarta.validation.metadata.PropertyDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -36,6 +40,9 @@ final class BeanValidation {
         }
         for (Difference.Cell cell : edit.entered()) {
             RecordField component = cell.column().component;
+            if (component == null) {
+                continue;
+            }
             Object value = component.accessor().getReturnType() == Optional.class ? Optional.ofNullable(cell.value())
                     : cell.value();
             validator.validateValue(component.accessor().getDeclaringClass(), component.name(), value).stream()
@@ -52,6 +59,26 @@ final class BeanValidation {
                     .ifPresent(message -> {
                         throw new Rejected(set.field(), Rejected.INVALID, message);
                     });
+        }
+    }
+
+    /** Throws an {@link IllegalArgumentException} if a constraint would reject the first keys of a text. */
+    void requireTypable(Class<?> entity, String text) {
+        PropertyDescriptor property = validator == null ? null
+                : validator.getConstraintsForClass(entity).getConstraintsForProperty(text);
+        if (property != null) {
+            requireTypable(property.findConstraints().unorderedAndMatchingGroups(Default.class)
+                    .getConstraintDescriptors(), text);
+        }
+    }
+
+    private static void requireTypable(Set<ConstraintDescriptor<?>> constraints, String text) {
+        for (ConstraintDescriptor<?> constraint : constraints) {
+            Map<String, Object> values = constraint.getAttributes();
+            Table.require(!values.containsKey("regexp") && !(values.get("min") instanceof Integer min && min > 1), text,
+                    "has @" + constraint.getAnnotation().annotationType().getSimpleName()
+                            + ", but a shared text can have neither a pattern nor a minimum length above 1");
+            requireTypable(constraint.getComposingConstraints(), text);
         }
     }
 

@@ -19,6 +19,7 @@ import org.springframework.security.core.authority.AuthorityUtils;
 /** Writes the edits of one link's documents to its tables, after all checks. */
 final class EditWriter {
     private static final int UPDATE_RETRY_SECONDS = 5;
+    private static final Decision AFTER_REFRESH = new Decision.Defer("A change from the database is being merged", 0.25);
 
     /** The rows that a replica shows. A replica is discarded if it has applied a batch that is refused. */
     private static final class Shown {
@@ -42,24 +43,27 @@ final class EditWriter {
 
     /** Called before a batch is applied. */
     void prepare(Replica.Batch batch) {
-        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container())));
+        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container(), null, Set.of())));
     }
 
     Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
-        List<Change> changes = isRefresh ? List.of()
-                : ChangeRecorder.apply(batch).changes().stream().filter(each -> each.part().equals(tree.part)).toList();
-        if (!isRefresh && changes.isEmpty()) {
-            return Decision.ACCEPT;
-        }
+        List<Change> all = isRefresh ? List.of() : ChangeRecorder.apply(batch).changes();
+        List<Change> changes = all.stream().filter(each -> each.part().equals(tree.part)).toList();
+        Set<String> texts = tree.texts.edited(all);
+        boolean linked = !changes.isEmpty() || !texts.isEmpty();
         int release = tree.documents.schema().release();
-        if (!isRefresh && batch.release() > release) {
-            // It may have components that this instance would not write.
+        if (batch.release() > release && (linked || tree.texts.editsUnknown(all))) {
+            // It may have components or texts that this instance would not write.
             return new Decision.Defer(Reasons.laterRelease(batch.release(), release), UPDATE_RETRY_SECONDS);
+        } else if (!isRefresh && !linked) {
+            return Decision.ACCEPT;
+        } else if (!texts.isEmpty() && polls.form(submission.document()).urgentRefreshes.get() > 0) {
+            return AFTER_REFRESH;
         }
         Shown shown = batch.replica().companion(Shown.class, replica -> {
             throw new IllegalStateException("the link has started during the checks of this edit");
         });
-        Row after = tree.read(batch.replica().container());
+        Row after = tree.read(batch.replica().container(), isRefresh ? null : shown.rows, texts);
         Decision decision = isRefresh ? Decision.ACCEPT : write(submission, changes, shown.rows, after);
         if (decision instanceof Decision.Accept) {
             shown.rows = after;
@@ -86,6 +90,9 @@ final class EditWriter {
                     : tables.write(polls.form(submission.document()), author(submission), edit);
         } catch (Rejected e) {
             return e.decision("");
+        } catch (StoredTexts.Outdated e) {
+            polls.refreshSoon(polls.form(submission.document()));
+            return AFTER_REFRESH;
         }
     }
 

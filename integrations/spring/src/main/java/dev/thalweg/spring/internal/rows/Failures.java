@@ -16,6 +16,7 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.security.access.AccessDeniedException;
 import org.springframework.transaction.CannotCreateTransactionException;
 import org.springframework.transaction.TransactionTimedOutException;
+import org.springframework.util.StringUtils;
 
 /** Interprets the exceptions of a transaction. */
 final class Failures {
@@ -95,7 +96,7 @@ final class Failures {
         String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("").replace("_", "")
                 .toLowerCase(Locale.ROOT);
         List<Difference.Cell> named = edit.entered().stream()
-                .filter(cell -> message.contains(cell.column().component.name().toLowerCase(Locale.ROOT))).toList();
+                .filter(cell -> message.contains(StringUtils.unqualify(cell.column().name).toLowerCase(Locale.ROOT))).toList();
         return named.size() == 1 ? named.getFirst().field() : null;
     }
 }

@@ -59,6 +59,8 @@ public final class LinkDefinition {
     public final Set<String> deletable = new HashSet<>();
     public final Set<String> ordered = new HashSet<>();
     public final Map<String, Reference<?>> references = new HashMap<>();
+    public final Map<String, TextFormat> texts = new HashMap<>();
+    public final Set<String> simplified = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
     public @Nullable String tenantAttribute;
@@ -85,6 +87,8 @@ public final class LinkDefinition {
         copy.deletable.addAll(deletable);
         copy.ordered.addAll(ordered);
         copy.references.putAll(references);
+        copy.texts.putAll(texts);
+        copy.simplified.addAll(simplified);
         copy.hooks.addAll(hooks);
         copy.author = author;
         copy.tenantAttribute = tenantAttribute;

@@ -47,6 +47,11 @@ final class LinkedTables {
                 Table.require(HAS_JPA, entity.type().getName(), "needs spring-boot-starter-data-jpa");
                 manager = JpaStore.managerOf(context, entity.type());
                 store = new JpaStore(link, root, entity.type(), manager, validation);
+                for (Table.Column text : root.texts.values()) {
+                    if (validation != null && text.updatable) {
+                        validation.requireTypable(entity.type(), text.name);
+                    }
+                }
             }
             case LinkDefinition.Custom<?, ?> custom -> {
                 Table.require(link.tenantAttribute == null, "tenantAttribute", "needs JPA; use tenantScope");
@@ -124,14 +129,21 @@ final class LinkedTables {
         }
     }
 
-    /** Writes an edit, and accepts it if the tables have it afterwards. */
+    /**
+     * Writes an edit, and accepts it if the tables have it afterwards.
+     *
+     * @throws StoredTexts.Outdated if the document needs a refresh first
+     */
     Decision write(OpenForm form, Authentication author, Difference edit) {
         DocumentKey document = form.document;
         try {
             form.normalized = transactions.write(document.tenantId(), author,
-                    () -> write(document, edit, form.normalized));
+                    () -> write(document, edit, form.normalized, form.texts));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
+            Failures.cause(e, StoredTexts.Outdated.class).ifPresent(outdated -> {
+                throw outdated;
+            });
             Optional<Rejected> known = Failures.cause(e, Rejected.class)
                     .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit))
                     .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
@@ -145,14 +157,15 @@ final class LinkedTables {
         }
     }
 
-    private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized) {
+    private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized,
+            StoredTexts texts) {
         if (validation != null) {
             validation.check(edit);
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
         Merge merge = store.lock(document.tenantId(), key,
-                rows -> new Merge(edit, keys.identify(existing(rows)), keys, normalized));
+                rows -> new Merge(edit, keys.identify(existing(rows)), keys, normalized, texts));
         if (merge.isEmpty()) {
             return normalized;
         }
@@ -173,7 +186,11 @@ final class LinkedTables {
             written = store.readBack(document.tenantId(), merge);
         }
         // An edit may hide its own root, for example by archiving it.
-        return written == null ? normalized : normalized.after(edit, merge, keys.identify(written));
+        if (written == null) {
+            return normalized;
+        }
+        texts.written(merge, written);
+        return normalized.after(edit, merge, keys.identify(written));
     }
 
     private static Row existing(@Nullable Row stored) {

@@ -9,6 +9,7 @@ import dev.thalweg.schema.internal.Declarations;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,7 @@ final class LinkedTree {
     /** The whole document, so that the link creates all its parts. */
     final DocumentType<Container> documents;
     final String part;
+    final LinkedTexts texts;
     private final TreeType<Object> type;
     private final Table table;
 
@@ -29,18 +31,26 @@ final class LinkedTree {
                 "must be the root of exactly one tree of the document's type, without an initial value");
         part = trees.getFirst().key();
         type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
-        documents = DocumentType.of(link.type.schema());
+        texts = new LinkedTexts(link, table);
+        // A release may have added a text.
+        documents = DocumentType.of(link.texts.isEmpty() ? link.type.schema() : link.type.schema().addMissing());
     }
 
     private TypedTree<Object> in(Container container) {
         return TypedTree.over(container.object(part, SharedTree.TYPE), type);
     }
 
-    /** Returns the rows that a document shows, or null if the record cannot represent its tree. */
+    /**
+     * Returns the rows that a document shows, or null if the record cannot represent its tree.
+     *
+     * @see LinkedTexts#read
+     */
     @Nullable
-    Row read(Container container) {
+    Row read(Container container, @Nullable Row earlier, Set<String> editedTexts) {
         try {
-            return table.read(in(container).root().value());
+            Row rows = table.read(in(container).root().value());
+            texts.read(container, rows, earlier, editedTexts);
+            return rows;
         } catch (RuntimeException e) {
             return null;
         }

@@ -37,17 +37,19 @@ final class Merge {
     private final Difference edit;
     private final RowKeys keys;
     private final NormalizedValues normalized;
+    private final StoredTexts texts;
     private final Map<String, Row> stored;
 
     /**
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized) {
+    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized, StoredTexts texts) {
         this.edit = edit;
         this.root = root;
         this.keys = keys;
         this.normalized = normalized;
+        this.texts = texts;
         original = root.table.record(root, Row::key);
         stored = root.byId();
         edit.changed.forEach(this::update);
@@ -94,6 +96,11 @@ final class Merge {
             if (!change.isEmpty()) {
                 row.set(column, change.applyTo(row.elements(column)));
                 sets.put(new Difference.Cell(row, column), change);
+            }
+        } else if (column.text instanceof Table.Text text) {
+            if (texts.needsWrite(text, before.text(text), cell.row().text(text), row.text(text))) {
+                row.set(column, cell.value());
+                updates.add(new Difference.Cell(row, column));
             }
         } else if (!Row.same(row.get(column), cell.value())) {
             if (!normalized.agree(before, row, column)) {

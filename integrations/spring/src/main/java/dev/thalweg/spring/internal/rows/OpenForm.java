@@ -1,7 +1,9 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.server.storage.DocumentKey;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,11 @@ final class OpenForm {
     /** Whether its rows are loaded alone, because they might make the query for all documents fail. */
     volatile boolean unreadable;
     volatile NormalizedValues normalized = NormalizedValues.NONE;
+    final StoredTexts texts = new StoredTexts();
+    /** The texts for which its tokens have no rights, or null if these are unknown. */
+    final AtomicReference<@Nullable Set<String>> uneditable = new AtomicReference<>();
+    /** The number of refreshes for which edits of texts are deferred, because typing has left them no pause. */
+    final AtomicInteger urgentRefreshes = new AtomicInteger();
     private boolean refreshing;
     /* In polls: the pause after the last refresh, and how much of it is left. */
     private int pause;

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.DocumentKey;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -72,6 +73,8 @@ final class Polls {
     }
 
     private void compare(List<OpenForm> forms) {
+        Map<OpenForm, @Nullable Row> earlier = new HashMap<>();
+        forms.forEach(form -> earlier.put(form, form.shown.get()));
         Map<DocumentKey, Row> stored;
         try {
             stored = tables.load(forms.stream().map(form -> form.document).toList());
@@ -94,15 +97,30 @@ final class Polls {
                 continue;
             }
             form.closed.set(false);
-            if (shown == null || !shown.matches(rows)) {
+            if (shown == null || !shown.matches(rows) || lacksText(form, earlier.get(form), shown, rows)) {
                 refreshSoon(form);
             } else {
+                updateRights(form, form.texts.uneditable(shown, rows));
                 problems.clear(form.document);
             }
         }
     }
 
-    private void refreshSoon(OpenForm form) {
+    /* A text that was edited during the query may be newer than its result, and that write has compared the column. */
+    private static boolean lacksText(OpenForm form, @Nullable Row earlier, Row shown, Row stored) {
+        return shown.table.texts.keySet().stream()
+                .anyMatch(text -> (earlier == null || earlier.text(text).equals(shown.text(text)))
+                        && !form.texts.knows(text, shown.text(text), stored.text(text)));
+    }
+
+    private void updateRights(OpenForm form, Set<String> uneditable) {
+        Set<String> earlier = form.uneditable.getAndSet(uneditable);
+        if (earlier != null && !earlier.equals(uneditable)) {
+            close(form);
+        }
+    }
+
+    void refreshSoon(OpenForm form) {
         if (form.beginRefresh()) {
             threads.refreshes.execute(() -> refresh(form));
         }
@@ -112,9 +130,10 @@ final class Polls {
         Row earlier = form.shown.get();
         boolean refused = false;
         try {
-            if (refresher.refresh(form.document, false) instanceof Refresher.Current current) {
+            if (refresher.refresh(form, false) instanceof Refresher.Current current) {
                 // An edit since then has set a later state.
                 form.shown.compareAndSet(earlier, current.rows());
+                updateRights(form, current.uneditable());
             }
             form.unreadable = false;
             problems.clear(form.document);

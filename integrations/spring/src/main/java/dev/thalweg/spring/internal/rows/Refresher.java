@@ -18,11 +18,15 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.StoredLock;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the documents of one link, and copies their rows into them. Its methods block. Thread-safe. */
@@ -30,8 +34,8 @@ final class Refresher {
     /** How a refresh has ended. */
     sealed interface Result {}
 
-    /** The document has shown these rows at some time during the call. */
-    record Current(Row rows) implements Result {}
+    /** The document has shown these rows at some time during the call. An edit would damage the uneditable texts. */
+    record Current(Row rows, Set<String> uneditable) implements Result {}
 
     /** The root does not exist. */
     record Missing() implements Result {}
@@ -65,7 +69,8 @@ final class Refresher {
     }
 
     /** @param opens whether the document is about to be opened, and so is created if it is missing */
-    Result refresh(DocumentKey document, boolean opens) {
+    Result refresh(OpenForm form, boolean opens) {
+        DocumentKey document = form.document;
         if (!tables.hasKey(document)) {
             return new Missing();
         }
@@ -78,46 +83,66 @@ final class Refresher {
             throw unavailable(e);
         }
         if (header == null && opens) {
-            return create(document);
+            return create(document, form.texts);
         }
         if (header == null || locked) {
             return opens && load(document) == null ? new Missing() : new Skipped();
         }
         try (ThalwegClient client = client(document)) {
-            for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-                try {
-                    return merge(client, document);
-                } catch (ServiceException e) {
-                    if (e.failure().code() != 409) {
-                        throw e;
-                    }
+            Result result = mergeRepeatedly(client, form);
+            if (!(result instanceof Skipped) || opens || tables.root.texts.isEmpty()) {
+                return result;
+            }
+            form.urgentRefreshes.incrementAndGet();
+            try {
+                return mergeRepeatedly(client, form);
+            } finally {
+                form.urgentRefreshes.decrementAndGet();
+            }
+        }
+    }
+
+    private Result mergeRepeatedly(ThalwegClient client, OpenForm form) {
+        for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+            try {
+                return merge(client, form.document, form.texts);
+            } catch (ServiceException e) {
+                if (e.failure().code() != 409) {
+                    throw e;
                 }
             }
         }
         return new Skipped();
     }
 
-    private Result create(DocumentKey document) {
+    private Result create(DocumentKey document, StoredTexts known) {
         Row rows = load(document);
         if (rows == null) {
             return new Missing();
         }
         Object record = tree.record(rows);
+        AtomicReference<Result> result = new AtomicReference<>(new Skipped());
         try (ThalwegClient client = client(document)) {
-            waitFor(client.open(document.documentId(), tree.documents, created -> tree.initialize(created, record)))
-                    .close();
+            waitFor(client.open(document.documentId(), tree.documents, created -> {
+                tree.initialize(created, record);
+                result.set(new Current(rows, tree.texts.update(created, rows, known)));
+            })).close();
         }
-        return new Current(rows);
+        return Objects.requireNonNull(result.get());
     }
 
     /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
-    private Result merge(ThalwegClient client, DocumentKey document) {
+    private Result merge(ThalwegClient client, DocumentKey document, StoredTexts known) {
         try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
             Row rows = load(document);
             if (rows == null) {
                 return new Missing();
             }
-            draft.edit(container -> tree.update(container, rows));
+            Set<String> uneditable = new HashSet<>();
+            draft.edit(container -> {
+                tree.update(container, rows);
+                uneditable.addAll(tree.texts.update(container, rows, known));
+            });
             if (draft.isDirty()) {
                 // A tenant with a full quota must not occupy the threads that all share.
                 Subscription unused = draft.onDeferredEdit(deferred -> {
@@ -127,7 +152,7 @@ final class Refresher {
                 });
                 waitFor(draft.mergeIfUnchanged());
             }
-            return new Current(rows);
+            return new Current(rows, uneditable);
         }
     }
 
@@ -135,7 +160,7 @@ final class Refresher {
         return tables.load(List.of(document)).get(document);
     }
 
-    /** Makes the forms of a document ask for new tokens, and so learn why they get none. Takes up to a second. */
+    /** Makes the forms of a document ask for new tokens, and so learn their rights or why they have none. Takes up to a second. */
     void closeForms(DocumentKey document) throws ServerException {
         service.server().revokeDocument(document.tenantId(), document.documentId());
     }

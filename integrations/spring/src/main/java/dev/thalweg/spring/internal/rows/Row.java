@@ -57,6 +57,11 @@ final class Row {
         return (List<?>) Objects.requireNonNull(get(set));
     }
 
+    /** Returns the value of a text's column, where {@code NULL} is empty. */
+    String text(Table.Text text) {
+        return Objects.toString(values.get(table.texts.get(text)), "");
+    }
+
     void set(Table.Column column, @Nullable Object value) {
         values.put(column, value);
     }
@@ -116,9 +121,10 @@ final class Row {
         return parent().field(table.field);
     }
 
-    /** Returns whether another row has the same identifier, values and children. */
+    /** Returns whether another row has the same identifier, values and children. Texts are not compared. */
     boolean matches(Row other) {
-        return id.equals(other.id) && table.columns.stream().allMatch(column -> same(get(column), other.get(column)))
+        return id.equals(other.id)
+                && table.columns.stream().allMatch(column -> column.text != null || same(get(column), other.get(column)))
                 && table.children.stream().allMatch(child -> matches(list(child), other.list(child)));
     }
 

@@ -159,21 +159,22 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
      *
      * @param tenantId    null for the tenant of an application without a resolver
      * @param endsRequest whether the caller's request makes no further queries
-     * @return why it cannot be opened, or null
+     * @return the scopes of a token, without rights for the texts that an edit would damage
+     * @throws ServiceException if it cannot be opened
      */
-    public @Nullable Failure prepare(@Nullable String tenantId, String documentId, boolean endsRequest) {
+    public List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes,
+            boolean endsRequest) {
         RunningLink link = linkOf(documentId);
         if (link != null && endsRequest && LinkedTables.HAS_JPA) {
             // Otherwise such requests can hold all connections while each waits for a second one.
             OpenInView.releaseConnections();
         }
-        try {
-            return link == null || link.prepare(
-                    tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId) ? null
-                            : Failure.permanent(403, "This record does not exist or has been deleted");
-        } catch (ServiceException e) {
-            return e.failure();
+        List<String> permitted = link == null ? scopes : link.prepare(
+                tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId, scopes);
+        if (permitted == null) {
+            throw new ServiceException(Failure.permanent(403, "This record does not exist or has been deleted"));
         }
+        return permitted;
     }
 
     /** Describes the documents that could not be refreshed. */

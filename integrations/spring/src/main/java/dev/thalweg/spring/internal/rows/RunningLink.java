@@ -3,7 +3,9 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ final class RunningLink implements LinkDefinition.Running {
     final Polls polls;
     final EditWriter writer;
     private final Refresher refresher;
+    private final LinkedTexts texts;
     private final LinkThreads threads;
     private final @Nullable String onlyTenant;
     private final Set<DocumentKey> requested = ConcurrentHashMap.newKeySet();
@@ -31,6 +34,7 @@ final class RunningLink implements LinkDefinition.Running {
         long millis = service.server().replicas().limits().get(Limit.CHECK_TIME) * 4 / 5;
         LinkedTables tables = new LinkedTables(link, context, threads, millis);
         LinkedTree tree = new LinkedTree(link, tables.root);
+        texts = tree.texts;
         refresher = new Refresher(service, tree, tables);
         polls = new Polls(prefix, open, tables, refresher, problems, threads);
         writer = new EditWriter(tree, tables, polls);
@@ -49,11 +53,27 @@ final class RunningLink implements LinkDefinition.Running {
 
     @Override
     public boolean prepare(@Nullable String tenantId, String documentId) {
+        return prepare(tenantId, documentId, List.of()) != null;
+    }
+
+    /** Prepares a document for a token. Returns the scopes that this may have, or null if the row is missing. */
+    @Nullable
+    List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes) {
         DocumentKey document = document(tenantId, documentId);
         try {
-            Refresher.Result result = refresher.refresh(document, true);
+            Refresher.Result result = refresher.refresh(polls.form(document), true);
             problems.clear(document);
-            return !(result instanceof Refresher.Missing);
+            // The refresh may have loaded the document.
+            OpenForm form = polls.form(document);
+            return switch (result) {
+                case Refresher.Missing missing -> null;
+                case Refresher.Skipped skipped ->
+                        texts.without(Objects.requireNonNullElse(form.uneditable.get(), Set.of()), scopes);
+                case Refresher.Current current -> {
+                    form.uneditable.compareAndSet(null, current.uneditable());
+                    yield texts.without(current.uneditable(), scopes);
+                }
+            };
         } catch (RuntimeException e) {
             throw problems.report(document, e);
         }
@@ -81,7 +101,7 @@ final class RunningLink implements LinkDefinition.Running {
             threads.requests.execute(() -> {
                 requested.remove(document);
                 try {
-                    refresher.refresh(document, false);
+                    refresher.refresh(polls.form(document), false);
                     problems.clear(document);
                 } catch (RuntimeException e) {
                     var unused = problems.report(document, e);

@@ -4,8 +4,10 @@ import dev.thalweg.jvm.tree.internal.Leaf;
 import dev.thalweg.jvm.tree.internal.RecordClass;
 import dev.thalweg.jvm.tree.internal.RecordField;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -22,7 +24,10 @@ final class Table {
         final String name;
         /** The same with stored keys, by which forms know it. */
         final String field;
-        final RecordField component;
+        /** A column has either this or a {@link #text}. */
+        final @Nullable RecordField component;
+        @Nullable
+        Text text;
         /** That of its value or its elements; never a primitive type. */
         final Class<?> type;
         /** Whether its value is a list of single values, which is never null. */
@@ -30,7 +35,7 @@ final class Table {
         boolean insertable;
         boolean updatable;
 
-        private Column(String name, String field, RecordField component, Class<?> type, boolean isSet,
+        private Column(String name, String field, @Nullable RecordField component, Class<?> type, boolean isSet,
                 boolean writable) {
             this.name = name;
             this.field = field;
@@ -41,6 +46,9 @@ final class Table {
             updatable = writable;
         }
     }
+
+    /** A column of the root that is a part of the document, and no component of the record. */
+    record Text(String name, TextFormat format, boolean simplifies) {}
 
     private sealed interface Part {}
 
@@ -58,6 +66,8 @@ final class Table {
     final String field;
     final @Nullable Table parent;
     final List<Column> columns = new ArrayList<>();
+    /** The shared texts among the columns. */
+    final Map<Text, Column> texts = new HashMap<>();
     final List<Table> children = new ArrayList<>();
     final boolean readOnly;
     final boolean deletable;
@@ -83,6 +93,8 @@ final class Table {
     /** Returns the root table, or throws an {@link IllegalArgumentException} that names a component or an option. */
     static Table of(LinkDefinition link) {
         Table root = new Table(link, link.record, "", "", null);
+        link.texts.forEach((name, format) -> root.addText(link, name, format));
+        link.simplified.forEach(name -> require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
         List<String> lists = root.all().skip(1).map(table -> table.path).toList();
         List<String> values = root.all().flatMap(table -> table.columns.stream().map(table::pathOf)).toList();
         Stream.concat(link.deletable.stream(), link.ordered.stream())
@@ -92,6 +104,16 @@ final class Table {
                 lists.contains(path) || values.stream().anyMatch(value -> isWithin(value, path)), path,
                 "is none of " + values));
         return root;
+    }
+
+    private void addText(LinkDefinition link, String name, TextFormat format) {
+        require(link.source instanceof LinkDefinition.Entity, name, "is a text, which needs JPA");
+        require(columns.stream().noneMatch(column -> column.name.equals(name)), name,
+                "cannot be both a text and a component of the record");
+        Column column = new Column(name, name, null, String.class, false, !isReadOnly(link, name));
+        column.text = new Text(name, format, link.simplified.contains(name));
+        columns.add(column);
+        texts.put(column.text, column);
     }
 
     static void require(boolean condition, String path, String problem) {
@@ -165,7 +187,7 @@ final class Table {
                 return keys.size() <= 2 || child.declares(keys.subList(2, keys.size()));
             }
         }
-        return columns.stream().anyMatch(column -> isWithin(column.field, String.join(".", keys))
+        return layout.columns.stream().anyMatch(column -> isWithin(column.field, String.join(".", keys))
                 || (column.isSet && column.field.equals(keys.getFirst())))
                 || layout.record.fields().stream().anyMatch(each -> keys.equals(List.of(each.key())));
     }

@@ -1,0 +1,91 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.internal.WriteScopes;
+import dev.thalweg.rules.Change;
+import dev.thalweg.schema.internal.Declarations;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of a link's documents that are columns of the root. In the rows of a document, these have their exports. */
+final class LinkedTexts {
+    private final Table table;
+    private final Set<String> names;
+    private final List<String> parts;
+
+    LinkedTexts(LinkDefinition link, Table table) {
+        this.table = table;
+        names = Set.copyOf(link.texts.keySet());
+        List<Declarations.Part> declared = Objects.requireNonNull(Declarations.get().parts(link.type));
+        parts = declared.stream().map(Declarations.Part::key).toList();
+        names.forEach(name -> Table.require(
+                declared.stream().anyMatch(part -> part.key().equals(name) && part.type().equals(SharedString.TYPE)),
+                name, "must be a SharedString of the document's type"));
+    }
+
+    /** Returns the names of the texts that some changes concern. */
+    Set<String> edited(List<Change> changes) {
+        return changes.stream().filter(change -> change.kind() != Change.Kind.INTERVAL).map(Change::part)
+                .filter(names::contains).collect(Collectors.toSet());
+    }
+
+    /** Returns whether some changes concern a text that this release does not declare, and a later one may link. */
+    boolean editsUnknown(List<Change> changes) {
+        return changes.stream().anyMatch(change -> change.position() >= 0 && change.path().isEmpty()
+                && !change.part().isEmpty() && !parts.contains(change.part()));
+    }
+
+    /**
+     * Adds the texts of a document to its rows.
+     *
+     * @param earlier has those that were not edited; null to export all
+     */
+    void read(Container container, Row rows, @Nullable Row earlier, Set<String> edited) {
+        table.texts.forEach((text, column) -> {
+            if (earlier != null && !edited.contains(text.name())) {
+                rows.set(column, earlier.get(column));
+            } else {
+                rows.set(column, container.initialObjects().get(text.name()) instanceof SharedString string
+                        ? text.format().export(string) : "");
+            }
+        });
+    }
+
+    /**
+     * Makes a document show the texts of stored rows, and replaces them there by their exports.
+     *
+     * @return the names of those that an edit would damage
+     */
+    Set<String> update(Container container, Row stored, StoredTexts known) {
+        Row values = new Row(table);
+        table.texts.forEach((text, column) -> {
+            SharedString string = container.object(text.name(), SharedString.TYPE);
+            String value = stored.text(text);
+            String export = text.format().export(string);
+            if (!known.agree(text, export, value)) {
+                text.format().set(string, value);
+                export = text.format().export(string);
+                known.imported(text, export, value);
+            }
+            values.set(column, value);
+            stored.set(column, export);
+        });
+        return known.uneditable(stored, values);
+    }
+
+    /** Returns the scopes of a token without the right to change some texts. Their editors are then read-only. */
+    List<String> without(Set<String> texts, List<String> scopes) {
+        return texts.isEmpty() ? scopes : scopes.stream()
+                .flatMap(scope -> scope.equals(Scopes.WRITE) ? parts.stream().map(part -> WriteScopes.PART + part)
+                        : Stream.of(scope))
+                .filter(scope -> !scope.equals(Scopes.SUMMARY_WRITE)
+                        && !texts.contains(Objects.toString(WriteScopes.part(scope), "")))
+                .toList();
+    }
+}

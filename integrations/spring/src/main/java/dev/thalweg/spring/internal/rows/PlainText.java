@@ -1,0 +1,72 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.dds.string.Segment;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.string.StringEdit;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.restore.internal.TextMatch;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** The characters of a string, without its markers and properties. */
+public final class PlainText implements TextFormat {
+    @Override
+    public String export(SharedString text) {
+        StringBuilder characters = new StringBuilder();
+        text.getSegments(0, text.getLength()).forEach(segment -> characters.append(exported(segment)));
+        return characters.toString();
+    }
+
+    private static String exported(Segment segment) {
+        return segment instanceof Segment.Text run && !SuggestionKeys.isInserted(run.properties()) ? run.text() : "";
+    }
+
+    @Override
+    public void set(SharedString text, String value) {
+        String wanted = normalize(value);
+        int[] matches = TextMatch.of(export(text), wanted);
+        int[] positions = positions(text);
+        List<StringEdit> edits = new ArrayList<>();
+        // From the end, so that no edit moves the next. The wanted characters from `end` on are in place.
+        int end = wanted.length();
+        for (int i = matches.length - 1; i >= 0; i--) {
+            int after = positions[i] + 1;
+            if (matches[i] >= 0) {
+                insert(after, wanted.substring(matches[i] + 1, end), edits);
+                end = matches[i];
+            } else {
+                while (i > 0 && matches[i - 1] < 0 && positions[i - 1] + 1 == positions[i]) {
+                    i--;
+                }
+                edits.add(new StringEdit.Remove(positions[i], after));
+            }
+        }
+        insert(0, wanted.substring(0, end), edits);
+        text.groupOperation(edits);
+    }
+
+    /* Returns the position of each exported character in the string. */
+    private static int[] positions(SharedString text) {
+        IntStream.Builder positions = IntStream.builder();
+        int start = 0;
+        for (Segment segment : text.getSegments(0, text.getLength())) {
+            IntStream.range(start, start + exported(segment).length()).forEach(positions);
+            start += segment.length();
+        }
+        return positions.build().toArray();
+    }
+
+    private static void insert(int position, String characters, List<StringEdit> edits) {
+        if (!characters.isEmpty()) {
+            edits.add(new StringEdit.Insert(position, new Segment.Text(characters, JsonObject.EMPTY)));
+        }
+    }
+
+    /* A textarea does the same. */
+    @Override
+    public String normalize(String value) {
+        return value.replace("\r\n", "\n").replace('\r', '\n');
+    }
+}

@@ -1,0 +1,393 @@
+package dev.thalweg.spring.internal.rows;
+
+import static dev.thalweg.spring.internal.rows.Catalog.append;
+import static dev.thalweg.spring.internal.rows.Edits.rejection;
+import static dev.thalweg.spring.internal.rows.Edits.result;
+import static dev.thalweg.spring.internal.rows.Edits.save;
+import static dev.thalweg.spring.internal.rows.Edits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.Catalog.Article;
+import dev.thalweg.spring.internal.rows.Catalog.ArticleForm;
+import dev.thalweg.spring.internal.rows.Catalog.Page;
+import dev.thalweg.spring.test.TestClients;
+import dev.thalweg.text.TextEdit;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import javax.sql.DataSource;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jdbc.CannotGetJdbcConnectionException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** Shared texts in columns that other code also writes. {@link RandomTextTest} has crashes and several instances. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LinkedTextTest {
+    private static final String DATABASE = "jdbc:h2:mem:texts;DB_CLOSE_DELAY=-1";
+    private static final Author ADA = new Author("ada", "Ada");
+    private static volatile Runnable inWrite = () -> {};
+
+    static class EarlierRelease {
+        @Bean
+        RowLink articles() {
+            return RowLink.of("article-", DocumentType.of(Catalog::form), ArticleForm.class, Article.class);
+        }
+    }
+
+    static class Links {
+        @Bean
+        RowLink articles() {
+            return Catalog.hooked("article-").around(Article.class, (article, edit, write) -> {
+                inWrite.run();
+                edit.run();
+            });
+        }
+
+        @Bean
+        RowLink simplified() {
+            return Catalog.link("simplified-").allowSimplifying("body").readOnly("notes");
+        }
+    }
+
+    private final List<SharedDocument<?>> opened = new ArrayList<>();
+    private ConfigurableApplicationContext application;
+    private JdbcTemplate sql;
+    private RowLink link;
+    private ThalwegClient user;
+    private ThalwegClient backend;
+    private long key;
+
+    @BeforeAll
+    void start(@TempDir Path folder) {
+        String data = "thalweg.embedded.data=" + folder;
+        try (var earlier = Clinic.start(EarlierRelease.class, DATABASE, data)) {
+            Catalog.insert(new JdbcTemplate(earlier.getBean(DataSource.class)), 0, "Old notes", "<p>Old body</p>");
+            soon().ignoreExceptions().until(() -> earlier.getBean(RowLink.class).prepare(0).isPresent());
+        }
+        application = Clinic.start(Links.class, DATABASE, data);
+        sql = new JdbcTemplate(application.getBean(DataSource.class));
+        link = application.getBean("articles", RowLink.class);
+        user = application.getBean(TestClients.class).of("ada");
+        backend = application.getBean(ThalwegClient.class);
+    }
+
+    @AfterEach
+    void closeDocuments() {
+        inWrite = () -> {};
+        opened.forEach(SharedDocument::close);
+        opened.clear();
+    }
+
+    @AfterAll
+    void stop() {
+        user.close();
+        application.close();
+    }
+
+    private SharedDocument<Page> create(String notes, String body) {
+        Catalog.insert(sql, ++key, notes, body);
+        return open(user, "article-" + key);
+    }
+
+    private SharedDocument<Page> open(ThalwegClient client, String id) {
+        SharedDocument<Page> document = result(client.openExisting(id, Catalog.TYPE));
+        opened.add(document);
+        return document;
+    }
+
+    private String column(String name) {
+        return sql.queryForObject("select " + name + " from article where id = ?", String.class, key);
+    }
+
+    private void job(String assignments) {
+        sql.update("update article set " + assignments + " where id = ?", key);
+    }
+
+    private static void awaitTexts(SharedDocument<Page> document, String expected) {
+        soon().untilAsserted(() -> assertThat(texts(document)).isEqualTo(expected));
+    }
+
+    private static String texts(SharedDocument<Page> document) {
+        return document.read(page -> page.notes().getText() + "|" + page.body().getText().strip());
+    }
+
+    private static String name(SharedDocument<Page> document) {
+        return document.read(page -> page.form().root().value().name());
+    }
+
+    @Test
+    void onlyAnEditOfATextWritesItsColumn() {
+        var ada = create("one\r\ntwo", "A <b>strong</b> pump");
+        assertThat(texts(ada)).isEqualTo("one\ntwo|A strong pump");
+        save(ada, page -> page.comments().add(page.body(), "strong", ADA, "Is it?"));
+        assertThat(column("version")).isEqualTo("0");
+        save(ada, page -> page.form().root().set("name", "Valve"));
+        assertThat(column("notes")).isEqualTo("one\r\ntwo");
+        save(ada, page -> append(page.notes(), "!"));
+        assertThat(column("concat(notes, body, author)")).isEqualTo("one\ntwo!A <b>strong</b> pumpacme/ada");
+        save(ada, page -> append(page.body(), "!"));
+        assertThat(column("body")).isEqualTo("<p>A <strong>strong</strong> pump!</p>");
+    }
+
+    @Test
+    void nullIsEmptyAndAnEmptiedTextWritesNoMarkup() {
+        var ada = create(null, null);
+        save(ada, page -> RichTexts.setHtml(page.body().collaborative(), "<p></p>"));
+        assertThat(column("body")).isNull();
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, "a")));
+        assertThat(column("notes || body")).isEqualTo("a<p>a</p>");
+        assertThat(ada.undo()).isTrue();
+        result(ada.synced());
+        assertThat(column("notes || body")).isEmpty();
+    }
+
+    @Test
+    void aBurstIsOneTransaction() {
+        var ada = create("", "");
+        AtomicInteger writes = new AtomicInteger();
+        inWrite = writes::incrementAndGet;
+        save(ada, page -> append(page.notes(), "A"));
+        ada.edit(page -> page.setTypingInterval(10_000));
+        " pump".chars().forEach(each -> ada.edit(page -> append(page.notes(), Character.toString(each))));
+        assertThat(ada.isDirty()).isTrue();
+        result(ada.synced());
+        assertThat(column("notes")).isEqualTo("A pump");
+        assertThat(writes).hasValue(2);
+    }
+
+    @Test
+    void theChangesOfAJobAndOfAUserBothStay() {
+        var ada = create("A red pump", "<p>A red pump</p>");
+        job("notes = 'The red pump', body = '<p>The red pump</p>'");
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, " here")));
+        assertThat(column("notes || body")).isEqualTo("The red pump here<p>The red pump here</p>");
+        ada.disconnect();
+        ada.edit(page -> page.notes().replaceText(4, 7, "blue"));
+        job("notes = replace(notes, 'red', 'pink')");
+        ada.connect();
+        result(ada.synced());
+        assertThat(column("notes")).matches("The (bluepink|pinkblue) pump here");
+    }
+
+    @Test
+    void commentsAndSuggestionsSurviveAJobAndStayOutOfTheColumn() {
+        var ada = create("A red steel pump", "<p>A red steel pump</p>");
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> {
+            page.comments().add(text, "steel", ADA, "Which?");
+            Suggestions.by(ADA, text).apply(List.of(new TextEdit.Retain(Catalog.end(text) - 10),
+                    new TextEdit.Insert("new ", JsonObject.EMPTY)));
+        }));
+        assertThat(column("version")).isEqualTo("0");
+        job("notes = 'The red steel valve', body = '<p>The red steel valve</p>'");
+        awaitTexts(ada, "The red new steel valve|The red new steel valve");
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> {
+            var thread = page.comments().threads(text).getFirst();
+            assertThat(text.getText(thread.from(), thread.to())).isEqualTo("steel");
+            Suggestions.accept(text, Suggestions.list(text).getFirst().id());
+        }));
+        assertThat(column("notes || body")).isEqualTo("The red new steel valve<p>The red new steel valve</p>");
+    }
+
+    @Test
+    void anotherColumnArrivesDuringTypingWithoutAPause() {
+        var ada = create("", "");
+        var reader = open(user, ada.id());
+        AtomicBoolean typing = new AtomicBoolean(true);
+        AtomicInteger keys = new AtomicInteger(1);
+        // The next key is on its way before the last one is stored.
+        inWrite = () -> {
+            if (typing.get()) {
+                keys.incrementAndGet();
+                ada.edit(page -> append(page.notes(), "a"));
+            }
+        };
+        ada.edit(page -> append(page.notes(), "a"));
+        job("name = 'Valve'");
+        soon().until(() -> name(reader).equals("Valve"));
+        typing.set(false);
+        soon().until(() -> !ada.isDirty() && column("notes").length() == keys.get());
+    }
+
+    @Test
+    void aSanitizedTextStaysAsTypedUntilAJobWritesIt() {
+        var ada = create("A", "");
+        save(ada, page -> append(page.notes(), " darn good "));
+        assertThat(column("notes")).isEqualTo("A **** good");
+        job("name = 'Valve'");
+        soon().until(() -> name(ada).equals("Valve"));
+        save(ada, page -> append(page.notes(), "pump"));
+        assertThat(texts(ada)).isEqualTo("A darn good pump|");
+        job("notes = notes || '.'");
+        awaitTexts(ada, "A **** good pump.|");
+    }
+
+    @Test
+    void refusedWordsAreReturnedWithTheReason() {
+        var ada = create("A", "");
+        CompletableFuture<String> returned = new CompletableFuture<>();
+        ada.onReturnedWork(work -> returned.complete(work.document().notes().getText()));
+        assertThat(rejection(ada, page -> append(page.notes(), " secret")))
+                .isEqualTo("notes row-invalid-value: No secrets here");
+        assertThat(result(returned)).isEqualTo("A secret");
+        assertThat(rejection(ada, page -> append(page.teaser(), " and strong")))
+                .isEqualTo("teaser row-invalid-value: size must be between 1 and 10");
+        assertThat(rejection(ada, page -> page.teaser().replaceText(0, 3, " "))).endsWith("must not be blank");
+        String image = result(ada.uploadBlob(new byte[] {1})).path();
+        assertThat(rejection(ada, page -> RichTexts.setHtml(page.body().collaborative(), "<img src='" + image + "'>")))
+                .isEqualTo("body row-invalid-value: This text cannot have attached images");
+        assertThat(column("version")).isEqualTo("0");
+    }
+
+    @Test
+    void operationsCannotPutCodeIntoTheColumn() {
+        var ada = create("", "<p>A</p>");
+        save(ada, page -> page.body().insertText(2, "<script>", JsonObject.builder().put("onclick", "go()")
+                .put("link", JsonObject.of("href", JsonValue.of("javascript:go()"))).build()));
+        assertThat(column("body")).isEqualTo("<p>A&lt;script&gt;</p>");
+    }
+
+    @Test
+    void htmlThatAnEditWouldDamageIsReadOnly() {
+        String value = "<p class=\"lead\">A pump</p>";
+        var ada = create("", value);
+        assertThat(ada.canEdit("body")).isFalse();
+        save(ada, page -> {
+            page.form().root().set("name", "Valve");
+            page.comments().add(page.body(), "pump", ADA, "Which?");
+        });
+        assertThat(rejection(open(backend, ada.id()), page -> append(page.body(), "!"))).isEqualTo(
+                "body row-read-only: This text cannot be edited here, because it would lose <p class=\"lead\">");
+        assertThat(column("body")).isEqualTo(value);
+
+        var simplified = open(user, "simplified-" + key);
+        assertThat(rejection(simplified, page -> append(page.notes(), "!"))).startsWith("notes row-read-only");
+        save(simplified, page -> append(page.body(), "!"));
+        assertThat(column("body")).isEqualTo("<p>A pump!</p>");
+        soon().until(() -> ada.canEdit("body"));
+        job("body = '<p id=\"top\">A pump!</p>'");
+        soon().until(() -> !ada.canEdit("body") && ada.canEdit("notes"));
+    }
+
+    @Test
+    void anEditWaitsForTheDatabase() {
+        var ada = create("A", "");
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        ada.onDeferredEdit(deferred -> reason.complete(deferred == null ? "" : deferred.reason()));
+        inWrite = () -> {
+            throw new CannotGetJdbcConnectionException("down");
+        };
+        ada.edit(page -> append(page.notes(), " pump"));
+        assertThat(result(reason)).isEqualTo(LinkedTables.UNAVAILABLE);
+        inWrite = () -> {};
+        result(ada.synced());
+        assertThat(column("notes")).isEqualTo("A pump");
+    }
+
+    @Test
+    void anEditIsNotLostWithTheAnswerToItsCommit() {
+        var ada = create("A", "");
+        inWrite = () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public void afterCommit() {
+                inWrite = () -> {};
+                throw new CannotGetJdbcConnectionException("lost");
+            }
+        });
+        save(ada, page -> append(page.notes(), " pump"));
+        assertThat(column("notes")).isIn("A pump", "A pump pump");
+        awaitTexts(ada, column("notes") + "|");
+    }
+
+    @Test
+    void aRestoredVersionIsWrittenAndARestoredTableWins() {
+        var ada = create("First", "<p>First</p>");
+        int first = ada.sequenceNumber();
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, " draft")));
+        int second = ada.sequenceNumber();
+        job("notes = 'First', body = '<p>First</p>', version = 0");
+        awaitTexts(ada, "First|First");
+        assertThat(column("version")).isEqualTo("0");
+        result(user.restore(ada.id(), second));
+        assertThat(column("notes || body")).isEqualTo("First draft<p>First draft</p>");
+        assertThat(result(user.changes(ada.id(), first, second))).hasSize(1);
+        ada.close();
+        link.deleteDocument(key);
+        assertThat(texts(open(user, ada.id()))).isEqualTo("First draft|First draft");
+    }
+
+    @Test
+    void erasedWordsLeaveTheHistory() {
+        var ada = create("Call", "");
+        save(ada, page -> append(page.notes(), " 0100"));
+        int point = ada.sequenceNumber();
+        ada.close();
+        job("notes = 'Call'");
+        result(backend.eraseHistory(link.prepare(key).orElseThrow()));
+        assertThatThrownBy(() -> result(backend.openAt(ada.id(), point, Catalog.TYPE)))
+                .hasCauseInstanceOf(ServiceException.class);
+        assertThat(texts(open(user, ada.id()))).isEqualTo("Call|");
+    }
+
+    @Test
+    void aReleaseAddsTextsToExistingDocuments() {
+        var ada = open(user, "article-0");
+        assertThat(texts(ada)).isEqualTo("Old notes|Old body");
+        save(ada, page -> append(page.notes(), "!"));
+        assertThat(sql.queryForObject("select notes from article where id = 0", String.class)).isEqualTo("Old notes!");
+    }
+
+    @Test
+    void theTextOfALaterReleaseWaitsForAnInstanceThatMayLinkIt() {
+        var type = DocumentType.of(parts -> parts.object("summary", SharedString.TYPE)).addMissing().release(2);
+        var later = result(user.openExisting(create("", "").id(), type));
+        opened.add(later);
+        CompletableFuture<String> reason = new CompletableFuture<>();
+        later.onDeferredEdit(deferred -> reason.complete(deferred == null ? "" : deferred.reason()));
+        later.edit(text -> append(text, "New"));
+        assertThat(result(reason)).contains("release");
+        later.disconnect();
+    }
+
+    @Test
+    void aTextThatCannotWorkFailsTheStart() {
+        RowLink valid = Catalog.link("other-");
+        LinkThreads threads = new LinkThreads(null);
+        Map.of(valid.text("summary"), "'summary' has @Size", valid.text("code"), "'code' has @Pattern",
+                valid.text("name"), "'name' cannot be both", valid.text("author"), "'author' must be a SharedString",
+                valid.text("missing"), "'missing' is no attribute", valid.text("version"), "'version' is a",
+                valid.allowSimplifying("notes"), "'notes' is not linked as HTML")
+                .forEach((invalid, message) -> assertThatIllegalArgumentException()
+                        .isThrownBy(() -> new LinkedTree(invalid.definition(),
+                                new LinkedTables(invalid.definition(), application, threads, 1000).root))
+                        .withMessageContaining(message));
+        threads.close();
+    }
+}

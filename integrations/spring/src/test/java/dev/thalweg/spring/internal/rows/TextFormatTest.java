@@ -1,0 +1,107 @@
+package dev.thalweg.spring.internal.rows;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.text.TextEdit;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.jsoup.Jsoup;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What columns get of shared strings, and which HTML an edit would damage. */
+class TextFormatTest {
+    private final SharedString text = SharedString.TYPE.create("text", "test");
+    private final HtmlText html = new HtmlText();
+
+    @Test
+    void aPlainTextTakesAnyValueAndKeepsItsMarkers() {
+        List<String> pieces = List.of("pump", "pumps", " ", " ", "\n", "😀", "😁", "水", "\uFFFC", "*");
+        PlainText plain = new PlainText();
+        Random random = new Random(1);
+        for (int round = 1; round <= 300; round++) {
+            text.collaborative().apply(List.of(new TextEdit.Insert("\uFFFC", JsonObject.EMPTY)));
+            String value = random.ints(random.nextInt(12), 0, pieces.size()).mapToObj(pieces::get)
+                    .collect(Collectors.joining());
+            plain.set(text, value);
+            assertThat(plain.export(text)).isEqualTo(value);
+            assertThat(text.getLength()).isEqualTo(value.length() + round);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "Just words", "<div>A <b>strong</b>&nbsp;<i>pump</i><br></div>\r\n<p><b></b></p>",
+        "<ol start='1'><li>one<ul><li><span style='font-weight:bold;'>two</span></li></ul></li></ol>",
+        "<p align='center'><font color='#FF0000'>red</font></p><h2 style='color: blue; text-align: right'>blue</h2>",
+        "<p><a target='_blank' rel='noopener noreferrer nofollow' href='/a?b=1&amp;c=$1'>link</a></p>",
+        "<table><tr><th colspan='1'>a</th><td style='text-align: right'>b</td></tr></table>",
+        "<pre><code class='language-java'>a &lt; b\n  c</code></pre><hr><p><img src='/a.png' alt='A' width='20'></p>"})
+    void anotherSpellingIsNoLoss(String value) {
+        assertThat(RowLink.unsupportedHtml(value)).isEmpty();
+        assertThat(RowLink.unsupportedHtml(html.normalize(value))).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            <p class="lead">a</p>                                     | <p class="lead">
+            <a href="/a" target="help">a</a>                          | <a target="help">
+            <a href="/a" rel="opener">a</a>                           | <a rel="opener">
+            <a href="/a" data-href="/b">a</a>                         | <a data-href="/b">
+            <a href="javascript:go()">a</a>                           | <a href="javascript:go()">
+            <h2 id="top">a</h2>                                       | <h2 id="top">
+            <p style="color: red; margin-left: 4em">a</p>             | <p style="margin-left: 4em">
+            <p style="background-color: red">a</p>                    | <p style="background-color: red">
+            <figure><img src="/a.png"></figure>                       | <figure>
+            <style>p { color: red }</style><p>a</p>                   | <style>
+            <table><thead><tr><th>a</th></tr></thead></table>         | <thead>
+            <img src="/a" width="9"><table width="9"><td>a</table>    | <table width="9">
+            <p>a</p><!--more-->                                       | comment more
+            <p><b>a</b></p><pre><b>b</b></pre>                        | element <b> in code
+            """)
+    void lossesAreNamed(String value, String loss) {
+        assertThat(RowLink.unsupportedHtml(value)).contains(loss);
+    }
+
+    @Test
+    void blankLinesKeepTheirHeight() {
+        assertThat(html.normalize("<p>a</p><p>&nbsp;</p><p><br></p><p>b</p>"))
+                .isEqualTo("<p>a</p>\n<p><br></p>\n<p><br></p>\n<p>b</p>");
+        assertThat(html.normalize("<p></p><p><br></p>")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"javascript:go()", " JaVa\tScript:go()", "data:text/html,<script>go()</script>",
+        "\" onclick=\"go()", "\"><script>go()</script>", "red; background: url(javascript:go())", "script", "opener"})
+    void noStoredValueBecomesCode(String input) {
+        JsonValue value = JsonValue.of(input);
+        JsonObject.Builder marks = JsonObject.builder();
+        JsonObject.Builder marker = JsonObject.builder();
+        for (String name : List.of("href", "src", "value", "title", "alt", "target", "rel", "class", "color", "onclick",
+                "fontFamily", "textAlign", "language", "level", "label")) {
+            marks.put(name, value);
+            marker.put("$." + name, value);
+        }
+        JsonObject ofMark = marks.build();
+        JsonObject ofMarker = marker.build();
+        for (String type : List.of("paragraph", "heading", "codeBlock", "image", "youtube", "video", "mention", "link",
+                "textStyle", "highlight", input)) {
+            text.collaborative().apply(List.of(
+                    new TextEdit.Insert("\uFFFC", ofMarker.with("$block", JsonValue.of(type))),
+                    new TextEdit.Insert("\uFFFC", ofMarker.with("$embed", JsonValue.of(type))),
+                    new TextEdit.Insert(input, JsonObject.of(type, ofMark)),
+                    new TextEdit.Insert(input, JsonObject.of(type, ofMark.with("href", JsonValue.of("/a"))))));
+        }
+        var page = Jsoup.parse(html.export(text));
+        assertThat(page.select("a[href=/a]")).isNotEmpty();
+        assertThat(page.select("script, iframe, [^on], [target], [rel], [style*=url]")).isEmpty();
+        assertThat(page.select("[href], [src]")).allSatisfy(
+                element -> assertThat(element.attr("href") + element.attr("src")).doesNotMatch("(?s)[\\w\\s]*:.*"));
+    }
+}
