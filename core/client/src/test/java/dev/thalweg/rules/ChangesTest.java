@@ -90,6 +90,34 @@ class ChangesTest {
                 .endsWith("- -> {'start':0,'startSide':'before','end':1,'endSide':'before','properties':{}}");
     }
 
+    private static JsonObject inCell(String key) {
+        return JsonObject.of("$cell", JsonValue.of(key));
+    }
+
+    @Test
+    void theKeyOfACellIsHiddenButItsChangeIsListed() {
+        assertThat(edit(board -> board.text().insertText(0, "hi", inCell("r c"))))
+                .containsExactly("INSERT text[] at 0: - -> " + HI);
+        assertThat(edit(board -> board.text().annotateRange(0, 2, inCell("r c s d"))))
+                .containsExactly("FORMAT text[] at 0: " + HI + " -> " + HI);
+        assertThat(edit(board -> board.text().removeText(0, 2))).containsExactly("REMOVE text[] at 0: " + HI + " -> -");
+        assertThat(edit(board -> board.text().insertMarker(0, 1, inCell("r c").with("b", ONE))))
+                .containsExactly("INSERT text[] at 0: - -> {'marker':1,'properties':{'b':1}}");
+    }
+
+    @Test
+    void whatOnlyResemblesTheKeyOfACellIsShown() {
+        for (String key : List.of("", "r", "r ", " c", "r  c d", "r c s", "r c ".repeat(17).strip(),
+                "r " + "c".repeat(999))) {
+            assertThat(edit(board -> board.text().insertText(0, "hi", inCell(key)))).singleElement().asString()
+                    .contains("'$cell':'" + key + "'");
+        }
+        assertThat(edit(board -> board.text().insertText(0, "hi", JsonObject.of("$cell", ONE)))).singleElement()
+                .asString().contains("$cell");
+        assertThat(edit(board -> board.folders().set("k", JsonObject.of("properties", inCell("r c"))))).singleElement()
+                .asString().contains("$cell");
+    }
+
     @Test
     void matricesNameEachCellThatARemovalRemoves() {
         assertThat(edit(board -> {

@@ -5,9 +5,11 @@ import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.sequence.internal.Sequence;
 import dev.thalweg.dds.tree.internal.EditedTree;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Parent;
+import dev.thalweg.text.internal.CellKey;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -47,6 +49,9 @@ public final class BatchChanges {
         }
     }
 
+    /* No editor writes a longer key, and it could carry data past a rule that limits sizes. */
+    private static final int MAX_HIDDEN_KEY = 1000;
+
     final List<Written> written = new ArrayList<>(1);
     /** By part. */
     final Map<String, Tree> trees = new LinkedHashMap<>(2);
@@ -64,6 +69,34 @@ public final class BatchChanges {
     /** Returns the changes. Their values can be read until the replica applies another message. */
     public List<Change> changes() {
         return Collections.unmodifiableList(changes);
+    }
+
+    /** Returns some of these changes without the {@link CellKey} of text, which a rule would take for a format. */
+    List<Change> forRules(List<Change> some) {
+        List<Change> shown = new ArrayList<>(some.size());
+        for (Change change : some) {
+            Located own = (Located) change;
+            // Apart from text, only rows and columns have a position, and their values are numbers.
+            shown.add(own.position() < 0 ? own : new Located(own.structure, own.location, own.local, true));
+        }
+        return Collections.unmodifiableList(shown);
+    }
+
+    private static @Nullable JsonValue withoutCellKey(@Nullable JsonValue value) {
+        if (!(value instanceof JsonObject text && text.get("properties") instanceof JsonObject properties)) {
+            return value;
+        }
+        String key = CellKey.in(properties);
+        if (key.isEmpty() || key.length() > MAX_HIDDEN_KEY) {
+            return value;
+        }
+        JsonObject.Builder others = JsonObject.builder();
+        for (int i = 0; i < properties.size(); i++) {
+            if (!properties.name(i).equals(CellKey.NAME)) {
+                others.put(properties.name(i), properties.value(i));
+            }
+        }
+        return text.with("properties", others.build());
     }
 
     /**
@@ -108,7 +141,7 @@ public final class BatchChanges {
 
     /** Adds a change of a structure at one of its places. */
     void add(Structure structure, HandleIndex.Location location, Findings.Local change) {
-        changes.add(new Located(structure, location, change));
+        changes.add(new Located(structure, location, change, false));
         HandleIndex.Holder holder = location.holder();
         if (holder != null && holder.part() instanceof Structure part) {
             EditedTree unchanged = trees.containsKey(location.part()) ? null : part.editedTree();
@@ -150,13 +183,15 @@ public final class BatchChanges {
         private final Structure structure;
         private final HandleIndex.Location location;
         private final Findings.Local local;
+        private final boolean hidesCellKey;
         private ChangeSink.@Nullable Value before;
         private ChangeSink.@Nullable Value after;
 
-        Located(Structure structure, HandleIndex.Location location, Findings.Local local) {
+        Located(Structure structure, HandleIndex.Location location, Findings.Local local, boolean hidesCellKey) {
             this.structure = structure;
             this.location = location;
             this.local = local;
+            this.hidesCellKey = hidesCellKey;
         }
 
         @Override
@@ -224,7 +259,7 @@ public final class BatchChanges {
 
         private ChangeSink.Value compute(ChangeSink.Value value) {
             requireCurrent(this);
-            return ChangeSink.Value.of(value.get());
+            return ChangeSink.Value.of(hidesCellKey ? withoutCellKey(value.get()) : value.get());
         }
 
         @Override

@@ -10,7 +10,6 @@ import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.NodeChange;
 import dev.thalweg.rules.ValueChange;
 import dev.thalweg.schema.internal.UnreadableValue;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -42,9 +41,9 @@ final class RuleCall<T> implements Edit<T> {
         this.typed = typed;
         this.subject = subject;
         documentId = subject.replica.container().documentId();
-        changes = typed.rule().acceptsUpgrades()
-                ? Collections.unmodifiableList(typed.declared().withoutUpgrades(subject.changes))
-                : subject.changes.changes();
+        changes = subject.changes.forRules(typed.rule().acceptsUpgrades()
+                ? typed.declared().withoutUpgrades(subject.changes)
+                : subject.changes.changes());
         typedChanges = new TypedChanges(typed.declared(), subject.changes);
     }
 
