@@ -70,9 +70,11 @@ function afterTables(path: Path, next: Path): Path {
 }
 
 /* Divides a block that lacks a delimiter wherever its content belongs to another cell. */
-function divided(block: Block, previous: Path, next: Path): Block[] {
+function divided(block: Block, previous: Path, next: Path, following: Block | undefined): Block[] {
     const { marker, content, closed } = block;
     const placedBy = "$cell" as const;
+    // A split in a deleted block leaves a line without a marker, and then a marker without a line feed.
+    const isSplit = following?.marker !== undefined && !following.closed;
     const lastIndexes = new Map(content.map((span, i) => [storedKey(span), i]));
     const start = (path: Path) =>
         ({ type: "paragraph", attrs: NO_ATTRIBUTES, containers: continued(path), marker: undefined, content: [] as Span[], closed: false, length: 0, placedBy });
@@ -81,7 +83,7 @@ function divided(block: Block, previous: Path, next: Path): Block[] {
         const part = parts.at(-1)!;
         const [key, present] = [storedKey(span), keyOf(part.containers)];
         // Writers leave out the marker before an inline image that is shown as a block.
-        const isInside = part.marker !== undefined || closed && i > 0 || span.insert === MARKER
+        const isInside = part.marker !== undefined || closed && (i > 0 || !isSplit) || span.insert === MARKER
             || present === undefined || (lastIndexes.get(present) ?? -1) > i;
         const path = key ? pathFor(key, part.containers, next) : isInside ? part.containers : afterTables(part.containers, next);
         if (keyOf(path) !== present) {
@@ -104,7 +106,7 @@ export function inOwnCells(blocks: readonly Block[]): Block[] {
             while (next <= i || blocks[next] && !blocks[next]!.marker) {
                 next++;
             }
-            divided(block, (result.at(-1) ?? block).containers, blocks[next]?.containers ?? []).forEach((part) => result.push(part));
+            divided(block, (result.at(-1) ?? block).containers, blocks[next]?.containers ?? [], blocks[i + 1]).forEach((part) => result.push(part));
         } else {
             result.push(isMerged && !block.marker ? { ...block, placedBy: "$merged" } : block);
         }

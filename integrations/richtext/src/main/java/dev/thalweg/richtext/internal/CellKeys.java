@@ -6,11 +6,11 @@ import static dev.thalweg.richtext.internal.StoredBlock.id;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.text.internal.CellKey;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -18,16 +18,12 @@ import java.util.stream.Stream;
  * its cell. docs/specifications/rich-text.md has the rules.
  */
 public final class CellKeys {
-    private static final String CELL = "$cell";
-    /* The ids of a row and a column, for each of at most 16 nested tables. */
-    private static final Pattern VALID = Pattern.compile("[^ ]++ [^ ]++(?: [^ ]++ [^ ]++){0,15}");
-
     private CellKeys() {}
 
     /** Returns the attributes for content that is inserted in an existing block with some entries of {@code $in}. */
     public static JsonObject with(JsonObject attributes, List<JsonObject> entries) {
         String key = keyOf(entries);
-        return key.isEmpty() ? without(attributes) : attributes.with(CELL, JsonValue.of(key));
+        return key.isEmpty() ? without(attributes) : attributes.with(CellKey.NAME, JsonValue.of(key));
     }
 
     /** Does the same for the stored attributes of the block's marker. */
@@ -37,12 +33,12 @@ public final class CellKeys {
 
     /** Returns attributes with the key of a neighbouring character. */
     public static JsonObject like(JsonObject attributes, JsonObject neighbour) {
-        JsonValue key = neighbour.get(CELL);
-        return key == null ? attributes : attributes.with(CELL, key);
+        JsonValue key = neighbour.get(CellKey.NAME);
+        return key == null ? attributes : attributes.with(CellKey.NAME, key);
     }
 
     public static JsonObject without(JsonObject attributes) {
-        return Attributes.without(attributes, CELL);
+        return Attributes.without(attributes, CellKey.NAME);
     }
 
     private static String keyOf(List<JsonObject> path) {
@@ -52,8 +48,7 @@ public final class CellKeys {
     }
 
     private static String storedKey(Run run) {
-        String key = Attributes.string(run.attributes(), CELL);
-        return key != null && VALID.matcher(key).matches() ? key : "";
+        return CellKey.in(run.attributes());
     }
 
     /** Returns blocks with the content of those that lack a delimiter in its own cells. */
@@ -68,8 +63,10 @@ public final class CellKeys {
                 while (next <= i || next < blocks.size() && blocks.get(next).marker == null) {
                     next++;
                 }
-                result.addAll(
-                        divided(block, previous.entries, next < blocks.size() ? blocks.get(next).entries : List.of()));
+                // A split in a deleted block leaves a line without a marker, and then a marker without a line feed.
+                boolean split = next == i + 1 && next < blocks.size() && !blocks.get(next).isClosed();
+                result.addAll(divided(block, previous.entries,
+                        next < blocks.size() ? blocks.get(next).entries : List.of(), split));
             } else {
                 result.add(block);
             }
@@ -83,7 +80,8 @@ public final class CellKeys {
     }
 
     /* Divides a block wherever its content belongs to another cell. */
-    private static List<StoredBlock> divided(StoredBlock block, List<JsonObject> previous, List<JsonObject> next) {
+    private static List<StoredBlock> divided(StoredBlock block, List<JsonObject> previous, List<JsonObject> next,
+            boolean split) {
         Map<String, Integer> lastIndexes = new HashMap<>();
         for (int i = 0; i < block.runs.size(); i++) {
             lastIndexes.put(storedKey(block.runs.get(i)), i);
@@ -95,8 +93,8 @@ public final class CellKeys {
             String key = storedKey(block.runs.get(i));
             String present = keyOf(part.entries);
             // Writers leave out the marker before an inline image that is shown as a block.
-            boolean inside = part.marker != null || block.isClosed() && i > 0 || block.runs.get(i).isMarker()
-                    || present.isEmpty() || lastIndexes.getOrDefault(present, -1) > i;
+            boolean inside = part.marker != null || block.isClosed() && (i > 0 || !split)
+                    || block.runs.get(i).isMarker() || present.isEmpty() || lastIndexes.getOrDefault(present, -1) > i;
             List<JsonObject> path = !key.isEmpty() ? pathFor(key, part.entries, next)
                     : inside ? part.entries : afterTables(part.entries, next);
             if (!keyOf(path).equals(present)) {
