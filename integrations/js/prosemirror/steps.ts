@@ -75,7 +75,14 @@ class Correspondence {
     constructor(private readonly old: Tokens, private readonly next: Tokens, known: Int32Array | undefined) {
         this.#targets = new Int32Array(old.keys.length).fill(-1);
         this.#origins = new Int32Array(next.keys.length).fill(-1);
-        known?.forEach((j, i) => j >= 0 && old.keys[i] === next.keys[j] && this.#pair(i, j));
+        // The parts of a divided row or cell can change their order, which the map of a step cannot express.
+        let last = -1;
+        known?.forEach((j, i) => {
+            if (j > last && old.keys[i] === next.keys[j]) {
+                this.#pair(i, j);
+                last = j;
+            }
+        });
         for (const [i, iEnd, j, jEnd] of this.gaps()) {
             this.#fill(i, iEnd, j, jEnd);
         }
