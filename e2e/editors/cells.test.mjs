@@ -2,10 +2,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { joinBackward, splitBlock } from "@tiptap/pm/commands";
+import { splitListItem } from "@tiptap/pm/schema-list";
 import { addColumnAfter, addColumnBefore, addRowAfter, deleteColumn, deleteRow, goToNextCell } from "@tiptap/pm/tables";
 import { setInitialContent, undo } from "thalweg/prosemirror";
-import { cell, doc, table } from "./documents.mjs";
-import { assertDocument, Editor, kinds } from "./replicas.mjs";
+import { cell, doc, h, list, table } from "./documents.mjs";
+import { assertDocument, deleteBlock, Editor, kinds } from "./replicas.mjs";
 import { openSuggested } from "./suggested.mjs";
 import * as released from "./target/a47e5cbc/prosemirror/index.js";
 
@@ -29,8 +30,9 @@ const scenarios = [
     ["delete a row; type in it", run("Pie|", deleteRow), fillPie, prices(TEA, ["12", "500"])],
     ["delete the first row; type in it", run("Tea|", deleteRow), (bob) => bob.at("30|").type("5"), prices(["", "5"], PIE)],
     ["delete a column; type in it", run("Tea|", deleteColumn), fillPie, prices(["", "30"], ["12", "7500"])],
-    ["delete the paragraph below; type in it", (ada) => ada.at("Net|").edit((tr) => tr.delete(tr.selection.$head.before(), tr.selection.$head.after())),
-        (bob) => bob.at("Net|").type("Free"), doc(table(TEA, PIE), "Free", "End")],
+    ["delete the paragraph below; type in it", run("Net|", deleteBlock), (bob) => bob.at("Net|").type("Free"), doc(table(TEA, PIE), "Free", "End")],
+    ...["|Net", "N|et", "Net|"].map((place) => [`delete the paragraph below; type and press Enter at ${place}`, run("Net|", deleteBlock),
+        (bob) => bob.at(place).type("Free").run(splitBlock).type("post"), doc(table(TEA, PIE), "Free", "post", "End")]),
     ["add a row; add a last column", addOil, addUnit, prices([...TEA, "kg"], ["Oil", "", ""], [...PIE, ""])],
     ["add a row; add a first column", addOil, (bob) => bob.at("Pie|").run(addColumnBefore).run(previous).type("2"),
         prices(["", ...TEA], ["", "Oil", ""], ["2", ...PIE])],
@@ -88,6 +90,18 @@ for (const [kind, open] of Object.entries(kinds)) {
         assertDocument(bob.doc, prices(TEA, PIE));
     });
 
+    for (const place of ["Fr|ee", "Free|"]) {
+        test(`${kind}: the words of a deleted paragraph stay below the table after a later Enter at ${place}`, async (t) => {
+            const [ada, bob, settle] = await start(t, open);
+            ada.at("Net|").run(deleteBlock);
+            bob.at("Net|").type("Free");
+            await settle();
+            bob.at(place).run(splitBlock).run(splitBlock);
+            await settle();
+            [ada, bob].forEach((editor) => assertDocument(editor.doc, doc(table(TEA, PIE), ...place.split("|").toSpliced(1, 0, ""), "End")));
+        });
+    }
+
     test(`${kind}: only what is typed in cells has the key, and a release edits it as any text`, async (t) => {
         const [ada, bob, settle] = await start(t, open, undefined, released);
         fillPie(bob).at("Net|").type("!");
@@ -111,3 +125,31 @@ test("suggested words keep their cells when the deletion of their row is accepte
     }
     assert.deepEqual(other.listed(), []);
 });
+
+test("a reviewer who types on in a deleted row suggests a new one", async (t) => {
+    const { editors: [writer, reviewer], settle } = await openSuggested(t, ["eve", "reviewer1"], prices(TEA, PIE));
+    reviewer.at("7|");
+    writer.at("Pie|").run(deleteRow);
+    await settle();
+    reviewer.type("5").type("0");
+    await settle();
+    assertDocument(writer.doc, prices(TEA, ["", "50"]));
+    writer.suggestions.decline(writer.suggestions.list().map(({ id }) => id));
+    await settle();
+    assertDocument(reviewer.doc, prices(TEA));
+});
+
+for (const [block, enter] of [[h(2, "Terms"), splitBlock], [list("Terms"), splitListItem(list("").firstChild.type)]]) {
+    for (const decision of ["accept", "decline"]) {
+        test(`a line between a table and a ${block.type.name} is one suggestion to ${decision}`, async (t) => {
+            const content = doc(table(TEA), block);
+            const { editors: [writer, reviewer], settle } = await openSuggested(t, ["eve", "reviewer1"], content);
+            const suggested = reviewer.at("|Terms").run(enter).doc;
+            await settle();
+            assert.deepEqual(writer.listed(), ["reviewer1 +\n"]);
+            writer.suggestions[decision](writer.suggestions.list().map(({ id }) => id));
+            await settle();
+            assertDocument(reviewer.doc, decision === "accept" ? suggested : content);
+        });
+    }
+}

@@ -32,6 +32,17 @@ export const styled = (text, attrs) => schema.text(text, [schema.mark("textStyle
 export const table = (...rows) => schema.node("table", null,
     rows.map((cells) => schema.node("tableRow", null, cells.map((each) => (typeof each === "string" ? cell(each) : each)))));
 
+/** Returns the words of a node, such as `{[a|b] [c|d ¶ e]} / End` for a table and a paragraph. */
+export function outline(node) {
+    const inner = (separator) => node.children.map(outline).join(separator);
+    switch (node.type.name) {
+        case "doc": return inner(" / ");
+        case "table": return `{${inner(" ")}}`;
+        case "tableRow": return `[${inner("|")}]`;
+        default: return node.isTextblock ? node.textContent : inner(" ¶ ");
+    }
+}
+
 /* Java has no attributes without a value, and leaves the defaults of links to the editor. */
 function comparable(node) {
     const attrs = ({ attrs: all, type }, keepDefaults) => {

@@ -110,6 +110,9 @@ export const mergeWithNext = (axis) => (state, dispatch) => {
     return second && mergeCells(state.apply(state.tr.setSelection(new CellSelection(first, second))), dispatch);
 };
 
+/** A command that deletes the block with the caret. */
+export const deleteBlock = ({ selection: { $head }, tr }, dispatch) => !dispatch(tr.delete($head.before(), $head.after()));
+
 /** A command that does what Tiptap's `setContent` does. */
 export const setContent = (node) => ({ doc, tr }, dispatch) => !dispatch(tr.replaceWith(0, doc.content.size, node.content));
 

@@ -1,5 +1,6 @@
 // Undo removes only what this user has inserted. Of a row or a column, that is the delimiters of its cells, without which
 // words that lack the attribute $cell would run together in the previous cell. So such cells are inserted again after the undo.
+// So is the marker of a line directly below a table, which would otherwise join the last cell.
 
 import type { Binding } from "../internal/binding.js";
 import { BLOCK_END, containersOf, MARKER, type Enclosure, type Span } from "../internal/blocks.js";
@@ -78,13 +79,13 @@ export class KeptCells {
     #remainder(edits: readonly Edit[], start: number, end: number): Remainder[] {
         const { block, offset } = this.mirror().blockAt(end - 1);
         const cell = cellOf(block?.containers);
-        if (!block?.marker || offset < start || cell === "" || !this.#written.has(cell)) {
+        if (!block?.marker || offset < start || !(cell === "" ? start > 0 && this.#cellAt(start - 1) !== "" : this.#written.has(cell))) {
             return [];
         }
         const last = offset + block.length - (block.closed ? 1 : 0);
         const [from, to] = [transformPosition(end, edits, true), transformPosition(last, edits, false)];
         const hasLostEnd = block.closed && transformPosition(last + 1, edits, false) === transformPosition(last, edits, true);
-        return from < to ? [{ cell, marker: { insert: MARKER, attributes: withoutTags(block.marker) }, from, to, hasLostEnd }] : [];
+        return from < to && (cell !== "" || block.closed && !hasLostEnd) ? [{ cell, marker: { insert: MARKER, attributes: withoutTags(block.marker) }, from, to, hasLostEnd }] : [];
     }
 
     /** Undoes a step, or with `again` redoes one. Returns whether there was one. */
@@ -102,7 +103,9 @@ export class KeptCells {
         for (const { cell, marker, from, to, hasLostEnd } of remainders.filter((each) => this.#markedCellAt(each.from) !== each.cell).toReversed()) {
             const edits: Edit[] = [{ retain: from }, marker, { retain: to - from }, ...(hasLostEnd ? [{ insert: BLOCK_END }] : [])];
             binding.amend(edits);
-            this.#replacements.push({ cell, again, removal: edits.map((edit) => ("insert" in edit ? { delete: 1 } : edit)) });
+            if (cell !== "") {
+                this.#replacements.push({ cell, again, removal: edits.map((edit) => ("insert" in edit ? { delete: 1 } : edit)) });
+            }
         }
         // The step has brought the original delimiters back.
         obsolete.forEach(({ removal }) => binding.amend(removal));

@@ -1,7 +1,7 @@
 // Keeps one editor view and one text equal.
 
 import type { Node } from "prosemirror-model";
-import { AllSelection, EditorState, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
+import { AllSelection, EditorState, Plugin, PluginKey, Selection, TextSelection, type Transaction } from "prosemirror-state";
 import { Transform, type Step } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
 import { Binding, COMPOSITION_END_MILLIS, type BindingOptions } from "../internal/binding.js";
@@ -12,6 +12,7 @@ import type { Policy } from "../internal/safe.js";
 import type { Suggester } from "../internal/suggested.js";
 import type { Edit } from "../thalweg-local.js";
 import { KeptCells } from "./cells.js";
+import { DELETED_CELL, deletedCellAfter, emptiedCell, followCell, type DeletedCell } from "./deleted.js";
 import type { Drag } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { taggedUnits, type Excerpt, type Paste } from "./moves.js";
@@ -26,11 +27,23 @@ export interface PluginState {
     readonly undoable: boolean;
     readonly cursors: DecorationSet;
     readonly drag?: Drag | undefined;
+    readonly deletedCell?: DeletedCell | undefined;
     readonly connection: () => Connection | undefined;
 }
 
 /** Transactions of the binding have the decorations of the remote cursors under this key. */
 export const key = new PluginKey<PluginState>("thalweg");
+
+/* Returns the result of a transaction without passing it to the plugins, which start anew. */
+const restarted = ({ plugins }: EditorState, { doc, selection }: Transaction) => EditorState.create({ doc, selection, plugins });
+
+const redrawKey = new PluginKey("thalwegRedraw");
+
+/* An error in the middle of drawing leaves parts of the page outdated. A view draws everything again if its node views change. */
+function redrawn(state: EditorState): EditorState {
+    const plugin = new Plugin({ key: redrawKey, props: { nodeViews: { thalwegRedraw: (_, { dom }) => ({ dom }) } } });
+    return state.reconfigure({ plugins: [...state.plugins.filter(({ spec }) => spec.key !== redrawKey), plugin] });
+}
 
 export class Connection {
     readonly binding: Binding;
@@ -40,13 +53,15 @@ export class Connection {
     dispatching = false;
     /** False from the end of a plugin view to the start of the next. ProseMirror replaces them when its plugins change. */
     attached = false;
+    /** Whether an error has left the mirror or the editor behind the text. Edits are refused until that has been read again. */
+    outdated = false;
     /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
     #passing = false;
     #paste: Paste | undefined;
     /* The ids of the cursors that are in the way of an input method. */
     readonly #hidden = new Set<string>();
 
-    constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, suggester: Suggester | undefined) {
+    constructor(readonly view: EditorView, options: BindingOptions, private readonly policy: Policy, private readonly suggester: Suggester | undefined) {
         const whileAttached = <Arguments extends unknown[]>(action: (...args: Arguments) => void) => (...args: Arguments) => {
             if (this.attached) {
                 action(...args);
@@ -83,7 +98,7 @@ export class Connection {
     }
 
     #isCurrent(): boolean {
-        return this.view.state.doc === this.mirror.doc;
+        return !this.outdated && this.view.state.doc === this.mirror.doc;
     }
 
     /** Whether the editor and the mirror show the present text, so that positions can be converted. */
@@ -145,7 +160,7 @@ export class Connection {
         if (this.view.state.schema !== this.mirror.vocabulary.schema) {
             this.mirror = this.#read();
         }
-        if (!this.#isCurrent()) {
+        if (!this.#isCurrent() && !this.outdated) {
             const tr = this.#catchUp();
             if (key.getState(this.view.state)?.base === undefined) {
                 tr.setSelection(Selection.atStart(tr.doc));
@@ -157,7 +172,7 @@ export class Connection {
     /** Writes what the user has changed. */
     update(previous: EditorState): void {
         const { state } = this.view;
-        if (!this.#isCurrent()) {
+        if (!this.#isCurrent() && !this.outdated) {
             const { base, steps, undoable } = key.getState(state)!;
             // The text is ahead of the mirror while earlier listeners are notified of a change.
             if (base === this.mirror.doc && this.binding.shownLength === this.mirror.length) {
@@ -190,7 +205,7 @@ export class Connection {
                 return;
             }
             const contents = (from: number, to: number) => (this.#mirrorsText() ? binding.text.contents(from, to) as Span[] : []);
-            const { edits, revision, exact, moves } = write(mirror, steps, doc, { contents, paste });
+            const { edits, revision, exact, moves } = write(mirror, steps, doc, { contents, paste, suggesting: this.suggester?.suggesting() === true });
             // The text cannot hold everything, for example a link that runs a script. All editors must show the same.
             const corrected = new Transform(doc);
             if (!exact) {
@@ -221,6 +236,40 @@ export class Connection {
     }
 
     #receive(changes: readonly (readonly Edit[])[]): void {
+        try {
+            if (!this.outdated) {
+                this.#show(changes);
+            }
+        } catch (error) {
+            this.outdated = true;
+            throw error;
+        } finally {
+            if (this.outdated) {
+                // The text can have changes that it has not announced yet. If it were read at once, they would be shown twice.
+                queueMicrotask(() => this.outdated && this.attached && this.#rebuild());
+            }
+        }
+    }
+
+    #rebuild(): void {
+        const { view } = this;
+        try {
+            this.mirror = this.#read();
+            this.outdated = false;
+            const tr = this.#catchUp();
+            try {
+                this.#dispatch(tr);
+            } catch {
+                // The application has failed again, and the text has reported its first error.
+            }
+            view.updateState(redrawn(this.#isCurrent() ? view.state : restarted(view.state, tr)));
+        } catch (error) {
+            this.outdated = true;
+            console.error("Thalweg cannot show the text in its editor:", error);
+        }
+    }
+
+    #show(changes: readonly (readonly Edit[])[]): void {
         const { mirror } = this;
         if (!this.attached || !this.#isCurrent()) {
             for (const edits of changes) {
@@ -250,6 +299,7 @@ export class Connection {
         const follow = (position: number, other: number) => transformPosition(mirror.toText(position), edits,
             position === other ? this.#passing && this.binding.correcting : position < other);
         const ends = selection instanceof TextSelection && isStored(anchor) && isStored(head) && [follow(anchor, head), follow(head, anchor)];
+        const cell = deletedCellAfter(tr, key.getState(this.view.state)?.deletedCell) ?? emptiedCell(mirror, selection.$from, edits);
         mirror.receive(edits, tr);
         if (ends) {
             const mapping = tr.mapping.slice(firstStep);
@@ -264,6 +314,9 @@ export class Connection {
             // It has looked like a caret, and the next key would replace what has arrived.
             tr.setSelection(Selection.atStart(tr.doc));
         }
+        if (cell) {
+            followCell(mirror, tr, cell, edits);
+        }
     }
 
     #select(offset: number): void {
@@ -275,7 +328,7 @@ export class Connection {
             if (resolved.parent.inlineContent || !selection.empty || selection.head !== position + 1 || selection.$head.parent.content.size === 0) {
                 tr.setSelection(Selection.near(resolved, -1));
             }
-            this.#dispatch(tr.scrollIntoView());
+            this.#dispatch(tr.scrollIntoView().setMeta(DELETED_CELL, null));
             this.binding.selectionChanged();
         }
     }
@@ -328,7 +381,7 @@ export class Connection {
             dispatch();
             // A plugin that filters transactions, such as a limit of characters, must not hide the edits of others.
             if (tr.docChanged && view.state === state && state.apply(tr) === state) {
-                view.updateState(EditorState.create({ doc: tr.doc, selection: tr.selection, plugins: state.plugins }));
+                view.updateState(restarted(state, tr));
             }
         } finally {
             this.dispatching = dispatching;

@@ -12,6 +12,7 @@ import { acceptedOf, baseOf } from "../suggestions/tags.js";
 import type { CollaborativeText } from "../thalweg-local.js";
 import { clipboardProps } from "./clipboard.js";
 import { Connection, key, type PluginState } from "./connection.js";
+import { actsAtCaret, DELETED_CELL, deletedCellAfter, movesCaret, redirected, replaceCell } from "./deleted.js";
 import { followDrag, prepareDrop } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
@@ -43,6 +44,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
     const policy = new Policy(options);
     let connection: Connection | undefined;
     const props = suggester && { ...clipboardProps(suggester, () => connection), ...inputProps(suggester, () => connection) };
+    const composition = compositionHandlers(() => connection);
     return new Plugin<PluginState>({
         key,
         // For images/unseen.ts.
@@ -52,11 +54,12 @@ export function collaboration(options: CollaborationOptions): Plugin {
             apply(tr, value, before) {
                 const cursors = tr.getMeta(key) as DecorationSet | undefined;
                 const drag = tr.docChanged ? followDrag(value.drag, connection?.view, tr, before) : value.drag;
+                const deletedCell = deletedCellAfter(tr, value.deletedCell);
                 if (cursors) {
-                    return { ...value, base: tr.doc, steps: [], undoable: true, cursors, drag };
+                    return { ...value, base: tr.doc, steps: [], undoable: true, cursors, drag, deletedCell };
                 }
                 if (!tr.docChanged) {
-                    return value;
+                    return deletedCell === value.deletedCell ? value : { ...value, deletedCell };
                 }
                 const { base, steps, undoable } = before.doc === connection?.mirror.doc ? { base: before.doc, steps: [], undoable: true } : value;
                 return {
@@ -75,15 +78,36 @@ export function collaboration(options: CollaborationOptions): Plugin {
             }
             // If plugins repaired the edits of others, each client would write the same repair.
             const isRepair = connection?.dispatching && state !== connection.view.state && state.doc === connection.mirror.doc;
-            return !isRepair && !isReadOnly() && !(suggester && connection && isUnwanted(tr, state, connection, suggester));
+            return !isRepair && !isReadOnly() && !connection?.outdated && !(suggester && connection && isUnwanted(tr, state, connection, suggester));
+        },
+        appendTransaction(transactions, before, after) {
+            const cell = key.getState(before)?.deletedCell;
+            return cell && connection?.mirror.doc === before.doc ? redirected(connection.mirror, transactions, before, after, cell) : undefined;
         },
         props: {
             ...props,
             editable: () => !isReadOnly(),
+            attributes: (state): Record<string, string> => (key.getState(state)?.deletedCell ? { style: "caret-color: transparent" } : {}),
             decorations: (state) => key.getState(state)?.cursors,
             handleDOMEvents: {
                 ...props?.handleDOMEvents,
-                ...compositionHandlers(() => connection),
+                ...composition,
+                keydown(view, event) {
+                    if ((event.key === "Backspace" || event.key === "Delete") && key.getState(view.state)?.deletedCell) {
+                        event.preventDefault();
+                    } else if (actsAtCaret(event)) {
+                        prepareInput(view);
+                    } else if (movesCaret(event)) {
+                        showCaret(view);
+                    }
+                    return composition?.keydown?.call(this, view, event);
+                },
+                compositionstart(view, event) {
+                    prepareInput(view);
+                    return composition?.compositionstart?.call(this, view, event);
+                },
+                paste: prepareInput,
+                mousedown: showCaret,
                 drop(view, event) {
                     return prepareDrop(key.getState(view.state)?.drag, view, event) || props?.handleDOMEvents?.drop?.call(this, view, event);
                 },
@@ -92,6 +116,8 @@ export function collaboration(options: CollaborationOptions): Plugin {
                     if (command) {
                         event.preventDefault();
                         command(view.state, view.dispatch);
+                    } else {
+                        prepareInput(view);
                     }
                     return command !== undefined || typeAcrossBlocks(view, event);
                 },
@@ -127,6 +153,22 @@ export function collaboration(options: CollaborationOptions): Plugin {
             };
         },
     });
+}
+
+/* Gives the caret a new cell if others have deleted its own. */
+function prepareInput(view: EditorView): void {
+    const { deletedCell, connection } = key.getState(view.state)!;
+    const mirror = connection()?.mirror;
+    if (deletedCell && mirror?.doc === view.state.doc) {
+        view.dispatch(replaceCell(mirror, view.state.tr, deletedCell));
+    }
+}
+
+/* The user may choose the very place of the hidden caret, which changes no selection. */
+function showCaret(view: EditorView): void {
+    if (key.getState(view.state)?.deletedCell) {
+        view.dispatch(view.state.tr.setMeta(DELETED_CELL, null));
+    }
 }
 
 /*

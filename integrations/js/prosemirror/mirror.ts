@@ -224,6 +224,11 @@ export class Mirror {
         return { start, end };
     }
 
+    /** Does the same for a range of the text. */
+    aroundText(at: number, length: number): Region {
+        return this.around(this.#find(at, true), this.#find(at + length, true));
+    }
+
     /** Returns what a region becomes by edits that begin at a position in it. The result can reach further. */
     revise({ start, end }: Region, at: number, edits: readonly Edit[]): Revision {
         const { doc, leaves } = this;
@@ -267,23 +272,27 @@ export class Mirror {
         const changes = changesOf(edits, MAX_SEPARATE_CHANGES);
         for (let change = changes.pop(); change; change = changes.pop()) {
             if (!this.#receiveSimple(change, tr)) {
-                const regionOf = ({ at, length }: Change) => this.around(this.#find(at, true), this.#find(at + length, true));
-                let region = regionOf(change);
+                let region = this.aroundText(change.at, change.length);
                 // Between the changes of one command, a list or table can have another shape, which would cost its decorations.
                 while (changes.length > 0 && changes.at(-1)!.at + changes.at(-1)!.length >= region.start.offset) {
                     change = joinChanges([changes.pop()!, change]);
-                    region = regionOf(change);
+                    region = this.aroundText(change.at, change.length);
                 }
-                const revision = this.revise(region, change.at, change.edits);
-                replaceChildren(tr, revision.start.position, revision.end.position, revision.nodes, this.#retained(revision, change));
-                this.commit(revision);
+                this.commit(this.preview(region, change.at, change.edits, tr));
             }
             this.doc = tr.doc;
         }
     }
 
+    /** Does the same as {@link revise}, and adds the steps for that to a transform of `doc`. */
+    preview(region: Region, at: number, edits: readonly Edit[], tr: Transform): Revision {
+        const revision = this.revise(region, at, edits);
+        replaceChildren(tr, revision.start.position, revision.end.position, revision.nodes, this.#retained(revision, at, edits));
+        return revision;
+    }
+
     /* Returns for each position of a region where its character is after a change, or -1. */
-    #retained({ start, end, leaves }: Revision, { at, edits }: Change): Int32Array {
+    #retained({ start, end, leaves }: Revision, at: number, edits: readonly Edit[]): Int32Array {
         const [before, after] = [positionsOf(this.leaves.slice(start.index, end.index)), positionsOf(leaves)];
         const targets = new Int32Array(end.position - start.position).fill(-1);
         let [i, j] = [0, 0];

@@ -262,14 +262,33 @@ function matchCells(before: readonly Unit[], after: readonly Unit[], kept: reado
     }
 }
 
+const cellOf = (line: Line | undefined) => line?.path.findLast(({ node }) => isCell(node.type));
+
 /**
  * Returns whether the marker of a block stays before a split at its start. A new marker at the start of a cell could become the
  * only one, and then be undone. A new block directly after a table could get before a row that another user appends.
  */
 function keepsMarker(units: readonly Unit[], first: number, second: number): boolean {
-    const cellOf = (index: number) => units[index]?.line.path.findLast(({ node }) => isCell(node.type));
     const [one, other] = [units[first]!.line, units[second]!.line];
-    return (cellOf(first) ?? cellOf(first - 1)) !== undefined && one.path.at(-1) === other.path.at(-1) && one.node.sameMarkup(other.node);
+    return (cellOf(one) ?? cellOf(units[first - 1]?.line)) !== undefined && one.path.at(-1) === other.path.at(-1) && one.node.sameMarkup(other.node);
+}
+
+/* Returns whether a new marker for a block would have all that its stored one has. */
+function isFullyShown({ node, stored }: Line): boolean {
+    const { block, entries } = stored!.leaf;
+    return block?.marker?.$block === storedName(node.type) && block.containers.length === entries.length
+        && Object.keys(block.marker).every((name) => /^\$(?:block$|in\b)/.test(name) || name.replace(/^\$(?:null)?\./, "") in node.attrs);
+}
+
+/** Returns whether some new units are a line directly below a table, which for the same reason takes the marker of the next block. */
+function takesMarker(units: readonly Unit[], from: number, to: number, suggesting: boolean): boolean {
+    const [{ kind, line }, next, above] = [units[from]!, units[to], cellOf(units[from - 1]?.line)];
+    // A longer line may have been moved here, and then has the suggestions of its own marker.
+    return kind === "start" && units[to - 1]!.line === line && line.node.content.size <= MAX_TYPED && next?.kind === "start"
+        && above !== undefined && !line.path.includes(above) && line.path.slice(line.shared).every(({ node }) => !isCell(node.type))
+        && cellOf(line) === cellOf(next.line) && isFullyShown(next.match!.line)
+        // Otherwise the user would seem to suggest another format for the next block.
+        && (!suggesting || line.node.sameMarkup(next.line.node));
 }
 
 /**
@@ -277,7 +296,7 @@ function keepsMarker(units: readonly Unit[], first: number, second: number): boo
  *
  * @param review may set indexes of the latter to -1
  */
-export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[],
+export function matchUnits(before: readonly Unit[], after: readonly Unit[], steps: readonly Step[], suggesting: boolean,
     review: (replaced: readonly Unit[], origins: Int32Array) => void): void {
     const kept = keptRanges(steps);
     let range = 0;
@@ -315,6 +334,11 @@ export function matchUnits(before: readonly Unit[], after: readonly Unit[], step
             pair(after[jEnd].match, after[j]!);
         } else if (i === iEnd && after[jEnd - 1]!.kind === "start" && after[j - 1]?.kind === "start" && after[j - 1]!.match && !keepsMarker(after, j - 1, jEnd - 1)) {
             pair(after[j - 1]!.match!, after[jEnd - 1]!);
+        }
+    });
+    forEachGap(before, after, (i, iEnd, j, jEnd) => {
+        if (i === iEnd && takesMarker(after, j, jEnd, suggesting)) {
+            pair(after[jEnd]!.match!, after[j]!);
         }
     });
     for (const unit of after) {

@@ -148,6 +148,7 @@ export interface Suggested {
     /** Returns a stored range, or nothing if the text differs from the mirror. */
     contents(from: number, to: number): readonly Span[];
     readonly paste: Paste | undefined;
+    readonly suggesting: boolean;
 }
 
 /**
@@ -170,7 +171,7 @@ class Comparison {
     /** Whether content has been moved. */
     readonly moves: boolean;
 
-    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste }: Suggested) {
+    constructor(mirror: Mirror, private readonly region: Region, doc: Node, end: number, steps: readonly Step[], { contents, paste, suggesting }: Suggested) {
         const { start } = region;
         this.#vocabulary = mirror.vocabulary;
         const [oldLines, newLines] = [storedLines(mirror, region), linesOf(doc.content.cut(start.position, end), start.position)];
@@ -179,7 +180,7 @@ class Comparison {
         const after = { lines: newLines, units: unitsOf(mirror.vocabulary, newLines, untouched) };
         this.displaced = before.lines.filter(({ stored }) => stored!.leaf.moved);
         const tagged = this.#tagged = taggedUnits(region, before.units, contents(start.offset, region.end.offset));
-        matchUnits(before.units, after.units, steps, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
+        matchUnits(before.units, after.units, steps, suggesting, (replaced, origins) => dropChanceMatches(replaced, origins, tagged, paste));
         const moved = movedUnits({ units: before.units, tagged }, after.units, paste);
         for (const [unit, old] of moved) {
             const stored = (paste?.source?.tagged ?? tagged).get(old);

@@ -45,7 +45,9 @@ class ProseMirrorIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scenarios", "merging", "reading", "prosemirror", "cursors"})
+    @ValueSource(strings = {
+        "scenarios", "merging", "reading", "prosemirror", "cursors", "errors", "table-keys", "table-faults"
+    })
     void inNode(String test) throws IOException {
         EditorPages.runInNode(test);
     }
