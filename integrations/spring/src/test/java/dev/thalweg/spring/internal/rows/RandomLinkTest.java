@@ -10,16 +10,21 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedArrayNode;
 import dev.thalweg.schema.TypedNode;
+import dev.thalweg.schema.TypedTree;
 import dev.thalweg.spring.RowLink;
-import dev.thalweg.spring.internal.rows.Clinic.Form;
-import dev.thalweg.spring.internal.rows.Clinic.OwnerForm;
+import dev.thalweg.spring.internal.rows.Clinic.Kind;
+import dev.thalweg.spring.internal.rows.Clinic.Owner;
+import dev.thalweg.spring.internal.rows.Clinic.PetRow;
 import dev.thalweg.spring.internal.rows.Clinic.VisitRow;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -35,9 +40,12 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -57,17 +65,34 @@ import org.springframework.transaction.TransactionExecutionListener;
 /**
  * Two clients edit the forms of two owners while SQL changes, moves and deletes their rows, the database pauses, and the
  * application is killed between its two writes. Each change writes a value of its own, and triggers record all writes.
+ * Both sides also change two sets, and a hook counts the edits in a column of the form.
  */
 @Tag("processes")
 class RandomLinkTest {
     private static final int STEPS = 60;
+    private static final int KINDS_OF_EDITS = 9;
+    private static final DocumentType<Form> TYPE = DocumentType
+            .of(parts -> new Form(parts.tree("owner", TreeTypes.of("clinic", OwnerForm.class))));
+
+    record OwnerForm(String city, String phone, @Nullable BigDecimal balance, List<String> kinds, List<String> tags,
+            List<PetRow> pets) {}
+
+    record Form(TypedTree<OwnerForm> tree) {
+        TypedNode<OwnerForm> owner() {
+            return tree.root();
+        }
+
+        TypedArrayNode<VisitRow> visits(int pet) {
+            return owner().array("pets", PetRow.class).get(pet).array("visits", VisitRow.class);
+        }
+    }
 
     /** The application. After a line on its input, it halts when it has committed the next edit. */
     static class Application {
         private static volatile boolean armed;
 
         @Bean
-        RowLink owners(PlatformTransactionManager transactions) {
+        RowLink owners(PlatformTransactionManager transactions, DataSource source) {
             ((JpaTransactionManager) transactions).addListener(new TransactionExecutionListener() {
                 @Override
                 public void afterCommit(TransactionExecution transaction, Throwable failure) {
@@ -76,7 +101,13 @@ class RandomLinkTest {
                     }
                 }
             });
-            return Clinic.link("owner-").allowDeleting("pets.visits");
+            return RowLink.of("owner-", TYPE, OwnerForm.class, Owner.class).allowDeleting("pets.visits")
+                    .readOnly("balance").allowReference("kinds", Kind.class, (kind, write) -> true)
+                    .around(Owner.class, (owner, edit, write) -> {
+                        new JdbcTemplate(source).update("insert into hooks values (?)", owner.id);
+                        edit.run();
+                        owner.balance = owner.balance == null ? BigDecimal.ONE : owner.balance.add(BigDecimal.ONE);
+                    });
         }
 
         static ConfigurableApplicationContext start(String... arguments) {
@@ -106,13 +137,15 @@ class RandomLinkTest {
     private final List<SharedDocument<Form>> forms = new ArrayList<>();
     private final Queue<String> returned = new ConcurrentLinkedQueue<>();
     private final AtomicInteger deferrals = new AtomicInteger();
-    /* The place for which each value is meant: a column of an owner, or the code of a visit. */
+    /* The place for which each value is meant: a column or set of an owner, or the code of a visit. */
     private final Map<String, String> places = new HashMap<>();
     /* By the value that was written in the same transaction: the pet that a visit gets, or the code of a deleted one. */
     private final Map<String, String> destinations = new HashMap<>();
     private final Map<String, String> deletions = new HashMap<>();
     private final Set<String> movedBySql = new HashSet<>();
     private final Set<String> deletedBySql = new HashSet<>();
+    /* By the value that was written in the same transaction: the element that has left its set. */
+    private final Map<String, String> removals = new HashMap<>();
     private long nextValue = 7_000_000_000_000L;
     private Random random;
     private JdbcTemplate sql;
@@ -181,8 +214,14 @@ class RandomLinkTest {
 
     private void recordWrites(boolean postgres) {
         sql.execute("create table writes (place text, earlier text, later text, source int, destination int)");
+        sql.execute("create table hooks (owner_id int)");
+        // Each value can be a key. Edits are also made while the database pauses.
+        sql.execute("insert into kind (id) values " + LongStream.range(nextValue, nextValue + 500)
+                .mapToObj(value -> "('" + value + "')").collect(Collectors.joining(", ")));
         Map.of("update on owner", "(concat('city', new.id), old.city, new.city, 0, 0),"
                 + " (concat('phone', new.id), old.phone, new.phone, 0, 0)",
+                "insert on owner_kinds", "(concat('kinds', new.owner_id), '', new.kinds_id, 0, 0)",
+                "insert on owner_tags", "(concat('tags', new.owner_id), '', new.tags, 0, 0)",
                 "insert on visit", "(new.code, '', new.note, 0, new.pet_id)",
                 "update on visit", "(new.code, old.note, new.note, old.pet_id, new.pet_id)",
                 "delete on visit", "(old.code, old.note, null, 0, 0)").forEach((event, values) -> {
@@ -202,7 +241,7 @@ class RandomLinkTest {
             clients.add(ThalwegClient.at(ServiceEndpoint.at("http://127.0.0.1:" + port, "acme"),
                     new TokenIssuer("acme", Clinic.KEY).provider(JsonObject.of("id", JsonValue.of(user)), Scopes.ALL)));
             for (String id : List.of("owner-1", "owner-2")) {
-                SharedDocument<Form> form = result(clients.getLast().openExisting(id, Clinic.TYPE));
+                SharedDocument<Form> form = result(clients.getLast().openExisting(id, TYPE));
                 form.onReturnedWork(work -> work.edits().forEach(edit -> returned.add(edit.operation().toJson())));
                 form.onRejectedEdit(rejected -> returned.add(String.valueOf(rejected.code())));
                 form.onDeferredEdit(deferred -> deferrals.addAndGet(deferred == null ? 0 : 1));
@@ -219,7 +258,7 @@ class RandomLinkTest {
             if (random.nextInt(4) == 0) {
                 changeWithSql();
             } else {
-                edit(random.nextInt(7));
+                edit(random.nextInt(KINDS_OF_EDITS));
             }
         }
         settle();
@@ -233,7 +272,7 @@ class RandomLinkTest {
         int before = deferrals.get();
         edit(0);
         server.signal("STOP");
-        IntStream.range(0, 7).forEach(this::edit);
+        IntStream.range(0, KINDS_OF_EDITS).forEach(this::edit);
         soon().until(() -> deferrals.get() > before);
         server.signal("CONT");
         settle();
@@ -246,7 +285,7 @@ class RandomLinkTest {
         assertThat(process.awaitExit()).isEqualTo(9);
         assertThat(sql.queryForList("select note from visit", String.class)).contains("" + nextValue);
         assertThat(forms).anyMatch(SharedDocument::isDirty);
-        for (int step = 0; step < 7; step++) {
+        for (int step = 0; step < KINDS_OF_EDITS; step++) {
             edit(step);
             changeWithSql();
         }
@@ -288,6 +327,16 @@ class RandomLinkTest {
                     form.owner().set("city", value("city" + owner));
                     deletions.put("" + nextValue, code);
                 }
+                case 5, 6 -> {
+                    String name = kind == 5 ? "kinds" : "tags";
+                    TypedArrayNode<String> set = form.owner().array(name, String.class);
+                    String added = value(name + owner);
+                    if (pet == 0 && set.size() > 0) {
+                        removals.put(added, set.get(choice % set.size()).value());
+                        set.remove(choice % set.size());
+                    }
+                    set.add(added);
+                }
                 default -> visit.set("note", value(code));
             }
         });
@@ -303,7 +352,7 @@ class RandomLinkTest {
         long earlier = nextValue;
         int count;
         try {
-            count = switch (random.nextInt(5)) {
+            count = switch (random.nextInt(7)) {
                 case 0 -> sql.update("update owner set phone = ? where id = ?", value("phone" + owner), owner);
                 case 1 -> sql.update("update visit set note = ? where code = ?", value(code), code);
                 case 2 -> sql.update("insert into visit (pet_id, code, note) values (?, ?, ?)", pet, fresh,
@@ -313,6 +362,10 @@ class RandomLinkTest {
                     yield sql.update("update visit set pet_id = ?, note = ? where code = ?", pet, value(code, pet),
                             code);
                 }
+                case 4 -> sql.update("insert into owner_kinds (owner_id, kinds_id) values (?, ?)", owner,
+                        value("kinds" + owner));
+                case 5 -> sql.update("insert into owner_tags (owner_id, tags) values (?, ?)", owner,
+                        value("tags" + owner));
                 default -> {
                     deletedBySql.add(code);
                     yield sql.update("delete from visit where code = ?", code);
@@ -337,6 +390,12 @@ class RandomLinkTest {
             assertThat(shown.city() + shown.phone())
                     .isEqualTo(sql.queryForObject("select concat(city, phone) from owner where id = ?", String.class,
                             owner));
+            assertThat(shown.balance()).isEqualByComparingTo(
+                    sql.queryForObject("select count(*) from hooks where owner_id = ?", BigDecimal.class, owner));
+            assertThat(shown.kinds()).containsExactlyInAnyOrderElementsOf(
+                    sql.queryForList("select kinds_id from owner_kinds where owner_id = ?", String.class, owner));
+            assertThat(shown.tags()).containsExactlyInAnyOrderElementsOf(
+                    sql.queryForList("select tags from owner_tags where owner_id = ?", String.class, owner));
             assertThat(shown.pets().stream()
                     .flatMap(pet -> pet.visits().stream().map(visit -> pet.name() + visit.code() + visit.note()))
                     .toList())
@@ -358,6 +417,12 @@ class RandomLinkTest {
         assertThat(places.keySet()).allMatch(value -> written.contains(value) || isReturned(value),
                 "written or returned");
         assertThat(written).hasSizeGreaterThan(places.size() / 2);
+
+        removals.keySet().retainAll(written);
+        assertThat(sql.queryForList("select kinds_id from owner_kinds union all select tags from owner_tags",
+                String.class)).isNotEmpty().containsExactlyInAnyOrderElementsOf(written.stream()
+                        .filter(value -> places.get(value).matches("(kinds|tags).") && !removals.containsValue(value))
+                        .toList());
 
         List<String> deleted = sql.queryForList("select place from writes where later is null", String.class);
         deletions.keySet().retainAll(written);
