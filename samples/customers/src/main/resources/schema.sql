@@ -20,3 +20,17 @@ create table if not exists contact (
 ) as values
   (1, 1, 'Mina Patel', 'Mina@Aire.example'),
   (2, 2, 'Tom Reed', 'tom@avon.example');
+
+create table if not exists label (
+  id bigint primary key,
+  name varchar(100) not null,
+  discount int not null
+) as values (1, 'Trade', 5), (2, 'Charity', 10), (3, 'Direct debit', 2);
+
+create table if not exists customer_labels (
+  customer_id bigint references customer,
+  labels_id bigint references label,
+  primary key (customer_id, labels_id)
+);
+
+alter table customer add column if not exists discount int default 0 not null;

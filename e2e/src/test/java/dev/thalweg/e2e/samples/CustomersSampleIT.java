@@ -48,6 +48,7 @@ class CustomersSampleIT {
             Page list = bob.context().newPage();
             list.navigate(address);
             editBesideTheJob(ada, bob, list);
+            tickLabels(ada, bob);
             addAContact(ada, bob);
             ada.screenshot(new Page.ScreenshotOptions()
                     .setPath(TestBrowser.output().resolve("screenshots/customers.png")));
@@ -75,6 +76,15 @@ class CustomersSampleIT {
         assertThat(control(ada, "City")).hasValue("York");
         assertRow(list, 1, "Aire Surveying York +44 113 496 0100 1100.50 1245.50");
         assertThat(ada.locator("#history")).containsText("Database");
+    }
+
+    private static void tickLabels(Page ada, Page bob) {
+        control(ada, "Trade").check();
+        control(bob, "Charity").check();
+        assertThat(ada.locator("output[name=discount]")).hasText("15");
+        control(ada, "Charity").uncheck();
+        assertThat(bob.locator("output[name=discount]")).hasText("5");
+        assertThat(control(bob, "Trade")).isChecked();
     }
 
     private static void addAContact(Page ada, Page bob) {

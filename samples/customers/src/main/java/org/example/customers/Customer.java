@@ -4,7 +4,9 @@ import jakarta.persistence.*;
 import jakarta.validation.constraints.*;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 /** A company that buys on account. */
 @Entity
@@ -33,6 +35,11 @@ public class Customer {
 
     private BigDecimal balance;
 
+    private int discount;
+
+    @ManyToMany
+    private Set<Label> labels = new HashSet<>();
+
     @OneToMany(mappedBy = "customer", cascade = CascadeType.ALL, orphanRemoval = true)
     private List<Contact> contacts = new ArrayList<>();
 
@@ -58,5 +65,17 @@ public class Customer {
 
     public BigDecimal getBalance() {
         return balance;
+    }
+
+    public int getDiscount() {
+        return discount;
+    }
+
+    public void setDiscount(int discount) {
+        this.discount = discount;
+    }
+
+    public Set<Label> getLabels() {
+        return labels;
     }
 }

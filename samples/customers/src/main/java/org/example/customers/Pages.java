@@ -11,7 +11,7 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Ordinary pages, which read and write the entities. */
 @Controller
-record Pages(Customers customers, NightlyJob job, RowLink forms) {
+record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms) {
     @GetMapping("/")
     String list(Model model) {
         model.addAttribute("customers", customers.findAll(Sort.by("id")));
@@ -21,6 +21,7 @@ record Pages(Customers customers, NightlyJob job, RowLink forms) {
     @GetMapping("/customers/{id}")
     String customer(@PathVariable long id, Principal user, Model model) {
         model.addAttribute("user", user.getName());
+        model.addAttribute("labels", labels.findAll(Sort.by("id")));
         model.addAttribute("customer",
                 customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
         return "customer";

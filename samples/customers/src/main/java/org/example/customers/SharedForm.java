@@ -15,8 +15,9 @@ import org.springframework.web.bind.annotation.*;
 /** Makes the form of a customer collaborative. The components of the records have the names of the entities' attributes. */
 @RestController
 class SharedForm {
+    /** The last two components are optional, so that documents from before their addition still open. */
     record CustomerForm(String name, String city, Optional<String> phone, BigDecimal creditLimit, BigDecimal balance,
-            List<ContactRow> contacts) {}
+            List<ContactRow> contacts, Optional<List<Long>> labels, Optional<Integer> discount) {}
 
     record ContactRow(@Identifier String id, String name, String email) {}
 
@@ -26,8 +27,14 @@ class SharedForm {
             parts.tree("customer", TreeTypes.of("customers", CustomerForm.class)), Comments.in(parts, "comments")));
 
     @Bean
-    RowLink customerLink() {
-        return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class).readOnly("balance").allowDeleting("contacts");
+    RowLink customerLink(CustomerService service) {
+        return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class)
+                .readOnly("balance", "discount").allowDeleting("contacts")
+                .allowReference("labels", Label.class, (label, write) -> true)
+                .around(Customer.class, (customer, edit, write) -> {
+                    edit.run();
+                    service.revised(customer);
+                });
     }
 
     /** Every user who has logged in may edit every customer. */
