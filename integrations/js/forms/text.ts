@@ -1,6 +1,6 @@
 // Lets several users type in one input or textarea.
 
-import { Binding } from "../internal/binding.js";
+import { TextBinding } from "../internal/binding.js";
 import { cleanText } from "../internal/blocks.js";
 import { transformPosition } from "../internal/edits.js";
 import { isActive } from "../internal/focus.js";
@@ -40,14 +40,14 @@ function commonEnds(before: string, after: string, caret: number): { start: numb
 
 /** A control that shows a `SharedString`. */
 export class TextControl {
-    readonly #binding: Binding;
+    readonly #binding: TextBinding;
     readonly #closed = new AbortController();
     /* The value of the control before the user's latest input. */
     #shown = "";
 
     /** @param edit runs an edit of the user, and returns whether it has succeeded */
     constructor(private readonly control: TextElement, readonly text: SharedString, private readonly edit: (edit: () => void) => boolean) {
-        this.#binding = new Binding({ text }, {
+        this.#binding = new TextBinding({ text }, {
             dom: control,
             changed: (edits) => changeValues([control], () => this.#show(edits)),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),

@@ -110,7 +110,7 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
 }
 
 /** Connects one editor to a text. */
-export class Binding {
+export class TextBinding {
     readonly text: CollaborativeText;
     readonly #isReadOnly: () => boolean;
     readonly #undo: TextUndo;
@@ -147,17 +147,17 @@ export class Binding {
     /* Whether the user has been in a thread since the editor had the focus. */
     #inThread = false;
 
-    constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester) {
+    constructor(options: BindingOptions, private readonly editor: BoundEditor, private readonly suggester?: Suggester, cursors?: typeof CURSORS) {
         const { container, session, user } = options;
         this.text = collaborativeText(options.text);
         this.#isReadOnly = readOnlyCheck(options, suggester);
         this.#undo = this.text.undoManager([this, this.#adopted]);
         this.#history = suggester?.undoManager();
-        const channel = container ? presenceChannel(container) : session && sessionChannel(session);
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
-        this.#cursors = channel && new Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
-        this.#caret = container && new Caret(this.text, () => this.#selection(), (position) => {
+        const channel = container ? cursors?.presenceChannel(container) : session && cursors?.sessionChannel(session);
+        this.#cursors = cursors && channel && new cursors.Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
+        this.#caret = cursors && container && new cursors.Caret(this.text, () => this.#selection(), (position) => {
             if (!this.#composing && !this.delaying) {
                 editor.select(position);
             }
@@ -529,6 +529,15 @@ export class Binding {
         this.#undo.close();
         this.#delayed = [];
         this.#endHold();
+    }
+}
+
+const CURSORS = { Caret, Cursors, presenceChannel, sessionChannel };
+
+/** A binding with cursors. The controls of forms have none, so a bundler can leave that code out. */
+export class Binding extends TextBinding {
+    constructor(options: BindingOptions, editor: BoundEditor, suggester?: Suggester) {
+        super(options, editor, suggester, CURSORS);
     }
 }
 
