@@ -22,12 +22,29 @@ const backendOf = (user, seconds = 29) => ({
     requests: 0,
     async fetchToken({ tenantId, documentId }) {
         const id = await this.user(++this.requests, documentId);
+        const user = typeof id === "string" ? { id } : id;
         const iat = Math.floor(Date.now() / 1000);
-        const claims = { documentId, tenantId, scopes: ["doc:read", "doc:write", "doc:manage"], user: { id }, iat, exp: iat + seconds, ver: "1.0", jti: randomUUID() };
+        const claims = { documentId, tenantId, scopes: ["doc:read", "doc:write", "doc:manage"], user, iat, exp: iat + seconds, ver: "1.0", jti: randomUUID() };
         const signed = [{ alg: "HS256", typ: "JWT" }, claims].map((part) => Buffer.from(JSON.stringify(part)).toString("base64url")).join(".");
         return `${signed}.${createHmac("sha256", key).update(signed).digest("base64url")}`;
     },
 });
+
+/* A provider that keeps each token until it is asked with `refresh`. */
+const cacheOf = (backend, tokens = new Map()) => ({
+    refreshes: [],
+    fetchToken(request) {
+        this.refreshes.push(request.refresh);
+        if (request.refresh || !tokens.has(request.documentId)) tokens.set(request.documentId, backend.fetchToken(request));
+        return tokens.get(request.documentId);
+    },
+});
+
+async function existingId() {
+    const container = await new ThalwegClient({ url, tokenProvider: backendOf(() => "ada", 3600) }).open(randomUUID());
+    await container.close();
+    return container.id;
+}
 
 async function editOffline(t, client, id = randomUUID()) {
     const container = await client.open(id);
@@ -48,6 +65,19 @@ for (const [name, storeOf] of [["with a store", newStore], ["without a store", (
 
     test(`a guest gets a new id with each token, ${name}`, async (t) => {
         await send(await editOffline(t, clientOf(backendOf(guest))));
+    });
+
+    test(`a guest is recognized despite a cache or a failed request, ${name}`, async (t) => {
+        await send(await editOffline(t, clientOf(cacheOf(backendOf(guest)))));
+        await send(await editOffline(t, clientOf(backendOf((request) => (request === 2 ? Promise.reject(new Error("offline")) : guest())))));
+    });
+
+    test(`a valid token is not refreshed, ${name}`, { timeout: 60_000 }, async (t) => {
+        const provider = cacheOf(backendOf(guest, 3600));
+        const container = await editOffline(t, clientOf(provider), await existingId());
+        while (provider.refreshes.length < 3) await pause(50, undefined, { signal: t.signal });
+        await send(container);
+        assert.deepEqual(provider.refreshes, [false, false, false]);
     });
 
     test(`neither Bob nor the guests after a logout get Ada's work, ${name}`, async (t) => {
@@ -80,6 +110,14 @@ for (const [name, storeOf] of [["with a store", newStore], ["without a store", (
     });
 }
 
+test("the guests after a logout do not get the store of a cached login", async (t) => {
+    const backend = backendOf(() => ({ id: "ada", name: "Ada" }), 3600);
+    const client = new ThalwegClient({ url, tokenProvider: cacheOf(backend), store: newStore() });
+    await editOffline(t, client, await existingId());
+    backend.user = guest;
+    await assert.rejects(editOffline(t, client), OTHER_USER);
+});
+
 test("an import opens documents under several authors", async (t) => {
     const backend = backendOf(() => "ada", 3600);
     const client = new ThalwegClient({ url, tokenProvider: backend });
@@ -92,7 +130,6 @@ test("an import opens documents under several authors", async (t) => {
 
 for (const [name, user, options] of [
     ["a login right after the first token", (request) => (request === 1 ? "ada" : "bob")],
-    ["a failed second request", (request) => (request === 2 ? Promise.reject(new Error("offline")) : guest())],
     ["changingUserIds: false", guest, { changingUserIds: false }],
     ["userId", (request) => (request === 1 ? "ada" : guest()), { userId: "ada", changingUserIds: true }],
 ]) {

@@ -13,6 +13,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
+import org.teavm.jso.browser.TimerHandler;
 
 /** Refuses the tokens of another user while a document has a store or unsent work, as if the login had expired. */
 /*
@@ -39,7 +40,7 @@ final class ClientUser {
     /** @param options with the optional {@code userId} and {@code changingUserIds} */
     ClientUser(TokenProvider provider, JSObject options) {
         this.provider = provider;
-        guests = new GuestIds(provider);
+        guests = new GuestIds(provider, task -> later(task::run));
         JSObject userId = Js.member(options, "userId");
         required = Js.missing(userId) ? null : checked(userId);
         JSObject given = Js.member(options, CHANGING);
@@ -114,13 +115,13 @@ final class ClientUser {
                     outcome.succeeded(token);
                     return;
                 }
-                guests.whenKnown(() -> {
+                guests.beforeRefusing(token, Outcome.then(outcome, checked -> {
                     if (accepts(request, key, token)) {
                         outcome.succeeded(token);
                     } else {
                         outcome.failed(Failure.permanent(UNAUTHORIZED, Reasons.otherUser()));
                     }
-                });
+                }));
             }));
         }
 
@@ -144,7 +145,7 @@ final class ClientUser {
                 storeUsers.put(storeKey, id);
             }
             if (detects && required == null) {
-                guests.accepted(request, token, id);
+                guests.accepted(request, token);
             }
             return true;
         }
@@ -169,6 +170,10 @@ final class ClientUser {
             outcome.succeeded(done);
         });
     }
+
+    /* Node.js must not keep a finished program running for this timer. */
+    @JSBody(params = "task", script = "var timer = setTimeout(task, 2000); if (timer.unref) timer.unref();")
+    private static native void later(TimerHandler task);
 
     /* Counts how often a store was cleared. The count is global, because each program of the package can clear it. */
     @JSBody(params = {"store", "added"}, script = """

@@ -24,7 +24,7 @@ public interface TokenProvider {
      * @param tenantId   the tenant
      * @param documentId the document, empty if it is to be created. If that request is refused and the document has a
      *                   chosen id, a request with this id follows
-     * @param refresh    whether the previous token was rejected and must not be returned again
+     * @param refresh    whether the previous token was rejected or is about to expire, and must not be returned again
      */
     record Request(String tenantId, String documentId, boolean refresh) {}
 }
