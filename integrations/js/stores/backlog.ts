@@ -41,6 +41,8 @@ export class Backlog {
     #next: boolean | undefined;
     #timer: ReturnType<typeof setTimeout> | undefined;
     #delay = CHECK_MILLIS;
+    /* Whether a call had no network. Nobody can log in before that returns. */
+    #postponed = false;
 
     static of(work: StoredWork): Backlog {
         return [...page.backlogs].find((each) => each.client === work.client && each.#work.prefix === work.prefix) ?? new Backlog(work);
@@ -60,7 +62,7 @@ export class Backlog {
             }
         }));
         // Without a token so far, the client would accept that of any user who has logged in since.
-        globalThis.addEventListener("online", () => work.hasUser && this.retry(), { signal: this.#ended.signal });
+        globalThis.addEventListener("online", () => (work.hasUser || this.#postponed) && this.retry(), { signal: this.#ended.signal });
         endings.addEventListener("message", ({ data }) => {
             if (String(data).startsWith(prefix)) {
                 setTimeout(() => this.#request(work.hasUser && navigator.onLine && this.#open.length === 0), RELOAD_MILLIS);
@@ -107,6 +109,7 @@ export class Backlog {
     /** Runs a task that opens documents of the store, instead of the automatic sending. */
     async call<T>(task: (attempts: Map<string, Attempt>) => Promise<T>): Promise<T> {
         this.#calls++;
+        this.#postponed = !navigator.onLine;
         this.checking = true;
         pageChanged();
         try {
@@ -120,6 +123,7 @@ export class Backlog {
             return result;
         } finally {
             this.#calls--;
+            this.#postponed ||= !navigator.onLine;
             this.#continue();
         }
     }
@@ -172,5 +176,6 @@ export class Backlog {
         const isStranded = (id: string) => this.#own.some((each) => each.id === id && each.has("stranded"));
         await this.#work.sendAll(async () => new Map([...await this.#read()].filter(([key, { document, hasEdits }]) =>
             hasEdits && !isStranded(document.id) && (all || (connected && !tried.has(key))))), this.#attempts, signal);
+        this.#postponed &&= !(all && navigator.onLine);
     }
 }

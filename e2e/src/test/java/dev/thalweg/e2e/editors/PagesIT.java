@@ -199,6 +199,22 @@ class PagesIT {
         assertThat(page.locator(".tiptap")).hasText("m1z");
     }
 
+    @Test
+    void aListPageThatStartsOfflineSendsItsWorkWithoutUserId() throws IOException {
+        open("vue", "store=ada");
+        typeOffline("m1z");
+        page.evaluate("container.stored().then(() => { location.hash = ''; })");
+        page.reload();
+        page.context().setOffline(true);
+        page.waitForFunction("!navigator.onLine");
+        assertEquals(1, page.evaluate("sendUnsent(client, { signal: AbortSignal.timeout(500) }).then(all => all.length)"));
+
+        wiki.setOnline(true);
+        page.context().setOffline(false);
+
+        awaitAuthors(Map.of("m1z", "Ada"));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"clients", "unsaved-work"})
     void inNode(String name) throws IOException {
