@@ -16,13 +16,13 @@ import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.LeveeDialect;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.socket.ClientPeer;
+import dev.thalweg.server.http.internal.socket.MissedMessages;
 import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.TokenLifetime;
 import dev.thalweg.server.session.DocumentConnection;
 import dev.thalweg.server.session.Newcomer;
 import dev.thalweg.server.session.Peer;
 import dev.thalweg.server.storage.DocumentKey;
-import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.wire.ClientEvent.SubmittedSignal;
@@ -46,7 +46,7 @@ public final class DocumentClient {
     private boolean left;
     private @Nullable DocumentConnection connection;
     private @Nullable String tenant;
-    private List<String> scopes = List.of();
+    private @Nullable MissedMessages missed;
     private @Nullable TokenLifetime lifetime;
 
     DocumentClient(SocketContext context, ClientPeer peer) {
@@ -105,7 +105,6 @@ public final class DocumentClient {
                 }
                 peer.authenticated();
                 asking = true;
-                scopes = granted.claims().scopes();
                 DocumentKey key = new DocumentKey(request.tenantId(), request.documentId());
                 Arrival arrival = new Arrival(request,
                         latest == null ? granted.claims() : LeveeDialect.claims(granted.claims()), latest != null);
@@ -150,29 +149,15 @@ public final class DocumentClient {
         peer.loop().execute(() -> arrival.refused(refusal));
     }
 
-    /** Sends persisted messages after a sequence number, as many as fit into one response. */
+    /**
+     * Sends the persisted messages after a sequence number, in as many responses as they need. A request for the next of
+     * these responses has no effect.
+     */
     public void resend(int after) {
-        DocumentConnection document = connection;
-        String owner = tenant;
-        if (document == null || owner == null || !mayPass(1)) {
-            return;
+        MissedMessages sender = missed;
+        if (sender != null && !left && mayPass(1)) {
+            sender.request(after);
         }
-        DocumentKey key = new DocumentKey(owner, document.documentId());
-        List<String> granted = scopes;
-        context.block(() -> {
-            try {
-                int from = Math.max(after, context.stored().limits().oldest(key, granted));
-                List<String> messages = context.stored().messages(key, from, Integer.MAX_VALUE).stream()
-                        .map(LoggedMessage::json).toList();
-                if (!messages.isEmpty()) {
-                    String frame = ServerFrames.spelledOperations(key.documentId(), messages);
-                    peer.loop().execute(() -> peer.send(frame));
-                }
-            } catch (Refusal | ProtocolException | StoreException e) {
-                SafeLog.of(DocumentClient.class).log(System.Logger.Level.ERROR,
-                        "cannot read messages of " + key, e);
-            }
-        });
     }
 
     /* Returns whether a document can be requested. A client whose request was rejected may send another one. */
@@ -276,6 +261,9 @@ public final class DocumentClient {
             return;
         }
         left = true;
+        if (missed != null) {
+            missed.stop();
+        }
         if (lifetime != null) {
             lifetime.end();
         }
@@ -334,6 +322,8 @@ public final class DocumentClient {
                 document.leave();
                 return;
             }
+            missed = new MissedMessages(context, peer, new DocumentKey(request.tenantId(), document.documentId()),
+                    claims.scopes());
             lifetime = new TokenLifetime(peer.loop(), context.clock(), claims,
                     seconds -> peer.send(ServerFrames.tokenExpiring(seconds)),
                     () -> dismiss("Token has expired"));

@@ -110,6 +110,11 @@ public final class EndpointSocket {
         }
 
         @Override
+        public void whenDrained(Runnable task) {
+            peer.whenDrained(task);
+        }
+
+        @Override
         public void onCongestion(Consumer<Boolean> listener) {
             peer.onCongestion(listener);
         }

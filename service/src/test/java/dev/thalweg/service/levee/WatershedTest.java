@@ -20,6 +20,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.retention.Retention;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.testkit.async.Futures;
@@ -29,6 +30,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -44,6 +47,8 @@ class WatershedTest {
 
     private final MemoryStore store = new MemoryStore();
     private final List<WatershedClient> clients = new ArrayList<>();
+    private final AtomicInteger calls = new AtomicInteger();
+    private final AtomicBoolean failing = new AtomicBoolean();
     private volatile @Nullable String full;
     private ThalwegServer server;
 
@@ -55,7 +60,13 @@ class WatershedTest {
     private void start(ServerSettings settings) throws Exception {
         ManagedStore fillable = (ManagedStore) Proxy.newProxyInstance(getClass().getClassLoader(),
                 new Class<?>[] {ManagedStore.class},
-                (proxy, method, arguments) -> method.getName().equals("full") ? full : method.invoke(store, arguments));
+                (proxy, method, arguments) -> {
+                    calls.incrementAndGet();
+                    if (method.getName().equals("header") && failing.getAndSet(false)) {
+                        throw new StoreException("The database is unavailable");
+                    }
+                    return method.getName().equals("full") ? full : method.invoke(store, arguments);
+                });
         server = ThalwegServer.start(settings, fillable, outcomes -> new MemoryJournal());
     }
 
@@ -103,6 +114,72 @@ class WatershedTest {
             assertThat(List.of(client.stored(), client.stored())).containsExactly(first + 1, first + 2);
             restart(SETTINGS);
         }
+    }
+
+    /* Returns a client that has missed this many edits of about this length. */
+    private WatershedClient returning(int edits, int length) throws Exception {
+        WatershedClient writer = connect();
+        for (int first = 1; first <= edits; first += 20) {
+            writer.submit("op", "'" + "x".repeat(length) + "'", IntStream.range(first, first + 20).toArray());
+            for (int i = 0; i < 20; i++) {
+                assertThat(writer.stored()).isEqualTo(first + i);
+            }
+        }
+        WatershedClient client = connect();
+        client.next("type", "join");
+        return client;
+    }
+
+    private static void request(WatershedClient client, int after) {
+        client.socket.push("requestOps", "{\"from\":" + after + "}");
+    }
+
+    private static void assertReceivesEachOnce(WatershedClient client, boolean asksAgain) throws Exception {
+        int last = 0;
+        while (last < client.connected.number("checkpointSequenceNumber")) {
+            for (JsonValue message : ((JsonObject) client.socket.next("op")).array("op").values()) {
+                assertThat(((JsonObject) message).number("sequenceNumber")).isEqualTo(++last);
+            }
+            if (asksAgain) {
+                request(client, last);
+            }
+        }
+        // A repeated page would arrive before this response.
+        request(client, last - 1);
+        assertThat(((JsonObject) client.socket.next("op")).array("op").size()).isOne();
+    }
+
+    @Test
+    void aClientGetsAllMissedMessagesWhetherItAsksOnceOrForEachPage() throws Exception {
+        WatershedClient client = returning(4100, 1);
+        for (boolean asksAgain : new boolean[] {false, true}) {
+            request(client, 0);
+            assertReceivesEachOnce(client, asksAgain);
+        }
+    }
+
+    @Test
+    void missedMessagesWaitForAClientThatDoesNotRead() throws Exception {
+        restart(SETTINGS.withLimits(SETTINGS.limits().with(Limit.MAX_QUEUED, 400_000)));
+        WatershedClient client = returning(2000, 10_000);
+        // Its listener needs this lock. The service would close a connection for which 20 MB are waiting.
+        synchronized (client.socket) {
+            int before = calls.get();
+            request(client, 0);
+            AtomicInteger known = new AtomicInteger(before);
+            await().atMost(Duration.ofMinutes(1)).during(Duration.ofSeconds(1))
+                    .until(() -> known.getAndSet(calls.get()) == known.get() && known.get() > before);
+        }
+        assertReceivesEachOnce(client, false);
+    }
+
+    @Test
+    void missedMessagesFollowAFailureOfTheStorage() throws Exception {
+        WatershedClient client = returning(20, 1);
+        failing.set(true);
+        request(client, 0);
+        assertReceivesEachOnce(client, false);
+        assertThat(failing).isFalse();
     }
 
     @Test

@@ -229,7 +229,7 @@ public final class DocumentStorage {
     }
 
     /** Returns such a page with a maximum length of its JSON, unless a single message is longer. */
-    List<LoggedMessage> messages(DocumentKey key, int after, int before, int characters) throws StoreException {
+    public List<LoggedMessage> messages(DocumentKey key, int after, int before, int characters) throws StoreException {
         List<LoggedMessage> messages = recent.after(key, after, before, page, characters);
         return messages.isEmpty() || isLost(key, messages.getLast()) ? store.page(key, after, before, page, characters)
                 : messages;

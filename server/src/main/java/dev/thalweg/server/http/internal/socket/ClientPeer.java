@@ -31,6 +31,11 @@ public abstract class ClientPeer implements Peer {
         var unused = loop().after(millis, task);
     }
 
+    /** Runs a task when the frames so far have been sent, as far as the transport can tell. */
+    public void whenDrained(Runnable task) {
+        loop().execute(task);
+    }
+
     @Override
     public final void close(String reason) {
         close(GOING_AWAY, reason);

@@ -9,6 +9,7 @@ import dev.thalweg.server.http.internal.connection.SocketCompression;
 import dev.thalweg.server.session.Frame;
 import dev.thalweg.server.session.Loop;
 import dev.thalweg.wire.ServerFrames;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -193,6 +194,15 @@ public final class SocketPeer extends ClientPeer {
         } else {
             giveUp();
         }
+    }
+
+    @Override
+    public void whenDrained(Runnable task) {
+        encoder.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
+            if (written.isSuccess() && !closing) {
+                loop.execute(task);
+            }
+        });
     }
 
     private void giveUp() {
