@@ -134,6 +134,16 @@ final class History<E, S> {
         return all;
     }
 
+    /** Returns whether a node with this base state can add all events that it lacks. */
+    boolean follows(VersionVector otherBase) {
+        for (EventEnvelope<E> event : events()) {
+            if (!otherBase.contains(event.dot()) && !event.seen().covers(otherBase)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /**
      * Merges the first groups into the base state, as far as all nodes have their events. No future event can join
      * them.

@@ -41,6 +41,17 @@ final class PendingEvents<E> {
         return true;
     }
 
+    /** Returns a vector that also includes these events. */
+    VersionVector addedTo(VersionVector seen) {
+        VersionVector all = seen;
+        for (TreeMap<Integer, EventEnvelope<E>> events : byReplica.values()) {
+            for (EventEnvelope<E> event : events.values()) {
+                all = all.with(event.dot());
+            }
+        }
+        return all;
+    }
+
     /** Removes and returns an event whose dependencies are available, or null if there is none. */
     @Nullable
     EventEnvelope<E> next(VersionVector seen) {

@@ -27,9 +27,7 @@ import dev.thalweg.replication.ShortWait;
 import dev.thalweg.replication.Subscribers;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -41,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  * One node of an event-sourced entity on which several nodes create events concurrently. All nodes with the same events
  * have the same history and state.
  *
- * <p>A node that lost its journal, or that was not a member for some time, must be started with a new name: other nodes
- * may rely on events that it no longer has.
+ * <p>A node that was not a member for some time must start with an empty journal. Prefer that to a backup, too: a
+ * restored node closes itself if the others have removed events that it lacks.
  *
  * @param <C> the type of commands
  * @param <E> the type of events
@@ -58,12 +56,6 @@ public final class ReplicatedEntity<C, E, S> {
      *
      * Each event is sent once to every node. Losses are detected because each node periodically reports its version
      * vector to a random other node, which responds with the missing events in causal order.
-     *
-     * No future event can be concurrent with an event that all members are known to have. So the history merges such
-     * events into its base state and removes them. This requires that every new event is created with knowledge of all
-     * nodes' base states. A node with its complete journal has that knowledge. A node without a journal requests the
-     * base states of all members before it creates its first event, and every member that has responded waits for it
-     * from then on.
      */
     private static final int MAX_DEPTH = 128;
     private static final JsonLimits LIMITS = new JsonLimits(MAX_DEPTH, JournalLimits.MAX_RECORD);
@@ -76,8 +68,8 @@ public final class ReplicatedEntity<C, E, S> {
     private final PendingEvents<E> pending;
     private final CommandQueue commands = new CommandQueue();
     private final Subscribers<Listener<S>> subscribers = new Subscribers<>();
-    private final Map<String, VersionVector> reported = new HashMap<>();
-    private final Map<String, VersionVector> confirmed = new HashMap<>();
+    private final MemberVersions versions;
+    private final RestartCheck restart;
     private final Set<String> baseSenders = new TreeSet<>();
     private History<E, S> history;
     private HybridClock clock;
@@ -85,7 +77,7 @@ public final class ReplicatedEntity<C, E, S> {
     private VersionVector durable = VersionVector.EMPTY;
     private @Nullable Subscription listening;
     private @Nullable Subscription gossip;
-    private JsonArray members = JsonArray.EMPTY;
+    private boolean needsRestartCheck;
     private boolean hasNoJournal = true;
     private @Nullable Runnable onReady;
 
@@ -130,8 +122,8 @@ public final class ReplicatedEntity<C, E, S> {
         void changed(S state);
 
         /**
-         * Called once if the entity has closed itself: its journal failed, or other nodes rely on events that this node
-         * has lost.
+         * Called once if the entity has closed itself: its journal failed, or a node has been restored from a backup
+         * that is too old.
          */
         default void closed(Failure reason) {}
     }
@@ -146,6 +138,8 @@ public final class ReplicatedEntity<C, E, S> {
         pending = new PendingEvents<>(with.options.maxWaiting());
         history = new History<>(entity, entity.initial(), VersionVector.EMPTY);
         replica = self + "#" + with.ids.uuid();
+        versions = new MemberVersions(with.membership);
+        restart = new RestartCheck(replica);
         clock = HybridClock.of(replica, with.options.maxDrift());
     }
 
@@ -230,6 +224,7 @@ public final class ReplicatedEntity<C, E, S> {
         if (hasNoJournal) {
             join(outcome);
         } else {
+            needsRestartCheck = true;
             onReady.run();
         }
     }
@@ -288,7 +283,7 @@ public final class ReplicatedEntity<C, E, S> {
     }
 
     /**
-     * Handles a command after all earlier ones.
+     * Handles a command after all earlier ones. The first one after a restart waits up to 1.3 seconds for other nodes.
      *
      * @param outcome receives the state once the events are durable on this node. It fails if the journal fails, and
      *                the entity must then be opened again, or if the entity is closed before the result is known. An
@@ -298,7 +293,28 @@ public final class ReplicatedEntity<C, E, S> {
      */
     public void command(C command, Outcome<S> outcome) {
         requireOpen();
+        if (needsRestartCheck) {
+            needsRestartCheck = false;
+            commands.add(this::checkRestart, Outcome.ignored());
+        }
         commands.add(handled -> handle(command, handled), outcome);
+    }
+
+    private void checkRestart(Outcome<@Nullable Void> outcome) {
+        ShortWait.until(with.timers, this::hasCaughtUp, () -> {
+            rename(restart.choose(replica, with.membership.others(self), history.seen()));
+            outcome.succeeded(null);
+        });
+    }
+
+    /* Asks the other nodes if it has not. */
+    private boolean hasCaughtUp() {
+        List<String> others = with.membership.others(self);
+        if (commands.isClosed() || restart.isComplete(others, history.seen())) {
+            return true;
+        }
+        others.forEach(node -> sender.send(node, restart.ask(versions.status(durable, false))));
+        return false;
     }
 
     private void requireOpen() {
@@ -372,9 +388,8 @@ public final class ReplicatedEntity<C, E, S> {
     private boolean haveOthersAllEvents() {
         boolean all = true;
         for (String node : with.membership.others(self)) {
-            VersionVector has = reported.get(node);
-            if (!commands.isClosed() && (has == null || !has.covers(durable))) {
-                status(node, false);
+            if (!commands.isClosed() && !versions.has(node, durable)) {
+                sender.send(node, versions.status(durable, false));
                 all = false;
             }
         }
@@ -423,8 +438,7 @@ public final class ReplicatedEntity<C, E, S> {
         try {
             JsonObject json = JsonCasts.object(CompactJson.decode(message, LIMITS), "message");
             if (json.has("join")) {
-                reported.remove(node);
-                confirmed.remove(node);
+                versions.clear();
                 sender.send(node, base());
             } else if (json.has("base")) {
                 if (hasNoJournal && !journal.writing() && baseSenders.add(node)) {
@@ -441,18 +455,22 @@ public final class ReplicatedEntity<C, E, S> {
 
     private void handle(String node, JsonObject json) throws ProtocolException {
         if (json.has("behind")) {
+            VersionVector base = VersionVector.read(json.require("behind"), "behind");
             /* Otherwise the message is outdated. */
-            if (!durable.covers(VersionVector.read(json.require("behind"), "behind"))) {
-                String reason = "this node lacks events that the other nodes have merged into their base state";
+            if (!history.seen().covers(base) || !history.follows(base)) {
+                String reason = "this node, or the author of one of its events, lacks events that other nodes have "
+                        + "merged into their base state";
                 with.reports.refused(node, reason);
-                fail(Failure.permanent(0, "entity " + with.id + " must be opened with a new node name: " + reason));
+                fail(Failure.permanent(0, "entity " + with.id + " must be opened with a new node name or an empty "
+                        + "journal: " + reason));
             }
         } else if (json.has("has")) {
-            VersionVector has = VersionVector.read(json.require("has"), "has");
-            if (members().equals(json.array("members"))) {
-                reported.put(node, has);
+            restart.read(node, json);
+            sendMissing(node, versions.read(node, json));
+            if (!json.optionalBool("answer", false)) {
+                sender.send(node,
+                        RestartCheck.answer(json, versions.status(durable, true), pending.addedTo(history.seen())));
             }
-            respond(node, has, json.optionalBool("answer", false));
         } else {
             for (JsonValue event : json.array("events").values()) {
                 receive(node, event);
@@ -467,6 +485,7 @@ public final class ReplicatedEntity<C, E, S> {
         }
         if (!event.seen().covers(history.baseSeen())) {
             with.reports.refused(node, "an event was created without knowledge of the base state");
+            sender.send(node, JsonObject.of("behind", history.baseSeen().toJson()));
             return;
         }
         clock.witness(event.stamp(), with.timers.now());
@@ -510,32 +529,16 @@ public final class ReplicatedEntity<C, E, S> {
         List<String> others = with.membership.others(self);
         if (!others.isEmpty()) {
             int one = Math.min(others.size() - 1, (int) (with.ids.fraction() * others.size()));
-            status(others.get(one), false);
+            sender.send(others.get(one), versions.status(durable, false));
         }
-        settle(others);
-    }
-
-    private void status(String node, boolean answer) {
-        sender.send(node,
-                JsonObject.builder().put("has", durable.toJson()).put("members", members()).put("answer", answer)
-                        .build());
-    }
-
-    /*
-     * A departed node may have sent events to some nodes but not to others, so earlier reports are not sufficient any
-     * more.
-     */
-    private JsonArray members() {
-        JsonArray now = JsonArray.ofStrings(with.membership.members());
-        if (!now.equals(members)) {
-            members = now;
-            reported.clear();
-            confirmed.clear();
+        VersionVector stable = versions.stable(others, durable);
+        if (!commands.isRunning() && journal.isReadyForSnapshot(with.options.snapshotEvery())) {
+            history.mergeStable(stable);
+            journal.snapshot(snapshotOf(history.events()));
         }
-        return now;
     }
 
-    private void respond(String node, VersionVector has, boolean answer) {
+    private void sendMissing(String node, VersionVector has) {
         if (!has.covers(history.baseSeen())) {
             sender.send(node, JsonObject.of("behind", history.baseSeen().toJson()));
         } else if (!has.covers(durable)) {
@@ -546,9 +549,6 @@ public final class ReplicatedEntity<C, E, S> {
                 }
             }
             sender.sendEvents(List.of(node), missing);
-        }
-        if (!answer) {
-            status(node, true);
         }
     }
 
@@ -569,24 +569,6 @@ public final class ReplicatedEntity<C, E, S> {
         }
         if (known.covers(history.seen())) {
             history = new History<>(entity, base, known);
-        }
-    }
-
-    /* Only events count that a node has confirmed after reporting all of its own events, see the comment at the top. */
-    private void settle(List<String> others) {
-        VersionVector known = durable;
-        members();
-        for (String node : others) {
-            VersionVector has = reported.get(node);
-            if (has != null && durable.covers(has)) {
-                confirmed.put(node, has);
-            }
-            VersionVector confirmedVersion = confirmed.get(node);
-            known = confirmedVersion == null ? VersionVector.EMPTY : known.meet(confirmedVersion);
-        }
-        if (!commands.isRunning() && journal.isReadyForSnapshot(with.options.snapshotEvery())) {
-            history.mergeStable(known);
-            journal.snapshot(snapshotOf(history.events()));
         }
     }
 

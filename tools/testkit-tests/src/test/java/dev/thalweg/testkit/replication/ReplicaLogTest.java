@@ -310,6 +310,41 @@ class ReplicaLogTest {
     }
 
     @Test
+    void replicasAgreeAfterARestoreOfTheirWholeJournal() {
+        RecordingJournal disk = new RecordingJournal();
+        journal = disk.journal();
+        commit(open("a"), insert("x", null, "1"));
+        RecordingJournal backup = disk.backup();
+        commit(open("a"), insert("y", "x", "2"));
+
+        journal = backup.journal();
+        ReplicaLog a = open("a");
+        commit(a, insert("z", "x", "3"));
+        ReplicaLog b = open("b");
+        converge(b);
+        assertThat(b.order()).isEqualTo(a.order()).containsExactly("x", "z");
+    }
+
+    @Test
+    void aReplicaWhoseLogAloneWasRestoredContinuesUnderANewId() {
+        String stream = ReplicaLogs.stream("doc", "a");
+        commit(open("a"), insert("x", null, "1"), insert("y", "x", "2"));
+        ReplicaLog b = open("b");
+        converge(b);
+        commit(b, new Delete("y"));
+        journal.delete(stream, new RecordedOutcome<>());
+        now = 0;
+        commit(open("a"), insert("x", null, "1"));
+
+        ReplicaLog successor = open("c");
+        commit(successor, insert("z", null, "3"));
+        converge(successor);
+        converge(b);
+        assertThat(b.order()).isEqualTo(successor.order()).containsExactlyInAnyOrder("x", "z");
+        assertThat(reports).containsExactly("a 2-2: the log has become shorter");
+    }
+
+    @Test
     void aDeletedLogIsReportedAndReadFromTheStart() {
         ReplicaLog a = open("a");
         commit(a, insert("x", null, "1"), insert("y", null, "2"));

@@ -1,0 +1,250 @@
+package dev.thalweg.testkit.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.fakes.RecordedOutcome;
+import dev.thalweg.json.CompactJson;
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.platform.Failure;
+import dev.thalweg.platform.Outcome;
+import dev.thalweg.replication.Membership;
+import dev.thalweg.replication.eventsourcing.EntityOptions;
+import dev.thalweg.replication.eventsourcing.EventSourced;
+import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
+import dev.thalweg.testkit.Rng;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Restarts and restores of the node "c", with an entity whose state depends on the order of its events. */
+class RestoredEntityTest {
+    private static final List<String> NODES = List.of("a", "b", "c");
+
+    private record Text() implements EventSourced<String, String, String> {
+        @Override
+        public String initial() {
+            return "";
+        }
+
+        @Override
+        public List<String> handle(String state, String command) {
+            return List.of(command);
+        }
+
+        @Override
+        public String apply(String state, String event) {
+            return state + event;
+        }
+
+        @Override
+        public JsonValue writeEvent(String event) {
+            return JsonValue.of(event);
+        }
+
+        @Override
+        public String readEvent(JsonValue json) throws ProtocolException {
+            return JsonCasts.string(json, "text");
+        }
+
+        @Override
+        public JsonValue writeState(String state) {
+            return writeEvent(state);
+        }
+
+        @Override
+        public String readState(JsonValue json) throws ProtocolException {
+            return readEvent(json);
+        }
+    }
+
+    private final Map<String, ReplicatedEntity<String, String, String>> nodes = new HashMap<>();
+    private final Map<String, String> closed = new HashMap<>();
+    private SimulatedNetwork network = new SimulatedNetwork(new Rng(1), new SimulatedNetwork.Faults(5, 0, 0));
+    private List<String> compacting = List.of();
+    private RecordingJournal disk;
+
+    private void start(String... compactingNodes) {
+        compacting = List.of(compactingNodes);
+        disk = new RecordingJournal();
+        NODES.forEach(name -> open(name, name.equals("c") ? disk : new RecordingJournal()));
+        network.run(3000);
+    }
+
+    private SimulatedNetwork.Node open(String name, RecordingJournal journal) {
+        SimulatedNetwork.Node node = network.start(name);
+        closed.remove(name);
+        EntityOptions options = new EntityOptions(100, 100_000, 100, compacting.contains(name) ? 2 : 100_000, 60_000);
+        ReplicatedEntity.open(new Text(), new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
+                node, journal.journal(), options, (from, what) -> {}), Outcome.then(Outcome.ignored(), entity -> {
+                    nodes.put(name, entity);
+                    entity.subscribe(new ReplicatedEntity.Listener<>() {
+                        @Override
+                        public void changed(String state) {}
+
+                        @Override
+                        public void closed(Failure reason) {
+                            closed.put(name, reason.message());
+                        }
+                    });
+                }));
+        return node;
+    }
+
+    private RecordedOutcome<String> write(String node, String text) {
+        RecordedOutcome<String> result = new RecordedOutcome<>();
+        nodes.get(node).command(text, result);
+        while (!result.isDone()) {
+            network.run(10);
+        }
+        return result;
+    }
+
+    /* Writes "12345", and returns a backup that has only "1". */
+    private RecordingJournal outdatedBackup() {
+        write("c", "1");
+        RecordingJournal backup = disk.backup();
+        for (String text : List.of("2", "3", "4", "5")) {
+            write("c", text);
+            network.run(1000);
+        }
+        return backup;
+    }
+
+    private void heal() {
+        network.cut(Set.of());
+        network.run(5000);
+    }
+
+    private void assertAllHave(String text) {
+        heal();
+        assertThat(closed).isEmpty();
+        assertThat(nodes.values()).extracting(ReplicatedEntity::state).containsOnly(text);
+    }
+
+    @Test
+    void aRestoredNodeCatchesUpBeforeItsFirstCommand() {
+        start();
+        open("c", outdatedBackup());
+        assertThat(write("c", "x").get()).isEqualTo("12345x");
+        assertAllHave("12345x");
+    }
+
+    @Test
+    void aRestoredNodeWithoutPeersUsesNoNumberAgain() {
+        start();
+        RecordingJournal backup = outdatedBackup();
+        network.cut(Set.of("c"));
+        open("c", backup);
+        assertThat(write("c", "x").get()).isEqualTo("1x");
+        open("c", backup);
+        write("c", "y");
+        assertAllHave("12345xy");
+    }
+
+    @Test
+    void theEventsThatOnlyAnUnreachableNodeHasAreKept() {
+        start();
+        network.cut(Set.of("a"));
+        RecordingJournal backup = outdatedBackup();
+        network.cut(Set.of("b"));
+        open("c", backup);
+        write("c", "x");
+        assertAllHave("12345x");
+    }
+
+    @Test
+    void aBackupFromBeforeACompactionConfirmsNothing() {
+        start("a", "b");
+        open("c", outdatedBackup());
+        assertThat(write("c", "x").requireFailure().message()).contains("an empty journal");
+        assertThat(closed).containsOnlyKeys("c");
+
+        open("c", new RecordingJournal());
+        assertAllHave("12345");
+        write("c", "x");
+        assertAllHave("12345x");
+    }
+
+    @Test
+    void theNodesWithAnEventThatOthersCannotOrderClose() {
+        start("a");
+        RecordingJournal backup = outdatedBackup();
+        network.cut(Set.of("c"));
+        open("c", backup);
+        write("c", "x");
+        network.cut(Set.of("a"));
+        network.run(3000);
+        assertThat(nodes.get("b").state()).isEqualTo("12345x");
+        heal();
+        assertThat(closed).containsOnlyKeys("b", "c");
+
+        open("b", new RecordingJournal());
+        open("c", new RecordingJournal());
+        assertAllHave("12345");
+    }
+
+    @Test
+    void newIdsKeepTheOrderWhenTheClockGoesBack() {
+        start("c");
+        network.cut(Set.of("c"));
+        write("a", "0");
+        for (int i = 1; i <= 5; i++) {
+            open("c", disk).skew(50_000 - i * 5000);
+            write("c", String.valueOf(i));
+        }
+        assertAllHave("012345");
+        assertThat(nodes.get("a").seen().toJson().size()).isEqualTo(6);
+        assertThat(CompactJson.encode(nodes.get("a").seen().toJson())).hasSizeLessThan(6 * 45);
+    }
+
+    @Test
+    void ordinaryRestartsDoNotLengthenTheVersionVector() {
+        start("a", "b", "c");
+        for (int i = 0; i < 1000; i++) {
+            open("c", disk);
+            write("c", "x");
+            network.run(150);
+        }
+        assertAllHave("x".repeat(1000));
+        assertThat(nodes.get("a").seen().toJson().size()).isOne();
+    }
+
+    @Test
+    @Tag("slow")
+    void afterRandomRestoresTheOpenNodesAgree() {
+        for (int seed = 0; seed < 60; seed++) {
+            Rng rng = new Rng(seed);
+            network = new SimulatedNetwork(rng, new SimulatedNetwork.Faults(40, 10, 10));
+            start(NODES.stream().filter(name -> rng.below(3) == 0).toArray(String[]::new));
+            List<RecordingJournal> backups = new ArrayList<>();
+            List<String> confirmed = new ArrayList<>();
+            for (int round = 0; round < 4 && closed.isEmpty(); round++) {
+                backups.add(disk.backup());
+                disk = rng.pick(backups).backup();
+                open("c", disk);
+                for (int i = 0; i < 5 && closed.isEmpty(); i++) {
+                    network.cut(rng.below(2) == 0 ? Set.of() : Set.of(rng.pick(NODES)));
+                    String text = "(" + round + i + ")";
+                    if (write(rng.pick(NODES), text).failure() == null) {
+                        confirmed.add(text);
+                    }
+                    network.run(rng.below(300));
+                }
+                heal();
+            }
+            List<String> states = NODES.stream().filter(name -> !closed.containsKey(name))
+                    .map(name -> nodes.get(name).state()).distinct().toList();
+            assertThat(states).as("seed %d", seed).hasSize(1);
+            if (closed.isEmpty() || compacting.isEmpty()) {
+                assertThat(closed).as("seed %d", seed).isEmpty();
+                assertThat(states.getFirst()).as("seed %d", seed).contains(confirmed);
+            }
+        }
+    }
+}
