@@ -203,7 +203,7 @@ export interface TokenProvider {
 export interface TokenRequest {
     readonly tenantId: string;
     readonly documentId: string;
-    /** Whether the server rejected the previous token, so that a new one is needed. */
+    /** Whether the previous token was rejected or is about to expire, so that a new one is needed. */
     readonly refresh: boolean;
     /** True for a local-first document whose options name no tenant. The token's own tenant is then used, whatever `tenantId` is. */
     readonly anyTenant?: boolean;
@@ -225,7 +225,7 @@ export interface SessionOptions {
     readonly tenant?: string;
     /** The id of the page's user. A token of another user then counts as an expired login. */
     readonly userId?: string | undefined;
-    /** Whether one person's tokens have different user ids. By default, a session with a store requests a second token to find out. */
+    /** Whether one person's tokens have different user ids. By default, a session with a store requests further tokens to find out. */
     readonly changingUserIds?: boolean | undefined;
     /**
      * The WebSocket class, by default the global one. Node.js before version 22 has none: pass that of the package `ws`.

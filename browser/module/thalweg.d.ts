@@ -117,7 +117,7 @@ export interface TokenRequest {
     readonly tenantId: string;
     /** Empty if the document is yet to be created. If that is refused and it has a chosen id, a request with the id follows. */
     readonly documentId: string;
-    /** Whether the service rejected the previous token, so that a new one is needed. */
+    /** Whether the previous token was rejected or is about to expire, so that a new one is needed. */
     readonly refresh: boolean;
     /** True for a local-first document whose options name no tenant. The token's own tenant is then used, whatever `tenantId` is. */
     readonly anyTenant?: boolean;
@@ -161,7 +161,7 @@ export interface ClientOptions {
     readonly userId?: string | undefined;
     /**
      * Whether one person's tokens have different user ids, such as a pseudonym for each document. If true, only {@link userId} is
-     * compared. By default, the client requests a second token to find out whether each one has a new id.
+     * compared. By default, the client requests further tokens to find out whether each one has a new id.
      */
     readonly changingUserIds?: boolean | undefined;
 }
