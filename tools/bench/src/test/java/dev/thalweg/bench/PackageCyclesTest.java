@@ -12,7 +12,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,6 +60,21 @@ class PackageCyclesTest {
     @Test
     void eachExceptionClosesACycle() {
         assertThat(cycles(Set.of()).stream().flatMap(Collection::stream)).containsAll(FORCED);
+    }
+
+    /** The order is that of the table in docs/architecture.md. */
+    @Test
+    void thePackagesOfWordFilesUseOnlyEarlierOnes() {
+        String parent = ROOT + "richtext.word.internal.";
+        List<String> order = Stream.of("ooxml", "read", "write", "store", "review", "patch", "redline", "check")
+                .map(name -> parent + name).toList();
+        List<JavaClass> types = ModuleDependenciesTest.CLASSES.stream()
+                .filter(type -> type.getName().startsWith(parent)).toList();
+        assertThat(types.stream().map(JavaClass::getPackageName)).hasSameElementsAs(order);
+        ToIntFunction<JavaClass> rank = type -> order.indexOf(type.getBaseComponentType().getPackageName());
+        assertThat(types.stream().flatMap(type -> type.getDirectDependenciesFromSelf().stream())
+                .filter(use -> rank.applyAsInt(use.getTargetClass()) > rank.applyAsInt(use.getOriginClass()))
+                .map(Dependency::getDescription)).isEmpty();
     }
 
     private static List<List<Arrow>> cycles(Set<Arrow> ignored) {

@@ -16,6 +16,7 @@ import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.store.NewText;
 import dev.thalweg.richtext.word.internal.store.NewThreads;
+import dev.thalweg.richtext.word.internal.store.ServiceCalls;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.Uploads;
 import java.util.HashMap;
@@ -65,7 +66,7 @@ final class FileImport {
                     settings.edit(draft,
                             NewText.edits(text, authors, uploads, settings.originals() ? Negotiation.IMPORTED : ""),
                             threads);
-                    Settings.mergeIfUnchanged(draft);
+                    ServiceCalls.mergeIfUnchanged(draft);
                 }
             };
             if (settings.originals()) {

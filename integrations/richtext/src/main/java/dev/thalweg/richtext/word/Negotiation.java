@@ -27,6 +27,7 @@ import dev.thalweg.richtext.word.internal.review.ReturnedFile;
 import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.Exports;
 import dev.thalweg.richtext.word.internal.store.InternalComments;
+import dev.thalweg.richtext.word.internal.store.ServiceCalls;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
@@ -136,7 +137,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             Redline.Result result = Redline.write(
                     original, new Redline.Base(base, files.members(StoredFiles.OUR_NAMES), theirs(files)),
                     snapshot.withHash(hash), author, Tags.time(entry.values()),
-                    path -> Settings.attachment(document, path), out);
+                    path -> ServiceCalls.attachment(document, path), out);
             byte[] stored = files.bytes(entry);
             // The same state gives the same file.
             byte[] file = stored.length == 0 ? out.toByteArray() : stored;

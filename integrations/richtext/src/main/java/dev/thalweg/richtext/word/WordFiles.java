@@ -13,6 +13,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Template;
 import dev.thalweg.richtext.word.internal.review.FileReview;
 import dev.thalweg.richtext.word.internal.review.ReturnedFile;
 import dev.thalweg.richtext.word.internal.store.Exports;
+import dev.thalweg.richtext.word.internal.store.ServiceCalls;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.write.BodyWriter;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
@@ -295,7 +296,7 @@ public final class WordFiles<T> {
                     negotiation(client, id).noteExport(snapshot);
                 }
                 return new Export(new byte[0], snapshot.origin.point(),
-                        BodyWriter.write(snapshot, settings.template(), path -> Settings.attachment(document, path),
+                        BodyWriter.write(snapshot, settings.template(), path -> ServiceCalls.attachment(document, path),
                                 out));
             }
         }, THREADS);

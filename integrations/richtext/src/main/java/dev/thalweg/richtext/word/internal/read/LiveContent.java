@@ -48,7 +48,6 @@ public final class LiveContent {
     /* What the file calls the things that the text has ids for. */
     private final Map<List<String>, String> numIds = new HashMap<>();
     private final Map<String, String> bookmarks = new HashMap<>();
-    private final Map<String, String> noteIds = new HashMap<>();
     private final Map<String, Integer> repetitions = new HashMap<>();
     /* Equal clauses share their memory. */
     private final Map<Clause, JsonValue> values = new HashMap<>();
@@ -66,12 +65,6 @@ public final class LiveContent {
     /** Returns the name of a bookmark at a clause or a note, or null. */
     public @Nullable String bookmark(String id) {
         return bookmarks.get(id);
-    }
-
-    /** Returns the {@code w:id} of a note, or null. */
-    @Nullable
-    String noteId(String id) {
-        return noteIds.get(id);
     }
 
     /** Returns the id that a note has until the file is read. */
@@ -209,7 +202,6 @@ public final class LiveContent {
             String read = Attributes.string(marker, key);
             if (read != null) {
                 String id = ids.computeIfAbsent(read, absent -> newId("note " + words.get(read)));
-                noteIds.put(id, read.substring(1));
                 text.setAttributes(at, marker.with(key, JsonValue.of(id)));
                 if (key.equals(ComputedLabels.ID)) {
                     notes.put(at, id);
@@ -287,11 +279,9 @@ public final class LiveContent {
 
     /** Lets a clause or a note be found under another id. */
     public void rename(Map<String, String> ids) {
-        for (Map<String, String> names : List.of(bookmarks, noteIds)) {
-            Map<String, String> old = new HashMap<>(names);
-            names.clear();
-            old.forEach((id, name) -> names.put(ids.getOrDefault(id, id), name));
-        }
+        Map<String, String> old = new HashMap<>(bookmarks);
+        bookmarks.clear();
+        old.forEach((id, name) -> bookmarks.put(ids.getOrDefault(id, id), name));
     }
 
     /** Lets instances be found under the ids of other ones, given for the first clause that has each. */

@@ -19,6 +19,7 @@ import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.store.ConflictNotes;
 import dev.thalweg.richtext.word.internal.store.InternalComments;
 import dev.thalweg.richtext.word.internal.store.NewThreads;
+import dev.thalweg.richtext.word.internal.store.ServiceCalls;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.Uploads;
 import dev.thalweg.text.TextEdit;
@@ -148,13 +149,13 @@ public final class FileReview {
     private static boolean store(Draft<?> draft, boolean ifUnchanged) {
         try {
             if (ifUnchanged) {
-                Settings.mergeIfUnchanged(draft);
+                ServiceCalls.mergeIfUnchanged(draft);
             } else {
                 draft.merge().join();
             }
             return true;
         } catch (CompletionException e) {
-            if (!ifUnchanged || Settings.code(e) != 409) {
+            if (!ifUnchanged || ServiceCalls.code(e) != 409) {
                 throw e;
             }
             return false;

@@ -42,7 +42,7 @@ public record Exports(Settings settings, ThalwegClient client, String id) {
                     returned.live.enabled);
         }
         try (SharedDocument<Container> document = client.openAt(id, snapshot.origin.point(), settings.type()).join()) {
-            return BodyWriter.readBack(snapshot, settings.template(), path -> Settings.attachment(document, path),
+            return BodyWriter.readBack(snapshot, settings.template(), path -> ServiceCalls.attachment(document, path),
                     returned.purpose, returned.live.enabled);
         }
     }
@@ -62,7 +62,7 @@ public record Exports(Settings settings, ThalwegClient client, String id) {
                 return snapshot;
             }
         } catch (CompletionException e) {
-            if (Settings.code(e) != 400) {
+            if (ServiceCalls.code(e) != 400) {
                 throw e;
             }
         }
@@ -81,7 +81,7 @@ public record Exports(Settings settings, ThalwegClient client, String id) {
                     || Objects.equals(threads, exported) ? snapshot
                             : new Snapshot(document.id(), point, contents, withSuggestions, threads);
         } catch (CompletionException e) {
-            throw Settings.code(e) != 410 ? e
+            throw ServiceCalls.code(e) != 410 ? e
                     : new ServiceException(Failure.permanent(410, "the file was exported at the point "
                             + point + ", which retention or an erasure has removed from the history"));
         }

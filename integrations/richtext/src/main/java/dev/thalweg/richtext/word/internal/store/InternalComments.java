@@ -63,7 +63,7 @@ public final class InternalComments implements AutoCloseable {
             Set<String> stored = Internal.read(client, id, TYPE, InternalComments::ids).join();
             return commentIds.stream().map(InternalComments::internalId).filter(stored::contains).count();
         } catch (CompletionException e) {
-            if (Settings.code(e) != 404) {
+            if (ServiceCalls.code(e) != 404) {
                 throw e;
             }
             return 0;
@@ -102,7 +102,7 @@ public final class InternalComments implements AutoCloseable {
         int point = draft.sequenceNumber();
         edited = settings.contents(draft);
         added = Stream.of(threads.toArray()).filter(thread -> !earlier.contains(thread.id())).toList();
-        Settings.store(document, parts -> {
+        ServiceCalls.store(document, parts -> {
             parts.comments.addImported(text,
                     Stream.of(threads.toArray()).map(thread -> thread.beside(handle)).toArray(ImportedThread[]::new));
             place(parts, point, at -> before(edits, at));
@@ -120,7 +120,7 @@ public final class InternalComments implements AutoCloseable {
         try (Draft<Container> now = client.draft(id, settings.type()).join()) {
             int point = now.sequenceNumber();
             if (settings.contents(now).equals(edited)) {
-                Settings.store(document, parts -> place(parts, point, at -> at));
+                ServiceCalls.store(document, parts -> place(parts, point, at -> at));
             }
         }
     }

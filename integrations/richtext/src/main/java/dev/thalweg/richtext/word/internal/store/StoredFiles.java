@@ -82,7 +82,7 @@ public final class StoredFiles implements AutoCloseable {
         try {
             document = FileDocuments.opener().open(client, id, TYPE, FileDocuments.Mode.READ).join();
         } catch (CompletionException e) {
-            if (Settings.code(e) != 404) {
+            if (ServiceCalls.code(e) != 404) {
                 throw e;
             }
         }
@@ -131,7 +131,7 @@ public final class StoredFiles implements AutoCloseable {
     /** Returns no bytes if the file is missing or damaged. */
     public byte[] bytes(Entry entry) {
         Handle handle = Handle.read(entry.values.get("file"));
-        byte[] bytes = handle == null || document == null ? new byte[0] : Settings.attachment(document, handle.path());
+        byte[] bytes = handle == null || document == null ? new byte[0] : ServiceCalls.attachment(document, handle.path());
         return Origin.checksum(bytes).equals(entry.string("checksum")) ? bytes : new byte[0];
     }
 
@@ -143,7 +143,7 @@ public final class StoredFiles implements AutoCloseable {
 
     /** Stores an entry as the latest one, drops the oldest ones, and adds members to sets. */
     public void put(Entry entry, Map<String, Set<String>> members) {
-        Settings.store(connected(entry), map -> {
+        ServiceCalls.store(connected(entry), map -> {
             int order = 1 + entries(map).stream().mapToInt(Entry::order).max().orElse(0);
             map.set(key(entry.kind, entry.hash), entry.values.with("order", JsonValue.of(order)));
             entries(map).stream().filter(each -> each.is(RECEIVED) == entry.is(RECEIVED))
