@@ -1,7 +1,7 @@
 // What only staff can do: instruct the assistant, and exchange Word files with the customer and our counsel.
 
 import type { Suggestions } from "thalweg/suggestions";
-import { api, byId, h, leftOut, listOf, onSubmit, report, run, titleOf, type Omission } from "./common";
+import { api, byId, h, leftOut, listOf, onSubmit, report, run, type Omission } from "./common";
 import { prepareDownload } from "./downloads";
 
 interface Answer {
@@ -34,7 +34,7 @@ export function offerStaffActions(id: string, container: { synced(): Promise<unk
     });
 
     onSubmit(byId("instruct"), async (fields) => report((await post<{ message: string }>("instructions", fields)).message));
-    prepare.addEventListener("click", () => run(prepare, () => prepareDownload(titleOf(id), post)));
+    prepare.addEventListener("click", () => run(prepare, () => prepareDownload(id, post)));
     onUpload(byId("answer"), async (file) => showAnswer(await post<Answer>("answers", { file }), suggestions));
     onUpload(byId("advice"), async (file) => {
         showAnswer({ review: await post<Answer["review"]>("advice", { file }), accepted: [], declined: [] }, suggestions);
