@@ -8,6 +8,7 @@ import dev.thalweg.jvm.FullQuota;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
+import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.word.WordFiles.Decision;
 import dev.thalweg.richtext.word.internal.check.AnswerCheck;
 import dev.thalweg.richtext.word.internal.check.ChangeList;
@@ -19,7 +20,6 @@ import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.redline.CleanCopy;
 import dev.thalweg.richtext.word.internal.redline.Redline;
-import dev.thalweg.richtext.word.internal.review.Decisions;
 import dev.thalweg.richtext.word.internal.review.FileReview;
 import dev.thalweg.richtext.word.internal.review.FileSearch;
 import dev.thalweg.richtext.word.internal.review.LaterEdits;
@@ -42,6 +42,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sends and receives the files of a text that keeps its originals. */
@@ -101,17 +102,21 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
 
     /* An untracked change of a footer is no suggestion, so it would otherwise be reported only when it arrives. */
     private static void compareWithFirst(StoredFiles files, Next next) {
-        List<Entry> received = files.entries().stream().filter(entry -> entry.is(StoredFiles.RECEIVED)).toList();
+        List<Entry> received = received(files).toList();
         byte[] first = received.size() < 2 ? new byte[0] : files.bytes(received.getLast());
         if (first.length > 0) {
             RedlineCheck.outsideOfText(next.result.base(), Redline.read(first), next.omissions);
         }
     }
 
+    private static Stream<Entry> received(StoredFiles files) {
+        return files.history().stream().filter(entry -> entry.is(StoredFiles.RECEIVED));
+    }
+
     private static List<WordFiles.Change> changes(StoredFiles files, Next next) {
-        Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
+        Set<String> senders = files.members(StoredFiles.SENDERS);
         return ChangeList.of(next.isStored ? new PlainFile(next.result.written()) : next.plain, next.result.text(),
-                suggestion -> isTheirs(suggestion, theirs));
+                theirs(files), user -> senders.contains(Origin.hashOf(user)));
     }
 
     private <R> R withNext(Author author, BiFunction<StoredFiles, Next, R> use) {
@@ -190,17 +195,22 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             FileSearch search = new FileSearch(new Exports(settings, client, id), files, theirs(files), file);
             ReturnedFile returned = search.compare();
             refuseAdvice(returned);
+            Redline.requireWritable(file);
             Entry entry = upload(files, file);
             Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
             // That they have accepted a change of their own must not make an application accept it.
-            List<Decision> decisions = Decisions.find(returned.comparison()).stream()
+            List<Decision> decisions = returned.decisions().list().stream()
                     .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
-            WordFiles.Review review = mergeAndCheck(returned, sender, decisions);
-            if (entry.values().has("point") && !Objects.equals(files.base(), files.find(entry.hash()))) {
+            JsonValue compared = JsonValue.of(search.compared());
+            Stream<PlainFile> earlier = received(files).filter(each -> compared.equals(each.values().get("compared")))
+                    .map(files::bytes).filter(bytes -> bytes.length > 0).map(PlainFile::read);
+            WordFiles.Review review = mergeAndCheck(returned, sender, decisions, earlier);
+            if (replacesLaterFile(files, entry)) {
                 review = withOlderBase(review);
             }
-            makeBase(files, entry.with("compared", JsonValue.of(search.compared())).with(returned.members()),
-                    Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording())));
+            makeBase(files, entry.with("compared", compared).with(returned.members()),
+                    Map.of(StoredFiles.THEIR_WORDINGS, Set.of(returned.wording()), StoredFiles.SENDERS,
+                            Set.of(Origin.hashOf(sender.id()))));
             return new WordFiles.Response(review, decisions);
         }
     }
@@ -214,6 +224,11 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         }
     }
 
+    private static boolean replacesLaterFile(StoredFiles files, Entry entry) {
+        return entry.values().has("point") && !Objects.equals(files.base(), files.find(entry.hash()))
+                && received(files).anyMatch(other -> !other.hash().equals(entry.hash()) && other.point() >= entry.point());
+    }
+
     /* A user can mean to take a wrong upload back, but can also have picked last round's file. */
     private static WordFiles.Review withOlderBase(WordFiles.Review review) {
         Omissions omissions = new Omissions(review.omissions());
@@ -222,16 +237,25 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }
 
-    private WordFiles.Review mergeAndCheck(ReturnedFile file, Author sender, List<Decision> decisions) {
+    private WordFiles.Review mergeAndCheck(ReturnedFile file, Author sender, List<Decision> decisions,
+            Stream<PlainFile> earlier) {
         PlainFile sent = new PlainFile(file.sent());
         PlainFile returned = new PlainFile(file.returned());
-        FileReview merging = new FileReview(settings, client, id, file, sender);
-        WordFiles.Review review = merging.merge(false);
-        FlatText merged = FlatText.of(client
-                .read(id, settings.type(), shared -> settings.text().apply(shared).collaborative().contents()).join());
+        WordFiles.Review review = new FileReview(settings, client, id, file, sender).merge(false);
+        WordFiles.Response response = new WordFiles.Response(review, decisions);
         Omissions omissions = new Omissions(review.omissions());
-        AnswerCheck.run(sent, returned, merged, new WordFiles.Response(review, decisions),
-                suggestion -> suggestion.endsWith(file.wording()), merging.uploadedEarlier(), omissions);
+        // The draft is never merged. It shows what the application will get from the decisions.
+        try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
+            FlatText merged = FlatText.of(settings.contents(draft));
+            if (!decisions.isEmpty()) {
+                draft.edit(container -> {
+                    Suggestions.accept(settings.text().apply(container), response.accepted());
+                    Suggestions.decline(settings.text().apply(container), response.declined());
+                });
+            }
+            AnswerCheck.run(sent, returned, earlier, new AnswerCheck.Result(merged,
+                    FlatText.of(settings.contents(draft)), decisions, each -> each.endsWith(file.wording())), omissions);
+        }
         return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }
 

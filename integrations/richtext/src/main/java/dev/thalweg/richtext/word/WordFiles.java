@@ -154,8 +154,8 @@ public final class WordFiles<T> {
      * The adjacent open changes of one author in one clause.
      *
      * @param kind   {@code text} for a tracked insertion, deletion or replacement, {@code format} for a tracked format, or
-     *               {@code untracked} for a pending suggestion of the other side that their file has as plain text. Later
-     *               releases can add kinds
+     *               {@code untracked} for a pending suggestion of the other side that their file has without tracking.
+     *               Later releases can add kinds
      * @param clause its full number, such as {@code 4.1(a)}; the first words of a paragraph without one; or a place such as
      *               {@code footnote 2} or {@code footer}
      * @param author the name in the file, which Word can have replaced

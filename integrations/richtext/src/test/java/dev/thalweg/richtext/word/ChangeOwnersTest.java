@@ -87,6 +87,15 @@ class ChangeOwnersTest extends RedlineFixture {
     }
 
     @Test
+    void aReviewerWhoseFileWasNotReceivedCanStillBeOfTheirSide() {
+        open(file(START + TERMS));
+        ORIGINALS.review(client, id, TestFiles.replaced(redline(), "Di", "thirty", "ten"), SENDER).join();
+        receive(edited(redline(), "most", "$0" + TestFiles.inRun(tracked("ins", "Di", run(", net")).replace("2026", "2027"))));
+        decideAll(true);
+        assertThat(next()).isEqualTo("Pay in [-thirty][+ten] days at most, net.¶");
+    }
+
+    @Test
     void theirWordsInsideOurInsertionAreFoundWithoutNames() {
         names = "removed";
         open(file(START + TERMS));

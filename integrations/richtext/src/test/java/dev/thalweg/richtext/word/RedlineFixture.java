@@ -26,6 +26,7 @@ import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.redline.CleanCopy;
 import dev.thalweg.richtext.word.internal.store.NewText;
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -61,6 +62,28 @@ abstract class RedlineFixture extends WordFixture {
         omissions = describe(redline.omissions());
         TrackedFiles.check(redline.bytes(), original);
         return redline.bytes();
+    }
+
+    /** Receives a file, and applies its decisions. */
+    WordFiles.Response answerWith(byte[] file) {
+        original = file;
+        WordFiles.Response response = ORIGINALS.receive(client, id, file, SENDER).join();
+        edit(page -> {
+            Suggestions.accept(page.text(), response.accepted());
+            Suggestions.decline(page.text(), response.declined());
+        });
+        return response;
+    }
+
+    /** Returns the omissions other than decisions. */
+    static List<String> warnings(WordFiles.Response response) {
+        return describe(response.review().omissions()).stream().filter(each -> !each.startsWith("decision")).toList();
+    }
+
+    /** Suggests other words in the place of stored ones, as an editor does. */
+    void typeOver(int at, int length, String words, JsonObject tag) {
+        change(at, new TextEdit.Retain(length, Tags.withDeletion(JsonObject.EMPTY, tag)),
+                new TextEdit.Insert(words, Tags.without(stored().attributes(at)).with(SuggestionKeys.INSERTION, tag)));
     }
 
     static String line(String content) {

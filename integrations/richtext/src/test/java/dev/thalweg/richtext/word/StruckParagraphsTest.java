@@ -8,6 +8,7 @@ import static dev.thalweg.richtext.word.TestFiles.mark;
 import static dev.thalweg.richtext.word.TestFiles.paragraph;
 import static dev.thalweg.richtext.word.TestFiles.run;
 import static dev.thalweg.richtext.word.TestFiles.tracked;
+import static dev.thalweg.richtext.word.TestFiles.withoutNames;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.json.JsonObject;
@@ -15,10 +16,13 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both sides edit inside pending changes of whole paragraphs, and decide on parts of them. */
@@ -34,22 +38,9 @@ class StruckParagraphsTest extends RedlineFixture {
         return paragraph(mark("ins", "Bo"), tracked("ins", "Bo", run(words)));
     }
 
-    private static byte[] withoutNames(byte[] file) {
-        var parts = TestFiles.parts(file);
-        parts.replaceAll((part, xml) -> xml.replaceAll("w:author=.\\w+.", "w:author='Author'")
-                .replaceAll(" w:date=.[^\"']+.", ""));
-        return TestFiles.zip(parts);
-    }
-
     /* Applies their decisions, and returns the other omissions. */
     private List<String> receive(byte[] file) {
-        original = file;
-        WordFiles.Response response = ORIGINALS.receive(client, id, file, SENDER).join();
-        edit(page -> {
-            Suggestions.accept(page.text(), response.accepted());
-            Suggestions.decline(page.text(), response.declined());
-        });
-        return describe(response.review().omissions()).stream().filter(each -> !each.startsWith("decision")).toList();
+        return warnings(answerWith(file));
     }
 
     private String next() {
@@ -67,6 +58,51 @@ class StruckParagraphsTest extends RedlineFixture {
         checkRejected(redline());
         assertThat(receive(redline())).isEmpty();
         assertThat(next()).isEqualTo(sent);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"small,sent", "No,sent", "pets.,sent", "small,untracked", "No,untracked", "small,direct", "small,later",
+        "small,revised"})
+    void acceptingTheirDeletionOfAClauseEndsOurChangesInIt(String words, String how) {
+        strikeOurClause(words, how);
+        accept(how.equals("untracked") ? "Sam" : "Bo");
+        assertThat(suggestions()).isEmpty();
+        assertThat(next()).isEqualTo("End¶");
+    }
+
+    @Test
+    void decliningTheirDeletionOfAClauseKeepsOurSuggestionInIt() {
+        strikeOurClause("small", "sent");
+        decline("Bo");
+        assertThat(suggestions()).containsExactly("ada -small +big");
+        assertThat(receive(TrackedFiles.decided(redline(), true, any -> true))).isEmpty();
+        assertThat(next()).isEqualTo("No big pets.¶End¶");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theyTakeBackTheirDeletionOfAClause(boolean withOurs) {
+        strikeOurClause("small", "sent");
+        assertThat(receive(TrackedFiles.decided(redline(), false, name -> withOurs || name.equals("Bo")))).isEmpty();
+        assertThat(suggestions()).isEqualTo(withOurs ? List.of() : List.of("ada -small +big"));
+    }
+
+    private void strikeOurClause(String words, String how) {
+        open(contract(START + clause("", run("No small pets.")) + clause("", run("End"))));
+        byte[] unchanged = redline();
+        if (how.equals("direct")) {
+            replace(words, "big");
+        } else {
+            typeOver(find(words), words.length(), "big", Tags.of("first", ADA, 1));
+        }
+        if (how.equals("revised")) {
+            typeOver(find("big"), 3, "wild", Tags.of("second", RandomEdits.SUGGESTER, 1));
+        }
+        byte[] sent = how.equals("later") ? unchanged : redline();
+        String ours = TestFiles.parts(sent).getOrDefault("text/main.xml", "").split("(?<=</w:p>)", -1)[1];
+        String theirs = ours.replace("</w:pPr>", mark("del", "Bo") + "</w:pPr>")
+                .replaceAll("<w:r>(?:<w:rPr/>)?<w:t[^>]*>([^<]*)</w:t></w:r>", struck("$1"));
+        assertThat(receive(edited(sent, Pattern.quote(ours), how.equals("untracked") ? "" : theirs))).isEmpty();
     }
 
     @Test

@@ -134,6 +134,13 @@ final class TestFiles {
         return edited(file, "<property .*</property>", "");
     }
 
+    static byte[] withoutNames(byte[] file) {
+        var parts = parts(file);
+        parts.replaceAll((part, xml) -> xml.replaceAll("w:author=.\\w+.", "w:author='Author'")
+                .replaceAll(" w:date=.[^\"']+.", ""));
+        return zip(parts);
+    }
+
     static String cell(String properties, String text) {
         return "<w:tc><w:tcPr>" + properties + "</w:tcPr>" + paragraph("", run(text)) + "</w:tc>";
     }

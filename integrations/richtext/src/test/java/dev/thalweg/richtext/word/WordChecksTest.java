@@ -12,8 +12,10 @@ import dev.thalweg.richtext.word.internal.check.AnswerCheck;
 import dev.thalweg.richtext.word.internal.check.PlainFile;
 import dev.thalweg.richtext.word.internal.check.RedlineCheck;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.read.FlatText;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -63,8 +65,8 @@ class WordChecksTest extends RedlineFixture {
         open(LEASE);
         replace("Pets", "Cats");
         PlainFile answer = PlainFile.read(TestFiles.replaced(edited(LEASE, " not", ""), "Bo", "ground", "first"));
-        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(LEASE), answer, stored(),
-                new WordFiles.Response(NOTHING, List.of()), suggestion -> false, List.of(), all)))
+        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(LEASE), answer, Stream.empty(),
+                new AnswerCheck.Result(stored(), stored(), List.of(), suggestion -> false), all)))
                 .containsExactly("1.1: their file lacks “not”", "1.2: their file has “first” instead of “ground”");
     }
 
@@ -72,9 +74,11 @@ class WordChecksTest extends RedlineFixture {
     void aDecisionThatGivesTheTextWordsOfNeitherFile() {
         open(TestFiles.replaced(edited(LEASE, "winter", "cold winter"), "Bo", "cold winter", "May"));
         var declined = new WordFiles.Decision(read(page -> idsOf(page, "Bo")).getFirst(), false, "winter", "May");
+        FlatText merged = stored();
+        decline("Bo");
+        var result = new AnswerCheck.Result(merged, stored(), List.of(declined), suggestion -> false);
         assertThat(reported(all -> AnswerCheck.run(PlainFile.read(TestFiles.replaced(LEASE, "Bo", "winter", "May")),
-                PlainFile.read(LEASE), stored(), new WordFiles.Response(NOTHING, List.of(declined)),
-                suggestion -> false, List.of(), all))).containsExactly("1.1: their file lacks “cold”");
+                PlainFile.read(LEASE), Stream.empty(), result, all))).containsExactly("1.1: their file lacks “cold”");
     }
 
     @Test

@@ -140,6 +140,14 @@ class WordKnownFailuresTest extends RedlineFixture {
         assertThat(TrackedFiles.shown(answer, "main")).isEqualTo("Rent¶No big pets.¶¶End¶");
     }
 
+    @Test
+    void knownFailureAnEmptyParagraphThatEntersTheLastCellIsTrackedAsOurs() {
+        open(file(line("The prices of the market are these.") + table(cell("", "Tent")) + "<w:p/>" + line("End")));
+        answerWith(edited(redline(), "(</w:tc></w:tr></w:tbl>)<w:p/>", "<w:p/>$1"));
+        answerWith(redline());
+        assertThat(shown("main")).endsWith("Tent[-Ada]¶¶[+Ada]¶End¶");
+    }
+
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {
         edit(page -> RichTexts.setHtml(Suggestions.by(RandomEdits.SUGGESTER, page.text()),
                 "<table>" + suggestedRows + "</table><p>End</p>"));

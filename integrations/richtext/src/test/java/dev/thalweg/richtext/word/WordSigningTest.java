@@ -15,9 +15,14 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.FileDocuments;
+import dev.thalweg.richtext.internal.Attributes;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.WordFiles.Change;
+import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.text.TextEdit;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -90,6 +95,50 @@ class WordSigningTest extends RedlineFixture {
         assertRefused(List.of());
         accept("Sam");
         assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void untrackedFormatsAreOpenIfTheyChangeTheMeaning() {
+        open(edited(LEASE, "rent", TestFiles.inRun(field("HYPERLINK \"https://example.org/old\"", "rent"))));
+        answerWith(edited(redline(), "org/old", "org/new", numbered(2) + "(</w:pPr><w:r>)", numbered(1) + "$1", "winter",
+                TestFiles.inRun(TestFiles.formatted("<w:strike/>", "winter")), "two",
+                TestFiles.inRun(TestFiles.formatted("<w:b/>", "two"))));
+        assertThat(changes()).containsExactly(
+                new Change("untracked", "1.1", "Sam", "theirs", "rent [https://example.org/old]", "rent [https://example.org/new]"),
+                new Change("untracked", "1.1", "Sam", "theirs", "winter", "winter [struck through]"),
+                new Change("untracked", "1.2", "Sam", "theirs", "[level 3]", "[level 2]"));
+        assertRefused(List.of());
+        accept("Sam");
+        assertThat(changes()).isEmpty();
+    }
+
+    @Test
+    void aTrackedFormatIsListedOnce() {
+        open(LEASE);
+        answerWith(edited(redline(), numbered(2) + "(</w:pPr><w:r>)",
+                numbered(1) + tracked("pPrChange", "Bo", "<w:pPr>" + numbered(2) + "</w:pPr>") + "$1", "winter",
+                TestFiles.inRun(TestFiles.formatted("<w:strike/>" + tracked("rPrChange", "Bo", "<w:rPr/>"), "winter"))));
+        assertThat(changes()).extracting(Change::kind).containsExactly("format", "format");
+    }
+
+    @Test
+    void aTrackedWordDoesNotHideAnUntrackedOneWithItsLetters() {
+        open(LEASE);
+        answerWith(TestFiles.replaced(edited(redline(), "is due", "is not due"), "Bo", "winter", "notes"));
+        assertThat(changes()).extracting(each -> each.after().strip()).containsExactly("notes", "not");
+    }
+
+    @Test
+    void aSenderWhoSuggestsInThePageIsOfNoKnownSide() {
+        open(LEASE);
+        answerWith(redline());
+        typeOver(find("winter"), 6, "May", Tags.of("ours", ADA, 1));
+        JsonObject tag = JsonObject.of(SuggestionKeys.INSERTION, Tags.of("other", SENDER, 1));
+        change(find("Both") - 1, new TextEdit.Insert(Schema.MARKER, Attributes.changed(Block.PARAGRAPH, tag)),
+                new TextEdit.Insert("Keys are free.\n", tag));
+        assertThat(changes()).extracting(Change::side).containsExactly("ours", "unknown");
+        answerWith(TestFiles.withoutNames(redline()));
+        assertThat(changes()).extracting(Change::side).containsExactly("ours", "unknown");
     }
 
     @Test

@@ -4,6 +4,7 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.WordFiles;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -15,48 +16,63 @@ import java.util.stream.Stream;
  * Reports the words that the other side has added or removed, and of which a merge has told nothing.
  *
  * <p>With their decisions applied and all other suggestions accepted, the merged text should read like their file. It
- * also differs where our users have edited it meanwhile, so only the differences count that they have made.
+ * also differs where our users have edited it meanwhile, so only the differences count that they have made. Nothing
+ * that the merge says about its own work excuses one.
  */
 public final class AnswerCheck {
     /* Two comparisons can place one change so many characters apart if words repeat. */
     private static final int NEAR = 40;
-    private static final String DECLINED = "declined: ";
+
+    /**
+     * The text after a merge.
+     *
+     * @param decided  the same with the decisions applied
+     * @param fromFile selects the ids of the suggestions that the file has added
+     */
+    public record Result(FlatText merged, FlatText decided, List<WordFiles.Decision> decisions,
+            Predicate<String> fromFile) {}
 
     private AnswerCheck() {}
 
-    /**
-     * @param fromFile selects the ids of the suggestions that the file has added
-     * @param earlier  the words of each change that was skipped because an earlier upload had it
-     */
-    public static void run(PlainFile sent, PlainFile returned, FlatText merged, WordFiles.Response response,
-            Predicate<String> fromFile, List<String> earlier, Omissions omissions) {
+    /** @param earlier the received answers to the same file. We may have declined their changes since */
+    public static void run(PlainFile sent, PlainFile returned, Stream<PlainFile> earlier, Result result,
+            Omissions omissions) {
         Wording answer = Wording.accepted(returned.spans);
-        List<Difference> theirs = Difference.between(Wording.accepted(sent.spans), answer);
-        List<Span> text = PlainText.read(merged, response.declined());
-        List<Difference> remaining = Difference.between(Wording.accepted(text), answer);
+        List<Span> merged = PlainText.read(result.merged);
+        List<Difference> remaining = Difference.between(
+                Wording.accepted(result.decisions.isEmpty() ? merged : PlainText.read(result.decided)), answer);
         // A suggestion is at another place than in their file if we have moved its paragraph.
         Stream<String> elsewhere = remaining.stream().flatMap(each -> each.one().spans(each.from(), each.to()))
-                .filter(span -> span.isOfSuggestion(fromFile)).map(Span::words);
+                .filter(span -> span.isOfSuggestion(result.fromFile)).map(Span::words);
         // Quotations lack references, so each stands for these, too.
-        List<Set<String>> told = Stream.concat(Stream.concat(earlier.stream(), elsewhere), quoted(response, merged))
+        List<Set<String>> told = Stream.concat(elsewhere, declinedTooLate(result.decisions, merged))
                 .map(words -> Set.copyOf(Wording.words(words + Schema.MARKER))).toList();
-        for (Difference change : theirs) {
-            Set<String> lost = new HashSet<>();
-            for (Difference other : remaining) {
-                if (other.otherFrom() <= change.otherTo() + NEAR && change.otherFrom() <= other.otherTo() + NEAR) {
-                    lost.addAll(common(change.before(), other.before()));
-                    lost.addAll(common(change.after(), other.after()));
-                }
-            }
-            if (!lost.isEmpty() && told.stream().noneMatch(words -> words.containsAll(lost))) {
-                omissions.add(Difference.KIND, change.describe("their file"));
-            }
+        List<Difference> missed = new ArrayList<>(Difference.between(Wording.accepted(sent.spans), answer));
+        missed.removeIf(change -> {
+            Set<String> lost = wordsAmong(change, remaining);
+            return lost.isEmpty() || told.stream().anyMatch(words -> words.containsAll(lost));
+        });
+        if (!missed.isEmpty()) {
+            earlier.map(file -> Difference.between(Wording.accepted(file.spans), answer))
+                    .forEach(since -> missed.removeIf(change -> wordsAmong(change, since).isEmpty()));
         }
-        if (!remaining.isEmpty() && !response.declined().isEmpty()) {
-            decisions(remaining, Difference.between(Wording.accepted(PlainText.read(merged, Set.of())), answer),
-                    omissions);
+        missed.forEach(change -> omissions.add(Difference.KIND, change.describe("their file")));
+        if (!remaining.isEmpty() && !result.decisions.isEmpty()) {
+            decisions(remaining, Difference.between(Wording.accepted(merged), answer), omissions);
         }
         references(sent, returned, omissions);
+    }
+
+    /* Returns the words of a change in which another wording also differs from the answer at that place. */
+    private static Set<String> wordsAmong(Difference change, List<Difference> others) {
+        Set<String> words = new HashSet<>();
+        for (Difference other : others) {
+            if (other.otherFrom() <= change.otherTo() + NEAR && change.otherFrom() <= other.otherTo() + NEAR) {
+                words.addAll(common(change.before(), other.before()));
+                words.addAll(common(change.after(), other.after()));
+            }
+        }
+        return words;
     }
 
     /*
@@ -81,22 +97,12 @@ public final class AnswerCheck {
     }
 
     /* The decisions on pending suggestions are part of the compared text, and must not explain equal words elsewhere. */
-    private static Stream<String> quoted(WordFiles.Response response, FlatText merged) {
-        List<Span> pending = PlainText.read(merged, Set.of()).stream()
-                .filter(span -> span.isInserted() || span.isDeleted()).toList();
-        List<WordFiles.Decision> declined = response.decisions().stream().filter(each -> !each.accepted()).toList();
-        Set<String> whole = declined.stream().map(each -> Wording.squeezed(each.before() + each.after()))
-                .collect(Collectors.toSet());
-        Stream<String> inPart = response.review().omissions().stream()
-                .filter(each -> each.kind().equals("decision") && each.content().startsWith(DECLINED))
-                .map(each -> each.content().substring(DECLINED.length()).replace(" → ", " "))
-                .filter(words -> !whole.contains(Wording.squeezed(words)));
-        Stream<String> settled = declined.stream()
-                .filter(each -> each.suggestion() != null
+    private static Stream<String> declinedTooLate(List<WordFiles.Decision> decisions, List<Span> merged) {
+        List<Span> pending = merged.stream().filter(span -> span.isOfSuggestion(id -> true)).toList();
+        return decisions.stream()
+                .filter(each -> !each.accepted() && each.suggestion() != null
                         && pending.stream().noneMatch(span -> span.isOfSuggestion(id -> id.equals(each.suggestion()))))
                 .map(each -> each.before() + " " + each.after());
-        return Stream.concat(Stream.concat(inPart, settled),
-                response.review().conflicts().stream().map(each -> each.before() + " " + each.after()));
     }
 
     /* The text computes its references, so no suggestion can have a number that they have typed into one. */

@@ -1,15 +1,19 @@
 package dev.thalweg.richtext.word.internal.check;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.word.WordFiles.Change;
 import dev.thalweg.richtext.word.internal.check.Span.By;
 import dev.thalweg.richtext.word.internal.check.Span.Kind;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -23,8 +27,9 @@ import org.jspecify.annotations.Nullable;
 public final class ChangeList {
     private static final String TEXT = "text";
     private static final String FORMAT = "format";
-    private static final String UNTRACKED = "untracked";
-    private static final String THEIRS = "theirs";
+    static final String UNTRACKED = "untracked";
+    static final String THEIRS = "theirs";
+    private static final String OURS = "ours";
     private static final String UNKNOWN = "unknown";
 
     private record Key(String kind, String clause, String author) {}
@@ -33,7 +38,9 @@ public final class ChangeList {
         final Key key;
         final StringBuilder before = new StringBuilder();
         final StringBuilder after = new StringBuilder();
-        String side = UNKNOWN;
+        /* Null until one of its spans has an owner. */
+        @Nullable
+        String side;
 
         Entry(Key key) {
             this.key = key;
@@ -45,28 +52,53 @@ public final class ChangeList {
     private final Map<Key, Entry> open = new HashMap<>();
     /* Tells the sides, if they matter. */
     private final @Nullable PlainFile file;
+    /* The sides of the suggestions by their ids. A redline also writes those of others as ours. */
+    private final Map<String, String> sides;
 
-    private ChangeList(@Nullable PlainFile file) {
+    private ChangeList(@Nullable PlainFile file, Map<String, String> sides) {
         this.file = file;
+        this.sides = sides;
     }
 
     /**
      * Returns the tracked changes of a redline, followed by the pending suggestions of the other side that it has
      * without tracking, because their own file did.
      *
-     * @param theirs selects the ids of their suggestions in the text
+     * @param theirs  selects the ids of their suggestions in the text
+     * @param senders selects the ids of the users who have sent their files, and who can belong to either side
      */
-    public static List<Change> of(PlainFile redline, FlatText text, Predicate<String> theirs) {
-        List<Change> tracked = list(redline, redline.spans, span -> span.kind() != Kind.REFERENCE, id -> true);
-        Map<String, List<Change>> byClause = list(null, redline.spans, span -> span.kind() == Kind.WORDS, id -> true)
-                .stream()
-                .filter(each -> each.kind().equals(TEXT)).collect(Collectors.groupingBy(Change::clause));
-        Stream<Change> untracked = list(null, PlainText.read(text, Set.of()), span -> span.kind() == Kind.WORDS, theirs)
-                .stream()
-                .filter(each -> each.kind().equals(TEXT)
-                        && !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
-                .map(each -> new Change(UNTRACKED, each.clause(), each.author(), THEIRS, each.before(), each.after()));
-        return Stream.concat(tracked.stream(), untracked).toList();
+    public static List<Change> of(PlainFile redline, FlatText text, Predicate<String> theirs,
+            Predicate<String> senders) {
+        Map<String, String> sides = new HashMap<>();
+        ChangeKind.visit(text, (at, kind, tag) -> sides.computeIfAbsent(SuggestionKeys.id(tag),
+                id -> theirs.test(id) ? THEIRS : senders.test(SuggestionKeys.author(tag)) ? UNKNOWN : OURS));
+        Set<String> written = new HashSet<>();
+        ChangeKind.visit(redline.content.text, (at, kind, tag) -> written.add(suggestionOf(tag)));
+        List<Change> changes = new ArrayList<>(
+                new ChangeList(redline, sides).list(redline.spans, span -> span.kind() != Kind.REFERENCE, id -> true));
+        Map<String, List<Change>> byClause = words(redline.spans, span -> span.kind() == Kind.WORDS, id -> true)
+                .collect(Collectors.groupingBy(Change::clause));
+        List<Span> spans = PlainText.read(text);
+        Predicate<String> unwritten = theirs.and(id -> !written.contains(id));
+        Predicate<Span> listed = span -> span.kind() == Kind.WORDS
+                || (span.kind() == Kind.REFERENCE && span.isOfSuggestion(unwritten));
+        // An untracked "not" is not shown by a tracked "notice" in its clause.
+        Set<Change> absent = words(spans, listed, unwritten).filter(each -> !(each.before() + each.after()).isBlank())
+                .collect(Collectors.toSet());
+        words(spans, listed, theirs)
+                .filter(each -> absent.contains(each) || !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
+                .map(each -> new Change(UNTRACKED, each.clause(), each.author(), THEIRS, each.before(), each.after()))
+                .forEach(changes::add);
+        changes.addAll(UntrackedFormats.of(text, spans, theirs, written));
+        return changes;
+    }
+
+    private static String suggestionOf(JsonObject tag) {
+        return Attributes.string(tag, ChangeOwners.SUGGESTION, "");
+    }
+
+    private static Stream<Change> words(List<Span> spans, Predicate<Span> listed, Predicate<String> ids) {
+        return new ChangeList(null, Map.of()).list(spans, listed, ids).stream().filter(each -> each.kind().equals(TEXT));
     }
 
     private static boolean isAmong(Change change, List<Change> others) {
@@ -75,12 +107,10 @@ public final class ChangeList {
                 .contains(Wording.squeezed(side.apply(change))));
     }
 
-    private static List<Change> list(@Nullable PlainFile file, List<Span> spans, Predicate<Span> listed,
-            Predicate<String> ids) {
-        ChangeList list = new ChangeList(file);
-        spans.stream().filter(listed).forEach(span -> list.add(span, ids));
-        return list.entries.stream().map(each -> new Change(each.key.kind, each.key.clause, each.key.author, each.side,
-                each.before.toString(), each.after.toString())).toList();
+    private List<Change> list(List<Span> spans, Predicate<Span> listed, Predicate<String> ids) {
+        spans.stream().filter(listed).forEach(span -> add(span, ids));
+        return entries.stream().map(each -> new Change(each.key.kind, each.key.clause, each.key.author,
+                each.side == null ? UNKNOWN : each.side, each.before.toString(), each.after.toString())).toList();
     }
 
     private void add(Span span, Predicate<String> ids) {
@@ -104,17 +134,21 @@ public final class ChangeList {
     }
 
     private Entry entry(String kind, Span span, By by, Function<JsonObject, @Nullable JsonObject> tag) {
-        Owner owner = file == null ? Owner.UNKNOWN : file.owner(span, tag);
-        String side = owner == Owner.UNKNOWN ? UNKNOWN : owner == Owner.OURS ? "ours" : THEIRS;
+        JsonObject change = file == null ? JsonObject.EMPTY : file.tag(span, tag);
+        String side = switch (Owner.of(change)) {
+            case OURS -> sides.getOrDefault(suggestionOf(change), OURS);
+            case THEIRS, DISPUTED -> THEIRS;
+            case UNKNOWN -> null;
+        };
         Key key = new Key(kind, span.clause(), by.author());
         Entry entry = open.get(key);
         // Word can give both sides one name.
-        if (entry == null || (!entry.side.equals(side) && !entry.side.equals(UNKNOWN) && !side.equals(UNKNOWN))) {
+        if (entry == null || (entry.side != null && side != null && !entry.side.equals(side))) {
             entry = new Entry(key);
             entries.add(entry);
             open.put(key, entry);
         }
-        entry.side = side.equals(UNKNOWN) ? entry.side : side;
+        entry.side = side == null ? entry.side : side;
         return entry;
     }
 }

@@ -11,7 +11,6 @@ import dev.thalweg.richtext.word.internal.ooxml.Element;
 import dev.thalweg.richtext.word.internal.ooxml.PackageReader;
 import dev.thalweg.richtext.word.internal.read.BodyReader;
 import dev.thalweg.richtext.word.internal.read.FileContent;
-import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -74,7 +73,7 @@ public final class PlainFile {
 
     final List<Span> spans = new ArrayList<>();
     final List<Reference> references = new ArrayList<>();
-    private final FileContent content;
+    final FileContent content;
     private final PackageReader file;
     private final Names names;
     private final Map<Place, Integer> positions = new HashMap<>();
@@ -110,12 +109,12 @@ public final class PlainFile {
                 .forEach(part -> aside(part.kind(), file.read(part.target()), Tracked.NONE));
     }
 
-    /** Returns whose change a span has, if the text of the file records that. */
-    Owner owner(Span span, Function<JsonObject, @Nullable JsonObject> change) {
+    /** Returns the tag of a span's change in the text of the file, which can record its owner. It is empty without one. */
+    JsonObject tag(Span span, Function<JsonObject, @Nullable JsonObject> change) {
         boolean isMark = content.text.startsBlock(span.position()) && !span.words().isEmpty();
         JsonObject tag = change
                 .apply(content.text.attributes(isMark ? content.text.lineEnd(span.position()) : span.position()));
-        return tag == null ? Owner.UNKNOWN : Owner.of(tag);
+        return tag == null ? JsonObject.EMPTY : tag;
     }
 
     private void aside(String name, Element root, Tracked tracked) {
@@ -224,7 +223,7 @@ public final class PlainFile {
             JsonObject embed = content.text.attributes(at);
             if (ComputedLabels.REFERENCE.equals(Attributes.string(embed, Schema.EMBED))) {
                 spans.add(
-                        new Span(Kind.REFERENCE, names.labels.at(at), clause, at, PlainText.tracked(embed, Set.of())));
+                        new Span(Kind.REFERENCE, names.labels.at(at), clause, at, PlainText.tracked(embed)));
                 references.add(new Reference(spans.getLast(), names.labels.isDangling(at) ? ""
                         : Attributes.string(embed, ComputedLabels.TARGET, ""), new ArrayList<>()));
                 referenceDepth = fields.size();

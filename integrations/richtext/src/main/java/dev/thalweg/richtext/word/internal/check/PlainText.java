@@ -18,26 +18,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the text of a document as spans. The body of a note stands in the place of its mark. */
 final class PlainText {
     private final FlatText text;
-    private final Set<String> declined;
     private final Names names;
     private final Map<String, List<Block>> notes = new HashMap<>();
     private final List<Span> spans = new ArrayList<>();
 
-    private PlainText(FlatText text, Set<String> declined) {
+    private PlainText(FlatText text) {
         this.text = text;
-        this.declined = declined;
         names = new Names(text);
     }
 
-    /** @param declined the ids of the suggestions that are read as if they were declined */
-    static List<Span> read(FlatText text, Set<String> declined) {
-        PlainText reader = new PlainText(text, declined);
+    static List<Span> read(FlatText text) {
+        PlainText reader = new PlainText(text);
         List<Block> body = new ArrayList<>();
         for (Block block : BlockReader.read(Schema.STANDARD, text.contents(Tags::without))) {
             String note = ComputedLabels.noteOf(block.marker);
@@ -52,15 +48,12 @@ final class PlainText {
         return reader.spans;
     }
 
-    /** Returns the suggestions in some attributes. A declined insertion counts as deleted. */
-    static Tracked tracked(JsonObject attributes, Set<String> declined) {
+    /** Returns the suggestions in some attributes. */
+    static Tracked tracked(JsonObject attributes) {
         if (!SuggestionKeys.hasReserved(attributes)) {
             return Tracked.NONE;
         }
-        By insertion = by(Tags.insertion(attributes));
-        By deletion = by(Tags.deletion(Attributes.filter(attributes,
-                key -> !declined.contains(Attributes.string(Attributes.object(attributes, key), "id", "")))));
-        return new Tracked(insertion, insertion != null && declined.contains(insertion.id()) ? insertion : deletion,
+        return new Tracked(by(Tags.insertion(attributes)), by(Tags.deletion(attributes)),
                 by(Tags.first(attributes, SuggestionKeys.FORMAT)));
     }
 
@@ -91,7 +84,7 @@ final class PlainText {
     private void embed(Block block, Run run, String clause, Tracked outer) {
         String id = Attributes.string(run.attributes(), ComputedLabels.ID, "");
         if (run.embed().equals(ComputedLabels.NOTE)) {
-            Tracked mark = tracked(text.attributes(run.at()), declined).within(outer);
+            Tracked mark = tracked(text.attributes(run.at())).within(outer);
             List<Block> body = block.isInNote() ? null : mark.deletion() == null ? notes.remove(id) : notes.get(id);
             // A further mark of one note is a reference in a file.
             add(body == null ? Kind.SUBSTITUTE : Kind.WORDS, body == null ? Schema.MARKER : "\n", clause, run.at(),
@@ -114,6 +107,6 @@ final class PlainText {
     }
 
     private void add(Kind kind, String words, String clause, int at, Tracked outer) {
-        spans.add(new Span(kind, words, clause, at, tracked(text.attributes(at), declined).within(outer)));
+        spans.add(new Span(kind, words, clause, at, tracked(text.attributes(at)).within(outer)));
     }
 }

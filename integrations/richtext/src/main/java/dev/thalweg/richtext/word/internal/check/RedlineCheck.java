@@ -19,7 +19,7 @@ public final class RedlineCheck {
 
     /** Checks that accepting all changes of a file gives a text, with its suggestions accepted. */
     public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
-        Difference.between(Wording.accepted(PlainText.read(text, Set.of())), Wording.accepted(file.spans))
+        Difference.between(Wording.accepted(PlainText.read(text)), Wording.accepted(file.spans))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
         references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.richtext.word.internal.patch;
 
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Diff.Gap;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
@@ -73,11 +74,15 @@ final class Matching {
         return unit.is(Kind.MARK) && unit.node == null;
     }
 
+    private static boolean isNumbered(Unit unit) {
+        return unit.is(Kind.MARK) && unit.traits.format().has(Clause.NUMBER);
+    }
+
     /* If the paragraph is still empty, it is no difference. Otherwise it is a new one. */
     private static void dropMissing(List<Unit> base, List<Unit> present) {
         Set<Unit> empty = IntStream.range(0, present.size()).filter(at -> at == 0 || present.get(at - 1).endsLine())
                 .mapToObj(present::get).filter(unit -> unit.partner != null && isMissing(unit.partner))
-                .collect(Collectors.toSet());
+                .filter(unit -> !isNumbered(unit))                .collect(Collectors.toSet());
         present.removeIf(empty::contains);
         Unit free = null;
         for (Unit unit : base) {
@@ -224,6 +229,8 @@ final class Matching {
         for (int i = 1; i < bounds.length; i++) {
             StringBuilder key = new StringBuilder();
             if (bounds[i] - bounds[i - 1] >= pass.shortest) {
+                // A paragraph with only a number is not blank.
+                key.append(isNumbered(units.get(bounds[i - 1])) ? "\3" : "");
                 append(key, units.subList(bounds[i - 1], bounds[i]), pass);
             }
             keys.add(key.toString());

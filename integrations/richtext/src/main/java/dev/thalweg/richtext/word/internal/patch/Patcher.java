@@ -21,8 +21,8 @@ public final class Patcher {
      *   1. Fields       Each unit of the base knows the fields around it.
      *   2. Matching     Partners are in the same order in both texts, and have the same character and key. Paragraphs that
      *                   the file lacks are dropped from both.
-     *   3. separating   A field or a drawing has partners for all its units or for none, so no edit divides it. Later
-     *                   phases change no partner.
+     *   3. separating   A field, a drawing or a number has partners for all its units or for none, so no edit divides it.
+     *                   Later phases change no partner.
      *   4. restoring    A deletion that we have withdrawn is gone, so its units count as unchanged.
      *   5. Settlement   It is known which other changes of the base end. All the rest stay tracked.
      *   6. Story        Each difference is in the Line of its paragraph. The paragraphs of the file are untouched, so units
@@ -40,6 +40,9 @@ public final class Patcher {
 
     /** A paragraph, or a child of a run with a position in its text. */
     public record Place(Node element, int offset) {}
+
+    /* What can stand between the digits of one number. */
+    private static final String SEPARATORS = ".,'\u2019\u00A0\u202F";
 
     private final Edits edits;
     /* For the units in fields and drawings: the unit of the present text that follows their partner. */
@@ -67,6 +70,7 @@ public final class Patcher {
         });
         Matching.match(base, present);
         findFollowers(present);
+        List.of(base, present, base).forEach(Patcher::keepNumbersWhole);
         separateChanged(base);
         edits.fields.all.stream().filter(Field::isIndivisible).forEach(field -> keepWhole(field.units));
         restoreWithdrawn(base);
@@ -129,6 +133,27 @@ public final class Patcher {
             }
             previous = unit;
         }
+    }
+
+    /* Two offers can have digits in common. A change that its author has made inside a number keeps its bounds. */
+    private static void keepNumbersWhole(List<Unit> units) {
+        for (int from = 0, to = 1; from < units.size(); from = to++) {
+            Unit first = units.get(from);
+            keepNumbersWhole(first.children());
+            while (Character.isDigit(first.character) && (continuesNumber(first, units, to)
+                    || (continuesNumber(first, units, to + 1) && SEPARATORS.indexOf(units.get(to).character) >= 0
+                            && units.get(to).state() == first.state()))) {
+                to++;
+            }
+            if (to > from + 1 && units.subList(from, to).stream().anyMatch(unit -> unit.partner == null)) {
+                units.subList(from, to).forEach(Unit::separate);
+            }
+        }
+    }
+
+    private static boolean continuesNumber(Unit first, List<Unit> units, int at) {
+        return at < units.size() && Character.isDigit(units.get(at).character)
+                && units.get(at).traits.changes().equals(first.traits.changes());
     }
 
     /* Rows, notes and fields that lack their paragraph are inserted again instead. */

@@ -35,7 +35,13 @@ final class Settlement {
     /** Examines the units of the base once they have their partners. */
     void read(List<Unit> units) {
         List<Unit> passage = new ArrayList<>();
-        for (Unit unit : units) {
+        int lineStart = 0;
+        for (int at = 0; at < units.size(); at++) {
+            Unit unit = units.get(at);
+            if (unit.endsLine()) {
+                endStruckLine(units.subList(lineStart, at + 1));
+                lineStart = at + 1;
+            }
             if (!unit.children().isEmpty()) {
                 read(unit.children());
             }
@@ -51,11 +57,22 @@ final class Settlement {
         }
     }
 
+    /* Accepting their deletion of a paragraph ends our deletions in it, since neither side wants these words. */
+    private void endStruckLine(List<Unit> line) {
+        List<Unit> words = line.subList(0, line.size() - 1);
+        if (words.stream().allMatch(unit -> unit.isDeleted() && unit.partner == null) && line.stream()
+                .anyMatch(unit -> unit.isDeletedBy(Owner.THEIRS) && !unit.isInserted() && unit.partner == null)) {
+            words.stream().filter(unit -> !unit.isDeletedBy(Owner.UNKNOWN)).forEach(replaced::add);
+        }
+    }
+
     private void examine(List<Unit> passage) {
         List<Unit> beforeAnswer = passage.stream().takeWhile(unit -> !isCountered(unit)).toList();
         boolean countered = beforeAnswer.size() < passage.size();
         boolean accepted = passage.stream().anyMatch(unit -> !unit.isDeleted() && accepts(unit));
-        if ((accepted || countered) && passage.stream().noneMatch(Settlement::isUndecided)) {
+        boolean refused = passage.stream()
+                .anyMatch(unit -> unit.isInsertedBy(Owner.THEIRS) && !unit.isDeleted() && unit.partner == null);
+        if ((accepted || (countered && !refused)) && passage.stream().noneMatch(Settlement::isUndecided)) {
             passage.stream().filter(unit -> unit.isDeletedBy(Owner.DISPUTED)).forEach(replaced::add);
             if (countered) {
                 beforeAnswer.stream().filter(unit -> unit.isDeletedBy(Owner.OURS) && (accepted || unit.isInserted()))

@@ -12,8 +12,10 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,6 +79,13 @@ public final class Tags {
 
     public static @Nullable JsonObject deletion(JsonObject attributes) {
         return first(attributes, SuggestionKeys.DELETION);
+    }
+
+    /** Returns the deletions of all authors. A file has at most one. */
+    public static List<JsonObject> deletions(JsonObject attributes) {
+        return deletion(attributes) == null ? List.of()
+                : Attributes.names(attributes).stream().filter(key -> key.startsWith(SuggestionKeys.DELETION))
+                        .flatMap(key -> Stream.ofNullable(SuggestionKeys.tag(attributes, key))).toList();
     }
 
     public static boolean insertsOrDeletes(JsonObject attributes) {

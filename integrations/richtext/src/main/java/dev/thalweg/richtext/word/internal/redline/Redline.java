@@ -23,6 +23,7 @@ import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.review.LaterEdits;
 import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import dev.thalweg.richtext.word.internal.store.SharedIds;
@@ -31,6 +32,7 @@ import dev.thalweg.richtext.word.internal.write.PictureWriter;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 /** Writes a received file, the base, with its differences from a text as tracked changes. */
 public final class Redline {
     /**
-     * @param authors the names in which it has tracked changes
+     * @param authors the names in which it has tracked changes; for those of reviewed files, their signatures
      * @param text    what has been compared with the base
      * @param written the redline, read back
      * @param owners  the members that record its changes in its entry
@@ -128,16 +130,32 @@ public final class Redline {
         }
         writeProperties(snapshot.origin, file);
         file.finish();
-        // A suggestion of theirs that is written again does not make its name ours.
+        // A suggestion from a file does not make its name ours. A reviewer can belong to either side.
         ChangeKind.visit(text, (at, kind, tag) -> {
-            if (received.isTheirs.test(SuggestionKeys.id(tag)) && !ours.contains(Tags.name(tag))) {
+            boolean theirs = received.isTheirs.test(SuggestionKeys.id(tag));
+            if ((theirs || LaterEdits.isOfFile(tag)) && !ours.contains(Tags.name(tag))) {
                 tracking.authors.remove(Tags.name(tag));
+                if (!theirs) {
+                    tracking.authors.add(Tags.signature(tag));
+                }
             }
         });
         FileContent written = read(out.toByteArray());
         JsonObject owners = new WrittenChanges(written, file, patcher.places(base.body), text, present)
                 .write(base.body);
         return new Result(omissions.list(), tracking.authors, read, text, written, owners);
+    }
+
+    /**
+     * Opens the parts that a redline of a file changes or copies. A review does not read all of them.
+     *
+     * @throws IllegalArgumentException if one is damaged or exceeds a limit
+     */
+    public static void requireWritable(byte[] bytes) {
+        PatchedPackage file = new PatchedPackage(bytes, OutputStream.nullOutputStream());
+        var unused = file.stories();
+        List.of("settings", "styles", "numbering", "comments").forEach(file::ensure);
+        file.finish();
     }
 
     /** Reads a file as a redline reads its base. */

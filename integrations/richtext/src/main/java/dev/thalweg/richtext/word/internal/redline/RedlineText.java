@@ -54,6 +54,8 @@ final class RedlineText {
     /** The paragraphs of a file, with their words. */
     final Map<Model, String> paragraphs = new LinkedHashMap<>();
     private final @Nullable Unit[] positions;
+    /** The marks of the paragraphs, by the positions of their starts and ends. */
+    final Map<Integer, Unit> bounds = new HashMap<>();
     private final FlatText text;
     private final IntFunction<@Nullable Node> nodes;
     private final UnaryOperator<String> checksums;
@@ -170,6 +172,8 @@ final class RedlineText {
                 new Changes(end.insertion(), kept ? null : end.deletion(), plain ? null : formatted)), '\n');
         mark.node = last;
         units.add(mark);
+        bounds.put(block.markerAt, mark);
+        bounds.put(block.newlineAt, mark);
         Node first = block.markerAt == Run.NOT_STORED ? null : nodes.apply(block.markerAt);
         if (first != null) {
             paragraphs.put(new Model(first, format), Unit.words(units));

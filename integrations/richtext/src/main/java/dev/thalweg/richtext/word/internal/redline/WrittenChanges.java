@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word.internal.redline;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.word.internal.patch.Node;
 import dev.thalweg.richtext.word.internal.patch.Patcher;
 import dev.thalweg.richtext.word.internal.patch.Unit;
@@ -12,6 +13,7 @@ import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -25,19 +27,17 @@ final class WrittenChanges {
     private final FlatText written;
     /* The units of the base and the new ones, by their positions in the redline. */
     private final Map<Integer, Unit> units = new HashMap<>();
-    /* The positions of the units of the present text that have suggestions. */
-    private final Map<Unit, Integer> suggested = new HashMap<>();
-    private final FlatText text;
+    /* The ids of the suggestions of the present text, by their units and kinds. */
+    private final Map<List<?>, String> suggested = new HashMap<>();
 
     /** @param text the one that {@code present} has the units of */
     WrittenChanges(FileContent redline, PatchedPackage file, Map<Patcher.Place, Unit> places, FlatText text,
             RedlineText present) {
-        this.text = text;
         written = redline.text;
         ChangeKind.visit(text, (at, kind, tag) -> {
-            Unit unit = present.at(at);
+            Unit unit = present.bounds.getOrDefault(at, present.at(at));
             if (unit != null) {
-                suggested.put(unit, at);
+                suggested.put(List.of(unit, kind), SuggestionKeys.id(tag));
             }
         });
         Map<String, List<Node>> parts = new HashMap<>();
@@ -58,7 +58,7 @@ final class WrittenChanges {
         }
     }
 
-    /** Returns the members of the entry. */
+    /** Marks the tags of the redline with their owners and suggestions, and returns the members of its entry. */
     JsonObject write(List<Unit> base) {
         Set<Unit> old = new HashSet<>();
         Unit.visit(base, unit -> {
@@ -69,9 +69,12 @@ final class WrittenChanges {
         ChangeKind.visit(written, (at, kind, tag) -> {
             Unit unit = unit(at, kind);
             Owner owner = unit == null ? Owner.UNKNOWN : old.contains(unit) ? owner(unit, kind, tag) : Owner.OURS;
-            kind.update(written, at, owner::mark);
+            String id = suggestion(unit, kind);
+            kind.update(written, at,
+                    own -> owner.mark(id == null ? own : own.with(ChangeOwners.SUGGESTION, JsonValue.of(id))));
         });
-        return ChangeOwners.write(written, this::suggestion);
+        return ChangeOwners.write(written, 
+                (at, kind) -> written.isBoundary(at) ? null : suggestion(units.get(at), kind));
     }
 
     /* The start of a paragraph has the change of its own mark, or else that of the mark before it. */
@@ -102,10 +105,8 @@ final class WrittenChanges {
         return declined && change.owner() == Owner.THEIRS ? Owner.DISPUTED : change.owner();
     }
 
-    private @Nullable String suggestion(int at, ChangeKind kind) {
-        Unit unit = units.get(at);
-        Integer position = unit == null ? null : suggested.getOrDefault(unit, suggested.get(unit.partner));
-        JsonObject tag = position == null ? null : kind.tag(text, position);
-        return tag == null ? null : SuggestionKeys.id(tag);
+    private @Nullable String suggestion(@Nullable Unit unit, ChangeKind kind) {
+        return unit == null ? null
+                : suggested.getOrDefault(List.of(unit, kind), suggested.get(Arrays.asList(unit.partner, kind)));
     }
 }

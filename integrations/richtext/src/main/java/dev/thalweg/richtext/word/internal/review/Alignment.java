@@ -6,6 +6,7 @@ import dev.thalweg.richtext.internal.Similarity;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.ObjectReader;
+import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -37,6 +38,9 @@ final class Alignment {
         }
 
         String key() {
+            if (isParagraph() && to == from + 2) {
+                return String.join("", Attributes.names(LayoutDifferences.contentOf(text.attributes(from)))) + "\n";
+            }
             return isParagraph() ? Alignment.key(text, from + 1, to) : Alignment.key(text, from, to) + "\n";
         }
 

@@ -40,6 +40,7 @@ public final class Comparison {
     /** The position in the other text for each character, or {@link Diff#NONE}. */
     final int[] sentToReturned;
     final int[] returnedToSent;
+    final int[] shownToSent;
     /** The sent characters that are gone because the reviewer has decided on their suggestion. */
     final BitSet decided;
     /** The returned characters that are new tracked insertions. */
@@ -92,6 +93,8 @@ public final class Comparison {
         unmatchFilledParagraphs();
         translateIds();
         returnedToSent = Diff.invert(sentToReturned, returned.length());
+        shownToSent = Diff.invert(IntStream.range(0, sent.length()).map(sent::source).toArray(),
+                snapshot.shown.length());
     }
 
     private void alignTraced(BitSet ignored) {
@@ -287,7 +290,8 @@ public final class Comparison {
         }
     }
 
-    private boolean isStruck(int at) {
+    /** Returns whether a returned character has a deletion. */
+    boolean isStruck(int at) {
         return Tags.deletion(returned.attributes(at)) != null;
     }
 

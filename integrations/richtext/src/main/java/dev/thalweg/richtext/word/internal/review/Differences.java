@@ -24,11 +24,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the differences between an export and a returned file into proposals. Adjacent ones of an author are one. */
@@ -45,11 +43,10 @@ final class Differences {
     private final Map<List<String>, Proposal> connected = new HashMap<>();
     /* The stored attributes of the exported pictures, by their names. */
     private final Map<String, JsonObject> pictures = new HashMap<>();
-    private final BitSet accepted = new BitSet();
-    private final BitSet declined = new BitSet();
+    private final Decisions decisions;
+    /* The shown characters with a pending format that the reviewer has changed again. */
     private final BitSet reformatted = new BitSet();
-    /* The suggestions that the reviewer has declined as a whole, or null if the sent file is no stored one. */
-    private final @Nullable Set<String> declinedIds;
+    private final boolean isStored;
     private int nextSent;
     private int place;
     /* The number of sent characters that the place is behind. */
@@ -58,10 +55,14 @@ final class Differences {
     private String column = "";
     /* The author of the words in a paragraph that is new but not tracked itself. */
     private @Nullable JsonObject paragraphTag;
+    /* If the reviewer has deleted the whole sent paragraph: a character that was not struck before. */
+    private int deletedWith = Diff.NONE;
+    /* Whether the reviewer has rejected a deletion since the last untracked character. */
+    private boolean restored;
 
-    private Differences(Comparison comparison, Notes notes, boolean isStored) {
-        declinedIds = !isStored ? null : Decisions.find(comparison).stream().filter(each -> !each.accepted())
-                .flatMap(each -> Stream.ofNullable(each.suggestion())).collect(Collectors.toSet());
+    private Differences(Comparison comparison, Decisions decisions, Notes notes, boolean isStored) {
+        this.decisions = decisions;
+        this.isStored = isStored;
         this.comparison = comparison;
         this.notes = notes;
         sent = comparison.sent;
@@ -75,45 +76,14 @@ final class Differences {
         }
     }
 
-    /** Also reports what the reviewer has decided about exported suggestions. */
-    static List<Proposal> find(Comparison comparison, Notes notes, boolean isStored, Omissions omissions) {
-        Differences differences = new Differences(comparison, notes, isStored);
+    /** @param isStored see {@link SentFile#isStored} */
+    static List<Proposal> find(Comparison comparison, Decisions decisions, Notes notes, boolean isStored,
+            Omissions omissions) {
+        Differences differences = new Differences(comparison, decisions, notes, isStored);
         differences.walk();
         differences.deleteUnsent();
-        differences.report("accepted: ", differences.accepted, omissions);
-        differences.report("declined: ", differences.declined, omissions);
-        differences.report("formatted again: ", differences.reformatted, omissions);
+        decisions.report("formatted again: ", differences.reformatted, omissions);
         return differences.proposals;
-    }
-
-    private void report(String decision, BitSet positions, Omissions omissions) {
-        for (int from = positions.nextSetBit(0); from >= 0; from = positions.nextSetBit(positions.nextClearBit(from))) {
-            int to = positions.nextClearBit(from);
-            omissions.add("decision", decision + describe(from, to));
-        }
-    }
-
-    /* The old and the new words of a replacement would read as one. Those that a counter-offer replaces are neither. */
-    private String describe(int from, int to) {
-        FlatText shown = comparison.snapshot.shown;
-        StringBuilder original = new StringBuilder();
-        StringBuilder countered = new StringBuilder();
-        StringBuilder remaining = new StringBuilder();
-        for (int at = from; at < to; at++) {
-            JsonObject attributes = shown.attributes(at);
-            StringBuilder side = Tags.deletion(attributes) == null ? remaining
-                    : Tags.insertion(attributes) == null ? original : countered;
-            side.append(shown.words(at, at + 1));
-        }
-        String before = (original.isEmpty() ? countered : original).toString().strip();
-        String after = remaining.toString().strip();
-        return before.isEmpty() || after.isEmpty() ? before + after : before + " → " + after;
-    }
-
-    private void note(BitSet decisions, int sentAt) {
-        if (sent.source(sentAt) != FlatText.NONE) {
-            decisions.set(sent.source(sentAt));
-        }
     }
 
     private void walk() {
@@ -162,11 +132,52 @@ final class Differences {
         return source;
     }
 
+    /*
+     * Word does not strike what we have already struck. Their deletion of a paragraph must cover that, too, or accepting
+     * it would leave a paragraph of struck words. Returns whether it has covered this character.
+     */
+    private boolean deleteWithParagraph(int sentAt) {
+        if (sent.startsBlock(sentAt)) {
+            int end = sent.lineEnd(sentAt);
+            deletedWith = !isStored || !IntStream.range(sentAt + 1, end).allMatch(this::isGone)
+                    || !(isGone(sentAt) || isGone(end)) ? Diff.NONE
+                            : IntStream.rangeClosed(sentAt + 1, end)
+                                    .filter(at -> isGone(at) && !Tags.insertsOrDeletes(sent.attributes(at)))
+                                    .findFirst().orElse(Diff.NONE);
+            return false;
+        }
+        int source = comparison.sentToStored(sentAt);
+        if (deletedWith == Diff.NONE || source == FlatText.NONE) {
+            return false;
+        }
+        JsonObject tag = Tags.deletion(returned.attributes(comparison.sentToReturned[deletedWith]));
+        IntPredicate covered = at -> !stored.isBoundary(at) && Tags.insertsOrDeletes(stored.attributes(at))
+                && Tags.deletions(stored.attributes(at)).stream().noneMatch(other -> canBeOfSameAuthor(other, tag));
+        IntStream.rangeClosed(Math.max(place, stored.lineStart(source)), source).filter(covered)
+                .forEach(at -> add(tag, new Proposal.Delete(at, at + 1)));
+        return source >= place && covered.test(source);
+    }
+
+    /* An author can delete a character only once. */
+    private static boolean canBeOfSameAuthor(JsonObject suggestion, @Nullable JsonObject tracked) {
+        return SuggestionKeys.id(suggestion).contains(LaterEdits.ID_SEPARATOR)
+                && (tracked == null || Tags.name(tracked).equals(Tags.name(suggestion)));
+    }
+
+    private boolean isGone(int sentAt) {
+        int at = comparison.sentToReturned[sentAt];
+        return at == Diff.NONE || comparison.isStruck(at);
+    }
+
     private void missing(int sentAt, int at) {
+        boolean covered = deleteWithParagraph(sentAt);
         int source = pass(sentAt);
         enterColumn(sent, sentAt);
+        // As a counter-offer, their next words would take over the deletion that they have rejected.
+        if (covered || (restored && decisions.isDeclined(Tags.insertion(stored.attributes(source))))) {
+            return;
+        }
         if (Tags.deletion(sent.attributes(sentAt)) != null) {
-            note(accepted, sentAt);
             deleteIfItStays(sentAt, source);
         } else if (source != FlatText.NONE && Tags.insertion(sent.attributes(sentAt)) != null
                 && comparison.isNewWord(at)) {
@@ -174,7 +185,6 @@ final class Differences {
             JsonObject tag = Tags.insertion(returned.attributes(at));
             add(comparison.isNew(tag) ? tag : null, new Proposal.Delete(source, source + 1));
         } else if (comparison.decided.get(sentAt) && !comparison.direct.get(sentAt)) {
-            note(declined, sentAt);
             deleteIfItStays(sentAt, source);
         } else if (source != FlatText.NONE) {
             add(null, new Proposal.Delete(source, source + 1));
@@ -193,15 +203,7 @@ final class Differences {
      */
     private boolean contradictsDecisions(int sentAt, boolean inAnswer) {
         JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
-        return declinedIds != null && Tags.insertsOrDeletes(shown) && inAnswer != remains(shown, declinedIds);
-    }
-
-    /* Returns whether a character remains if some suggestions are declined, and all others accepted. */
-    private static boolean remains(JsonObject attributes, Set<String> declined) {
-        JsonObject insertion = Tags.insertion(attributes);
-        return (insertion == null || !declined.contains(SuggestionKeys.id(insertion)))
-                && Tags.deletion(Attributes.filter(attributes,
-                        key -> !declined.contains(SuggestionKeys.id(Attributes.object(attributes, key))))) == null;
+        return isStored && Tags.insertsOrDeletes(shown) && inAnswer != decisions.keeps(shown);
     }
 
     /*
@@ -209,13 +211,13 @@ final class Differences {
      * decision also gives the text these words again.
      */
     private void deleteUnsent() {
-        if (declinedIds == null || declinedIds.isEmpty() || comparison.layout != null) {
+        if (!isStored || comparison.layout != null) {
             return;
         }
         FlatText shown = comparison.snapshot.shown;
         BitSet unsent = new BitSet();
         for (int at = 0; at < shown.length(); at++) {
-            unsent.set(at, Tags.deletion(shown.attributes(at)) != null && remains(shown.attributes(at), declinedIds));
+            unsent.set(at, Tags.deletion(shown.attributes(at)) != null && decisions.keeps(shown.attributes(at)));
         }
         IntStream.range(0, sent.length()).map(sent::source).filter(at -> at != FlatText.NONE).forEach(unsent::clear);
         column = "";
@@ -276,6 +278,7 @@ final class Differences {
     }
 
     private void kept(int sentAt, int at) {
+        boolean covered = deleteWithParagraph(sentAt);
         int source = pass(sentAt);
         JsonObject before = sent.attributes(sentAt);
         JsonObject after = returned.attributes(at);
@@ -283,16 +286,12 @@ final class Differences {
         boolean boundary = sent.isBoundary(sentAt);
         column = "";
         paragraphTag = null;
-        if (!boundary && Tags.insertion(before) != null && !Tags.insertsOrDeletes(after)) {
-            note(accepted, sentAt);
-        } else if (!boundary && Tags.deletion(before) != null && deletion == null) {
-            note(declined, sentAt);
-        }
+        restored = Tags.deletion(before) != null && (restored || deletion == null);
         if (comesBack(sentAt)) {
             passWordsThatComeBack(sentAt);
             var unused = inserted(at);
             return;
-        } else if (source == FlatText.NONE) {
+        } else if (source == FlatText.NONE || covered) {
             return;
         }
         Step format = sent.startsBlock(sentAt) ? blockFormat(source, before, after)
@@ -336,7 +335,7 @@ final class Differences {
         JsonObject before = Attributes.filter(change.before(), free);
         JsonObject after = Attributes.filter(change.after(), free);
         if (!Attributes.difference(before, after).equals(Attributes.difference(change.before(), change.after()))) {
-            note(reformatted, sentAt);
+            reformatted.set(sent.source(sentAt));
         }
         if (!before.equals(after)) {
             add(comparison.isNew(tag) ? tag : null, new Proposal.Format(change.from(), change.to(), before, after));

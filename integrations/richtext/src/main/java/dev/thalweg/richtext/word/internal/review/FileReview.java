@@ -29,10 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -68,7 +65,6 @@ public final class FileReview {
     /* After so many merges that another edit has preceded, the next one is unconditional: users may type all the time. */
     private static final int CONDITIONAL_MERGES = 2;
     private static final int MAX_QUOTE = 2_000;
-    private static final int MAX_WORD = 30;
 
     private final Settings settings;
     private final ThalwegClient client;
@@ -79,7 +75,6 @@ public final class FileReview {
     private final Omissions omissions;
     private final Uploads uploads;
     private final Instant now = Instant.now();
-    private List<Proposal> earlier = List.of();
 
     public FileReview(Settings settings, ThalwegClient client, String id, ReturnedFile file, Author sender) {
         this.settings = settings;
@@ -100,27 +95,6 @@ public final class FileReview {
         try (InternalComments internal = new InternalComments(settings, client, id)) {
             return mergeWith(internal);
         }
-    }
-
-    /** Returns the whole words of each change that the merge has skipped because an earlier upload had it. */
-    public List<String> uploadedEarlier() {
-        return earlier.stream().filter(proposal -> !proposal.isFormat()).map(proposal -> proposal.steps.stream()
-                .map(step -> wordsAround(file.comparison().snapshot.stored, step.from(), step.to())
-                        + (step instanceof Proposal.Insert insert
-                                ? wordsAround(file.comparison().returned, insert.returnedFrom(), insert.returnedTo())
-                                : ""))
-                .collect(Collectors.joining())).toList();
-    }
-
-    /* A change can begin and end inside a word, which then has a form with it and one without. */
-    private static String wordsAround(FlatText text, int from, int to) {
-        UnaryOperator<IntStream> unstruck = range -> range
-                .filter(at -> at >= 0 && at < text.length() && Tags.deletion(text.attributes(at)) == null);
-        FlatText left = text.select(unstruck.apply(IntStream.range(from - MAX_WORD, from)));
-        FlatText right = text.select(unstruck.apply(IntStream.range(to, to + MAX_WORD)));
-        return Stream.of(text.substring(from, to), "")
-                .map(own -> left.substring(0, left.length()) + own + right.substring(0, right.length()) + " ")
-                .collect(Collectors.joining());
     }
 
     private WordFiles.Review mergeWith(@Nullable InternalComments internal) {
@@ -202,7 +176,6 @@ public final class FileReview {
                 ReinsertedText.find(file.comparison().snapshot.stored, present, later.storedToPresent));
         Map<String, Proposal> fresh = new LinkedHashMap<>(file.proposals());
         fresh.values().removeIf(rebase.repetitions::recognize);
-        earlier = fresh.entrySet().stream().filter(each -> wasUploaded(each, later)).map(Map.Entry::getValue).toList();
         fresh.entrySet().removeIf(each -> wasUploaded(each, later));
         fresh.forEach((key, proposal) -> rebase.add(proposal, tag(key, proposal, rebase), attributes -> {
             JsonObject deletion = Tags.deletion(attributes);

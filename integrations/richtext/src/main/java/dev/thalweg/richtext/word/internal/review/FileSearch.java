@@ -106,7 +106,7 @@ public final class FileSearch {
         Entry best = null;
         long least = Long.MAX_VALUE;
         double highest = 0;
-        for (Entry entry : files.entries()) {
+        for (Entry entry : files.history()) {
             FileContent content = read(entry, returned);
             if (content != null) {
                 Phrases other = new Phrases(content);

@@ -13,6 +13,7 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /** What has happened to a text since its export: where its characters are now, and which ids were stored. */
 public final class LaterEdits {
@@ -21,6 +22,7 @@ public final class LaterEdits {
 
     /** Joins the two parts of a suggestion's id: that of its proposal, and the wording of its file. */
     public static final String ID_SEPARATOR = "_";
+    private static final Pattern WORDING = Pattern.compile(ID_SEPARATOR + "\\p{XDigit}{12}$");
 
     /** The ids of the stored comments and the parts of those of suggestions, also if they have been removed again. */
     final Set<String> ids = new HashSet<>();
@@ -56,6 +58,11 @@ public final class LaterEdits {
             }
             position += piece.length;
         }
+    }
+
+    /** Returns whether the suggestion with a tag has come from a returned file. */
+    public static boolean isOfFile(JsonObject tag) {
+        return WORDING.matcher(SuggestionKeys.id(tag)).find();
     }
 
     /** Returns the length that the text has after the edits. */

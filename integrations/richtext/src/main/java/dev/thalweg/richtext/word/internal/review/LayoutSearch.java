@@ -94,7 +94,7 @@ final class LayoutSearch {
     }
 
     private void findMissing() {
-        int[] shownToSent = Diff.invert(IntStream.range(0, sent.length()).map(sent::source).toArray(), shown.length());
+        int[] shownToSent = comparison.shownToSent;
         IntUnaryOperator position = at -> at < 0 || at >= shown.length() || shownToSent[at] == Diff.NONE ? Diff.NONE
                 : comparison.sentToReturned[shownToSent[at]];
         BitSet starts = emptyParagraphs(shown,

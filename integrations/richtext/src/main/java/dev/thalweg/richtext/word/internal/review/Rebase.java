@@ -169,14 +169,16 @@ final class Rebase {
         boolean conflict = isRestOfWordGone(step.from(), -1) || isRestOfWordGone(step.to() - 1, 1);
         for (int at = step.from(); at < step.to(); at++) {
             conflict |= isGone(at) || (at > step.from() && storedToPresent[at] != storedToPresent[at - 1] + 1);
-            if (stored.startsBlock(at) && stored.lineEnd(at) < step.to() && hasNewWords(at) && !canLoseBounds(at)) {
+            boolean grown = stored.startsBlock(at) && stored.lineEnd(at) < step.to() && hasNewWords(at);
+            if (grown && !canLoseBounds(at)) {
                 keptEnd = stored.lineEnd(at);
             } else if (remaining.get(at) && at != keptEnd) {
                 JsonObject earlier = SuggestionKeys.tag(present.attributes(storedToPresent[at]), deletion.name(0));
                 if (earlier != null) {
                     superseded.add(SuggestionKeys.id(earlier));
                 }
-                annotations[storedToPresent[at]] = deletion;
+                Arrays.fill(annotations, storedToPresent[at], storedToPresent[grown ? stored.lineEnd(at) : at] + 1,
+                        deletion);
                 suggested.add(SuggestionKeys.id(tag));
             }
         }
@@ -219,7 +221,7 @@ final class Rebase {
                 && storedToPresent[end] - storedToPresent[start] > remaining.get(start, end).cardinality();
     }
 
-    /* Suggested words can be declined, and an empty clause would then keep its number. */
+    /* Words that are only suggested are struck with their clause. */
     private boolean canLoseBounds(int start) {
         int end = stored.lineEnd(start);
         int from = storedToPresent[start];

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param wording   see {@link Repetitions#wording}
  * @param notes     those that the reviewer has added to an export
  */
-public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals,
+public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, Decisions decisions,
         List<ReturnedComments.Added> comments,
         String wording, Notes notes, List<Omission> omissions, FileContent sent, FileContent returned) {
     /** @param point replaces the one that the file names */
@@ -71,7 +71,9 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         Map<String, Proposal> proposals = new LinkedHashMap<>();
         // A note that becomes plain text is one proposal with its label. Edits of a real note are separate ones.
         Notes asText = returned.live.enabled ? new Notes() : returned.notes;
-        for (Proposal proposal : Differences.find(comparison, asText, file.isStored(), omissions)) {
+        Decisions decisions = new Decisions(comparison);
+        decisions.report(omissions);
+        for (Proposal proposal : Differences.find(comparison, decisions, asText, file.isStored(), omissions)) {
             if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
                 continue;
             }
@@ -82,7 +84,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         }
         List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, file, FileComment.read(returned),
                 verified, omissions);
-        return new ReturnedFile(comparison, proposals, comments, Repetitions.wording(comparison), notes,
+        return new ReturnedFile(comparison, proposals, decisions, comments, Repetitions.wording(comparison), notes,
                 omissions.list(), sent, returned);
     }
 }

@@ -8,7 +8,7 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
-import dev.thalweg.richtext.word.internal.read.ObjectReader;
+import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -49,9 +49,10 @@ final class Rewriting {
                 ? key -> !key.startsWith("$") : null;
     }
 
+    /** Returns whether a paragraph shows nothing. One with only a number counts, and can be the target of references. */
     static boolean startsEmpty(FlatText text, int at) {
         return text.startsBlock(at) && at + 1 < text.length() && text.charAt(at + 1) == '\n'
-                && !text.attributes(at).has(ObjectReader.SOURCE);
+                && LayoutDifferences.contentOf(text.attributes(at)).size() == 0;
     }
 
     /** Returns whether an omission only describes words that are compared anyway. Programs divide these differently. */

@@ -213,7 +213,8 @@ record SentFile(Snapshot snapshot, FileContent content, BitSet ignored, BitSet d
                     remaining.add(open ? "\n" : Schema.MARKER, JsonObject.EMPTY);
                 }
                 remaining.setSource(remaining.length(), at);
-                remaining.add(text.substring(at, at + 1), JsonObject.EMPTY);
+                remaining.add(text.substring(at, at + 1),
+                        text.startsBlock(at) ? LayoutDifferences.contentOf(text.attributes(at)) : JsonObject.EMPTY);
                 open = text.charAt(at) != '\n';
             }
         }

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Stores the {@link Owner} and the suggestion of each tracked change in the entry of its file. */
 public final class ChangeOwners {
+    /** The member with the id of the suggestion that a change of a redline stands for. */
+    public static final String SUGGESTION = "suggestion";
     private static final String MEMBER = "changes";
 
     private ChangeOwners() {}
@@ -33,7 +35,7 @@ public final class ChangeOwners {
         Map<ChangeKind, Ranges> all = new TreeMap<>();
         ChangeKind.visit(text, (at, kind, tag) -> all.computeIfAbsent(kind, key -> new Ranges()).add(at,
                 JsonObject.builder().put("owner", Owner.of(tag).label())
-                        .putIfPresent("suggestion", suggestions.apply(at, kind)).build()));
+                        .putIfPresent(SUGGESTION, suggestions.apply(at, kind)).build()));
         JsonObject.Builder changes = JsonObject.builder();
         all.forEach((kind, ranges) -> changes.put(name(kind), ranges.toJson()));
         return JsonObject.builder().put(Ranges.CHARACTERS, Ranges.hashOf(text)).put(MEMBER, changes.build()).build();
@@ -59,7 +61,8 @@ public final class ChangeOwners {
             readNames(entry, file);
         }
         ChangeKind.visit(text, (at, kind, tag) -> {
-            if (Owner.of(tag) == Owner.THEIRS && ourNames.contains(Tags.name(tag))
+            if (Owner.of(tag) == Owner.THEIRS
+                    && (ourNames.contains(Tags.name(tag)) || ourNames.contains(Tags.signature(tag)))
                     && (!entry.values().has(MEMBER) || Tags.time(tag) != 0)) {
                 kind.update(text, at, Owner.UNKNOWN::mark);
             }
@@ -73,7 +76,7 @@ public final class ChangeOwners {
     public static Map<Integer, String> deletions(Entry entry, FlatText text) {
         Map<Integer, String> ids = new HashMap<>();
         Ranges.read(entry, MEMBER, name(ChangeKind.DELETION), text, (at, values) -> {
-            if (values.get("suggestion") instanceof JsonString id) {
+            if (values.get(SUGGESTION) instanceof JsonString id) {
                 ids.put(at, id.value());
             }
         });
@@ -82,7 +85,8 @@ public final class ChangeOwners {
 
     /**
      * Returns the positions in a marked text whose insertion, or else deletion, we may accept: the changes of the other
-     * side, and our deletions before words of ours that they have struck for a counter-offer.
+     * side, our deletions before words of ours that they have struck for a counter-offer, and those in a paragraph of
+     * which they have struck the rest.
      */
     public static BitSet acceptable(FlatText text) {
         BitSet acceptable = new BitSet();
@@ -97,6 +101,15 @@ public final class ChangeOwners {
                 acceptable.set(at, Owner.of(deletion) == Owner.OURS ? countered : Owner.of(deletion) != Owner.UNKNOWN);
             } else {
                 countered = false;
+            }
+        }
+        for (int start = 0, end; start < text.length(); start = end + 1) {
+            end = text.lineEnd(start);
+            if (IntStream.range(start + 1, end).allMatch(at -> Tags.deletion(text.attributes(at)) != null)
+                    && IntStream.rangeClosed(start, end)
+                            .anyMatch(at -> ChangeKind.DELETION.has(text, at, tag -> Owner.of(tag) == Owner.THEIRS))) {
+                IntStream.range(start, end).filter(at -> Tags.insertion(text.attributes(at)) == null)
+                        .forEach(acceptable::set);
             }
         }
         return acceptable;

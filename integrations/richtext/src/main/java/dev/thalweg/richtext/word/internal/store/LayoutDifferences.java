@@ -4,10 +4,12 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Clause;
 import dev.thalweg.richtext.internal.ComputedLabels;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.ObjectReader;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
 import java.util.BitSet;
 import java.util.List;
@@ -30,12 +32,21 @@ public final class LayoutDifferences {
     /** The references that still show the label which a redline has tracked for them. It follows their target. */
     public final BitSet renumbered = new BitSet();
 
+    /** Returns the attributes by which a block without characters is not empty: its number or its picture. */
+    public static JsonObject contentOf(JsonObject marker) {
+        return Attributes.filter(marker, key -> key.equals(Clause.NUMBER) || key.equals(ObjectReader.SOURCE));
+    }
+
     public static LayoutDifferences read(Entry entry, FlatText file) {
         LayoutDifferences layout = new LayoutDifferences();
-        Ranges.read(entry, MEMBER, "extra", file, (at, values) -> layout.extra.set(at));
+        // Earlier releases took a paragraph with only a number or a picture for an empty one, and could exchange them.
+        Ranges.read(entry, MEMBER, "extra", file,
+                (at, values) -> layout.extra.set(at, !file.attributes(file.lineStart(at)).has(Clause.NUMBER)));
         Ranges.read(entry, MEMBER, "missing", file,
                 (at, values) -> layout.missing.put(at, Attributes.integer(values, "count", 0)));
         Ranges.read(entry, MEMBER, "formats", file, layout.formats::put);
+        layout.formats.values().removeIf(changes -> contentOf(changes).size() > 0
+                || !Attributes.string(changes, Schema.BLOCK, "").matches("|paragraph|heading|codeBlock|horizontalRule"));
         Ranges.read(entry, MEMBER, "renumbered", file, (at, values) -> layout.renumbered.set(at));
         return layout;
     }

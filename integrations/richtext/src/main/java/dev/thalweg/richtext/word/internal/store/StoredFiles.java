@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,8 @@ public final class StoredFiles implements AutoCloseable {
     public static final String THEIR_WORDINGS = "wording";
     /** The set of the hashes of the properties that an imported file already had. They do not name its source. */
     public static final String IMPORTED_HASHES = "properties";
+    /** The set of the hashes of the ids of the users who have sent a received file. */
+    public static final String SENDERS = "sender";
     public static final int MAX_RECEIVED = 10;
     public static final int MAX_SENT = 40;
 
@@ -108,6 +111,18 @@ public final class StoredFiles implements AutoCloseable {
     /** Returns the file that was received last. */
     public @Nullable Entry base() {
         return entries().stream().filter(entry -> entry.is(RECEIVED)).findFirst().orElse(null);
+    }
+
+    /**
+     * Returns the files as if no wrong one had been uploaded: by their points, the latest first, and without our own
+     * redlines that were received unchanged.
+     */
+    public List<Entry> history() {
+        List<Entry> all = entries();
+        Set<String> ours = all.stream().filter(entry -> entry.is(REDLINE)).map(entry -> entry.string("checksum"))
+                .collect(Collectors.toSet());
+        return all.stream().filter(entry -> !ours.contains(entry.hash))
+                .sorted(Comparator.comparingInt(Entry::point).reversed()).toList();
     }
 
     public Set<String> members(String set) {
