@@ -15,14 +15,15 @@ const BYTES = ["kB", "sent"];
 const [plain, compressed] = [await startService(hocuspocusService(false)), await startService(hocuspocusService(true))];
 const thalweg = await startService(thalwegService);
 
-type Product = Pick<Task, "thalweg" | "sendsOnce" | "port"> & { readonly title: string };
+type Product = Pick<Task, "client" | "sendsOnce" | "port"> & { readonly title: string };
 
 const YJS: Product[] = [
-  { title: "Yjs", thalweg: false, sendsOnce: true, port: plain.port },
-  { title: "Yjs, compressed", thalweg: false, sendsOnce: true, port: compressed.port },
+  { title: "Yjs", client: "yjs", sendsOnce: true, port: plain.port },
+  { title: "Yjs, compressed", client: "yjs", sendsOnce: true, port: compressed.port },
 ];
 const YJS_TWICE = YJS.map((product) => ({ ...product, title: `${product.title}, with the second copy`, sendsOnce: false }));
-const THALWEG: Product = { title: "Thalweg", thalweg: true, sendsOnce: true, port: thalweg.port };
+const THALWEG: Product = { title: "Thalweg", client: "thalweg", sendsOnce: true, port: thalweg.port };
+const FLUID: Product = { ...THALWEG, title: "Fluid", client: "fluid" };
 
 async function visit<R = Figures>(task: Task): Promise<R> {
   const child = fork(join(import.meta.dirname, "board-visit.ts"), {
@@ -75,14 +76,14 @@ async function printTable(workload: string, products: Product[], prepare: (produ
   console.log();
 }
 
-for (const size of settings.cards) {
+for (const size of settings.fluid ? [] : settings.cards) {
   await printTable(`opening ${number(size)} cards`, [...YJS, THALWEG], async (product) => {
     const [first, id] = [await create(product, 10), await create(product, size)];
     return () => visit({ ...product, step: "open", id, size, first });
   });
 }
 for (const size of settings.edits) {
-  await printTable(`${number(size)} offline and ${number(size)} remote edits`, [...YJS, ...YJS_TWICE, THALWEG],
+  await printTable(`${number(size)} offline and ${number(size)} remote edits`, [...YJS, ...settings.fluid ? [FLUID] : YJS_TWICE, THALWEG],
     async (product) => async () => visit({ ...product, step: "return", id: await create(product, OFFLINE_CARDS), size }));
 }
 await Promise.all([plain.stop(), compressed.stop(), thalweg.stop()]);

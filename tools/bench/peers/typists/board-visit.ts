@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
-import { type Board, thalwegBoards, yjsBoards } from "./boards.ts";
+import { type Board, fluidBoards, thalwegBoards, yjsBoards } from "./boards.ts";
 import { generator, word } from "./prose.ts";
 import { traffic } from "./proxy.ts";
 
 export interface Task {
   readonly step: "create" | "open" | "return";
-  readonly thalweg: boolean;
+  readonly client: "thalweg" | "yjs" | "fluid";
   /** Whether Yjs returns without the second copy of its offline edits. */
   readonly sendsOnce: boolean;
   readonly port: number;
@@ -20,7 +20,7 @@ export interface Task {
 }
 
 const [task] = await once(process, "message") as [Task];
-const boards = await (task.thalweg ? thalwegBoards() : yjsBoards(task.sendsOnce));
+const boards = await { thalweg: thalwegBoards, yjs: yjsBoards, fluid: fluidBoards }[task.client](task.sendsOnce);
 
 const millis = ({ user, system }: NodeJS.CpuUsage) => (user + system) / 1000;
 const processMillis = () => millis(process.cpuUsage());
@@ -76,9 +76,13 @@ async function comeBack() {
   ada.disconnect();
   await sleep(100);
   const random = generator(4711);
-  for (const number of indexes(task.size)) edit(ada, random, number);
+  for (const number of indexes(task.size)) {
+    edit(ada, random, number);
+    if (ada.endBatch) await ada.endBatch();
+  }
   for (const number of indexes(task.size)) {
     edit(bob, random, number);
+    if (bob.endBatch) await bob.endBatch();
     if (number % 50 === 49) await bob.synced();
   }
   await bob.synced();

@@ -1,6 +1,7 @@
 // A board with each product's own client: a list of cards with an id, a title and a shared text.
-// Both use the package ws, which compresses in both directions as browsers do. The WebSocket of Node.js only decompresses.
+// All use the package ws, which compresses in both directions as browsers do. The WebSocket of Node.js only decompresses.
 import { randomUUID } from "node:crypto";
+import { setImmediate } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { WebSocket } from "ws";
 import { repository } from "./settings.ts";
@@ -14,6 +15,8 @@ export interface Board {
   insert(index: number, title: string): void;
   move(from: number, to: number): void;
   setTitle(index: number, title: string): void;
+  /** Keeps the next edit apart from the last one, in a client that would send them together. */
+  endBatch?(): Promise<void>;
   /** Listens to all changes of the document, as a page does. */
   listen(listener: () => void): void;
   disconnect(): void;
@@ -169,6 +172,58 @@ export async function thalwegBoards(): Promise<Boards> {
           await document.synced();
         },
         close: () => document.close(),
+      };
+    },
+  };
+}
+
+/** Fluid's own client with Thalweg's service. It is only measured for a return, and has neither descriptions nor an undo. */
+export async function fluidBoards(): Promise<Boards> {
+  const { AzureClient } = await import("@fluidframework/azure-client");
+  const { ConnectionState, SchemaFactory, SharedTree, Tree, TreeViewConfiguration } = await import("fluid-framework");
+  const types = new SchemaFactory("board");
+  class Card extends types.object("Card", { id: types.identifier, title: types.string }) {}
+  class Root extends types.object("Board", { cards: types.array(Card) }) {}
+  const configuration = new TreeViewConfiguration({ schema: Root });
+  const schema = { initialObjects: { tree: SharedTree } };
+  const client = (port: number, user: string) => {
+    const fetchToken = async (_tenant: string, id = "") => ({ jwt: token(id, user) });
+    const tokenProvider = { fetchOrdererToken: fetchToken, fetchStorageToken: fetchToken };
+    return new AzureClient({ connection: { type: "remote", endpoint: `http://127.0.0.1:${port}`, tenantId: TENANT, tokenProvider } });
+  };
+
+  return {
+    async create(port, descriptions) {
+      const { container } = await client(port, "Author").createContainer(schema, "2.0.0");
+      container.initialObjects.tree.viewWith(configuration).initialize({ cards: descriptions.map((_, index) => ({ title: `Card ${index}` })) });
+      const id = await container.attach();
+      container.dispose();
+      return id;
+    },
+    async open(port, id, user) {
+      const { container } = await client(port, user).getContainer(id, schema, "2.0.0");
+      const { cards } = container.initialObjects.tree.viewWith(configuration).root;
+      async function synced() {
+        if (container.connectionState !== ConnectionState.Connected) await new Promise<void>((resolve) => container.once("connected", resolve));
+        if (container.isDirty) await new Promise<void>((resolve) => container.once("saved", resolve));
+      }
+      await synced();
+      return {
+        length: () => cards.length,
+        title: (index) => cards[index].title,
+        description: () => "",
+        insert: (index, title) => cards.insertAt(index, { title }),
+        move: (from, to) => cards.moveToIndex(to, from),
+        setTitle: (index, title) => void (cards[index].title = title),
+        endBatch: () => setImmediate(),
+        listen: (listener) => void Tree.on(cards, "treeChanged", listener),
+        disconnect: () => container.disconnect(),
+        reconnect() {
+          container.connect();
+          return synced();
+        },
+        synced,
+        close: () => container.dispose(),
       };
     },
   };

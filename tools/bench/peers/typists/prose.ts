@@ -2,9 +2,11 @@
 import type { JSONContent } from "@tiptap/core";
 import { splitBlock, toggleMark } from "@tiptap/pm/commands";
 import { type EditorState, TextSelection, type Transaction } from "@tiptap/pm/state";
-import { TYPISTS_PER_DOCUMENT } from "./settings.ts";
 
 type Random = () => number;
+
+/* Each user writes in one part of the text. */
+const PARTS = 3;
 
 export const generator = (seed: number): Random => () => (seed = seed * 48271 % 2147483647) / 2147483647;
 
@@ -45,7 +47,7 @@ export function keyboard(view: { state: EditorState; dispatch: (tr: Transaction)
     const { doc, tr } = view.state;
     const ends: number[] = [];
     doc.forEach((node, offset) => node.type.name === "paragraph" && ends.push(offset + node.nodeSize - 1));
-    view.dispatch(tr.setSelection(TextSelection.create(doc, ends[Math.floor((seat + random()) / TYPISTS_PER_DOCUMENT * ends.length)])));
+    view.dispatch(tr.setSelection(TextSelection.create(doc, ends[Math.floor((seat + random()) / PARTS * ends.length)])));
   };
   moveCaret();
   let keys: string[] = [];

@@ -1,7 +1,8 @@
-// The traffic of the clients, and a TCP proxy that puts a service at a distance.
+// The traffic of the clients, and TCP proxies that put a service at a distance or out of reach.
 import { subscribe } from "node:diagnostics_channel";
 import { once } from "node:events";
 import { type AddressInfo, connect, createServer, type Socket } from "node:net";
+import { pipeline } from "node:stream";
 import { ROUND_TRIP_MILLIS } from "./settings.ts";
 
 const sockets: Socket[] = [];
@@ -41,4 +42,26 @@ export async function distantPort(port: number): Promise<{ port: number; bytes: 
   await once(server.listen(0, "127.0.0.1"), "listening");
   proxy.port = (server.address() as AddressInfo).port;
   return proxy;
+}
+
+/** Starts a proxy that closes all connections while it is offline. */
+export async function relay(port: number): Promise<{ port: number; setOnline(online: boolean): void }> {
+  const clients: Socket[] = [];
+  let isOnline = true;
+  const server = createServer({ noDelay: true }, (client) => {
+    if (isOnline) {
+      clients.push(client);
+      pipeline(client, connect({ noDelay: true, host: "127.0.0.1", port }), client, () => client.destroy());
+    } else {
+      client.destroy();
+    }
+  });
+  await once(server.listen(0, "127.0.0.1"), "listening");
+  return {
+    port: (server.address() as AddressInfo).port,
+    setOnline(online) {
+      isOnline = online;
+      if (!online) clients.splice(0).forEach((client) => client.destroy());
+    },
+  };
 }

@@ -20,8 +20,11 @@ const { values } = parseArgs({
     jvm: { type: "string" },
     // For board-client.ts.
     cards: { type: "string", default: "1000,10000" },
-    edits: { type: "string", default: "1000,10000" },
+    edits: { type: "string" },
+    fluid: { type: "boolean", default: false },
     rounds: { type: "string", default: "3" },
+    // For text-return.ts.
+    keys: { type: "string", default: "100+3000,5000+5000" },
     // For contract.ts.
     pages: { type: "string", default: "300" },
     threads: { type: "string", default: "500" },
@@ -46,7 +49,9 @@ export const settings = {
   java: values.java,
   jvmOptions: values.jvm?.split(" "),
   cards: values.cards.split(",").filter(Boolean).map(Number),
-  edits: values.edits.split(",").filter(Boolean).map(Number),
+  edits: (values.edits ?? (values.fluid ? "100" : "1000,10000")).split(",").filter(Boolean).map(Number),
+  fluid: values.fluid,
+  keys: values.keys.split(","),
   rounds: Number(values.rounds),
   pages: Number(values.pages),
   threads: Number(values.threads),

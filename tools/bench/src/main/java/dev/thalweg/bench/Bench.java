@@ -30,6 +30,7 @@ import dev.thalweg.bench.typists.AttachmentsBenchmark;
 import dev.thalweg.bench.typists.ClientBenchmark;
 import dev.thalweg.bench.typists.ContractBenchmark;
 import dev.thalweg.bench.typists.FirstEditBenchmark;
+import dev.thalweg.bench.typists.ReturnBenchmark;
 import dev.thalweg.bench.typists.ThroughputBenchmark;
 import dev.thalweg.bench.typists.TypistsBenchmark;
 import dev.thalweg.bench.webrtc.WebRtcBenchmark;
@@ -39,7 +40,7 @@ import picocli.CommandLine.Command;
 /** The command line of all benchmarks, {@code ./dev bench}. */
 @Command(name = "./dev bench", mixinStandardHelpOptions = true, description = "Runs benchmarks and prints their results; --write also puts them into a Markdown page.", subcommands = {
     TypistsBenchmark.class, ClientBenchmark.class, FirstEditBenchmark.class, AttachmentsBenchmark.class,
-    OldDocumentsBenchmark.class, WordBenchmark.class, ContractBenchmark.class,
+    OldDocumentsBenchmark.class, WordBenchmark.class, ContractBenchmark.class, ReturnBenchmark.class,
     StoresBenchmark.class, EditorsBenchmark.class, WebRtcBenchmark.class, MergingBenchmark.class,
     ServiceBenchmark.class, PageBenchmark.class, TextBenchmark.class, PeersBenchmark.class,
     StructuresBenchmark.class, DatabaseBenchmark.class, AccessBenchmark.class,

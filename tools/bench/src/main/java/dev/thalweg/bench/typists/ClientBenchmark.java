@@ -16,6 +16,7 @@ import picocli.CommandLine.Unmatched;
     "",
     "  --cards A,B         numbers of cards of the boards that are opened; empty for none",
     "  --edits A,B         numbers of offline edits, and of remote ones; empty for none",
+    "  --fluid             only a return, by default from 100 edits, also with Fluid's own client",
     "  --rounds N          measurements of each figure",
     "  --jvm='-Xmx1g …'    options of the service's JVM instead of the recommended ones",
     "", "The defaults are in tools/bench/peers/typists/settings.ts.", ""})
@@ -28,6 +29,7 @@ public final class ClientBenchmark implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        return TypistsBenchmark.run("board-client.ts", "client", options, page, "client");
+        return TypistsBenchmark.run("board-client.ts", "client", options, page,
+                options.contains("--fluid") ? "client-fluid" : "client");
     }
 }
