@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions.HasTextOptions;
@@ -57,6 +58,7 @@ class CustomersSampleIT {
 
             ada.navigate(address + "customers/3");
             correctAnOldRow(ada, list);
+            list.onceDialog(Dialog::accept);
             button(list, "Delete").last().click();
             assertThat(control(ada, "City")).isDisabled();
             assertThat(ada.locator("#status")).containsText("This record does not exist or has been deleted.");
@@ -111,6 +113,7 @@ class CustomersSampleIT {
 
         control(bob, "Email").last().click();
         threadsOf(bob).add("Do invoices go to this address?");
+        bob.onceDialog(Dialog::accept);
         button(bob, "Remove").first().click();
         assertThat(control(ada, "Email")).hasCount(1);
         assertThat(control(ada, "Email")).hasAttribute("data-thalweg-threads", "1");
@@ -121,10 +124,11 @@ class CustomersSampleIT {
     private static void correctAnOldRow(Page ada, Page list) {
         awaitSaved(ada);
         enter(ada, "City", "Derby");
-        assertThat(control(ada, "City")).hasAccessibleDescription("phone: " + INVALID_PHONE);
+        assertThat(control(ada, "Phone")).hasAccessibleDescription(INVALID_PHONE);
+        assertThat(control(ada, "City")).not().hasAttribute("aria-invalid", "true");
         enter(ada, "Phone", "unknown");
         assertThat(control(ada, "Phone")).hasAccessibleDescription(INVALID_PHONE);
-        assertThat(control(ada, "City")).hasAccessibleDescription("phone: " + INVALID_PHONE);
+        assertThat(control(ada, "City")).hasAccessibleDescription("This is saved when the marked fields are corrected.");
         enter(ada, "Phone", "0115 496 0123");
         awaitSaved(ada);
         assertRow(list, 3, "Trent Gravel Derby 0115 496 0123");
