@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Dialog;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -279,7 +280,7 @@ class SlipsIT {
     private void visit(int width, String option) {
         browser.expect("404");
         page = browser.visit(pages.address("/slips.html"),
-                TestBrowser.withoutMotion().setViewportSize(width, 800).setHasTouch(width < 500));
+                new Browser.NewContextOptions().setViewportSize(width, 800).setHasTouch(width < 500));
         open(option);
     }
 

@@ -196,11 +196,6 @@ public final class TestBrowser implements BeforeEachCallback, AfterEachCallback,
         return visit(SHARED.serve(BUILT).address(path), options);
     }
 
-    /** Returns the default options. */
-    public static Browser.NewContextOptions withoutMotion() {
-        return new Browser.NewContextOptions();
-    }
-
     /** Opens any page. */
     public Page visit(String address, Browser.NewContextOptions options) {
         Page page = blank(options);

@@ -13,6 +13,7 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 
 @Tag("slow")
+@Tag("gate")
 class PostgresLinkTest extends ApplicationLinkTest {
     @Override
     DatabaseServer startServer(Path folder) throws IOException {
