@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { joinBackward, splitBlock } from "@tiptap/pm/commands";
-import { addColumnAfter, addRowAfter, addRowBefore, deleteColumn, deleteRow, deleteTable, goToNextCell } from "@tiptap/pm/tables";
+import { addRowAfter, addRowBefore, deleteColumn, deleteRow, deleteTable, goToNextCell } from "@tiptap/pm/tables";
 import { setInitialContent, undo } from "thalweg/prosemirror";
 import { doc, outline, p, table } from "./documents.mjs";
 import { deleteBlock, Editor, kinds, mergeWithNext } from "./replicas.mjs";

@@ -116,6 +116,6 @@ export function redirected(mirror: Mirror, transactions: readonly Transaction[],
 
 /** Returns whether a key inserts at the caret, or leads from there to another cell. */
 export const actsAtCaret = ({ key, ctrlKey, metaKey, altKey }: KeyboardEvent): boolean =>
-    /^(?:Enter|Dead|Process)$/.test(key) || !ctrlKey && !metaKey && !altKey && /^(?:Tab|.)$/u.test(key);
+    key === "Enter" || !ctrlKey && !metaKey && !altKey && /^(?:Tab|.)$/u.test(key);
 
 export const movesCaret = ({ key }: KeyboardEvent): boolean => /^(?:Arrow|Home$|End$)/.test(key);

@@ -17,7 +17,7 @@ import { followDrag, prepareDrop } from "./dragging.js";
 import { Mirror } from "./mirror.js";
 import { Vocabulary } from "./schema.js";
 import { inputProps, isUnwanted } from "./struck.js";
-import { compositionHandlers, styleCodeBlocks } from "./widgets.js";
+import { compositionHandlers, startsComposition, styleCodeBlocks } from "./widgets.js";
 import { contentsOf } from "./write.js";
 
 export type { ContentOptions, Removal } from "../internal/safe.js";
@@ -95,7 +95,7 @@ export function collaboration(options: CollaborationOptions): Plugin {
                 keydown(view, event) {
                     if ((event.key === "Backspace" || event.key === "Delete") && key.getState(view.state)?.deletedCell) {
                         event.preventDefault();
-                    } else if (actsAtCaret(event)) {
+                    } else if (actsAtCaret(event) || startsComposition(view, event)) {
                         prepareInput(view);
                     } else if (movesCaret(event)) {
                         showCaret(view);

@@ -201,7 +201,7 @@ export class View {
     /** Applies edits of the text, and returns the blocks that have changed and those that were in their place. */
     apply(edits: readonly Edit[]): { section: Section; replaced: readonly Block[] } {
         let { head, tail } = this.around(...changedRange(edits), storedLength);
-        while (head > 0 && dependsOnNeighbours(this.blocks[head])) {
+        while (head > 0 && this.blocks.slice(head - 1, head + 1).some(dependsOnNeighbours)) {
             head--;
         }
         const start = sum(this.blocks, storedLength, 0, head);
