@@ -78,6 +78,37 @@ class ProseMirrorIT {
                 }""", List.of(anchor, head));
     }
 
+    @Test
+    void inputAfterTheDeletionOfItsRowGetsANewRow() {
+        start("tiptap", "SharedString", "<table><tr><td>40<tr><td>7</table><p>End</p>");
+        String content = "table(tableRow(tableCell(paragraph('40')))%s), paragraph('End')";
+        Keyboard keyboard = page.keyboard();
+        select(12, 13);
+        keyboard.press("Control+c");
+        Runnable deleteRow = () -> {
+            page.evaluate("bob.editor.chain().setTextSelection(12).deleteRow().run()");
+            awaitDocument(content.formatted(""));
+        };
+        Runnable compose = () -> {
+            EditorPages.pressProcessKey(page);
+            EditorPages.compose(page, "な");
+            EditorPages.compose(page, "なな");
+            EditorPages.commit(page, "7");
+        };
+        for (Runnable input : List.<Runnable>of(() -> keyboard.type("7"), () -> keyboard.insertText("7"),
+                () -> keyboard.press("Control+v"), compose)) {
+            deleteRow.run();
+            keyboard.press("Backspace");
+            input.run();
+            awaitDocument(content.formatted(", tableRow(tableCell(paragraph('7')))"));
+        }
+
+        deleteRow.run();
+        keyboard.press("End");
+        keyboard.type("0");
+        awaitDocument(content.formatted("").replace("40", "400"));
+    }
+
     @ParameterizedTest
     @CsvSource({"prosemirror, SharedString", "tiptap, TextDocument"})
     void keysInputMethodsAndCursors(String binding, String kind) {
