@@ -3,6 +3,8 @@ package dev.thalweg.spring.internal;
 import org.jspecify.annotations.Nullable;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
 import org.springframework.boot.diagnostics.FailureAnalysis;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
 
 /** Prevents the start of an application, and says what to set. Its texts never contain secrets. */
 public final class SetupException extends RuntimeException {
@@ -22,7 +24,8 @@ public final class SetupException extends RuntimeException {
         this.action = action;
     }
 
-    /** Prints the two texts instead of a stack trace. */
+    /** Prints the two texts instead of a stack trace, or of Spring Boot's general report about properties. */
+    @Order(Ordered.HIGHEST_PRECEDENCE)
     static final class Analyzer extends AbstractFailureAnalyzer<SetupException> {
         @Override
         protected FailureAnalysis analyze(Throwable root, SetupException cause) {
