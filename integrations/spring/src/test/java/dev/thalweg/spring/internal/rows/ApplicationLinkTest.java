@@ -305,13 +305,13 @@ abstract class ApplicationLinkTest extends JpaLinkTest {
         List<Connection> others = new ArrayList<>();
         try (EntityManager inView = factory.createEntityManager()) {
             TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(inView));
-            assertThat(inView.createQuery("select id from Label").getResultList()).hasSize(4);
+            assertThat(inView.createQuery("select id from Label", Long.class).getResultList()).hasSize(4);
             while (others.size() < 9) {
                 others.add(sql.getDataSource().getConnection());
             }
             assertThat(application.getBean(DocumentTokens.class)
                     .issue(new TestingAuthenticationToken("ada", "", "ROLE_VET"), "acme", "quote-" + key)).isNotEmpty();
-            assertThat(inView.createQuery("select id from Label").getResultList()).hasSize(4);
+            assertThat(inView.createQuery("select id from Label", Long.class).getResultList()).hasSize(4);
         } finally {
             TransactionSynchronizationManager.unbindResource(factory);
             others.forEach(JdbcUtils::closeConnection);
