@@ -277,6 +277,7 @@ class NegotiationRandomTest extends RedlineFixture {
         void send() throws Exception {
             log.add("round " + ++round);
             decide();
+            counterOrWithdraw();
             for (int i = 0; i < 5; i++) {
                 editAtRandom(random.nextBoolean());
             }
@@ -320,6 +321,26 @@ class NegotiationRandomTest extends RedlineFixture {
             });
         }
 
+        private void counterOrWithdraw() {
+            for (Suggestion each : read(page -> Suggestions.list(page.text()))) {
+                String word = each.inserted().strip();
+                FlatText text = stored();
+                int at = text.substring(0, text.length()).indexOf(word + " ");
+                if (!word.matches("(ours|their)\\d+") || at < 0 || Tags.deletion(text.attributes(at)) != null
+                        || random.nextBoolean()) {
+                    continue;
+                }
+                if (each.author().equals(ADA)) {
+                    log.add("we withdraw " + word);
+                    edit(page -> Suggestions.decline(page.text(), each.id()));
+                } else {
+                    String offer = "ours" + ++count;
+                    log.add("we counter " + word + " with " + offer);
+                    typeOver(at, word.length(), offer, Tags.of(offer, ADA, TestFiles.TIME.toEpochMilli()));
+                }
+            }
+        }
+
         private static List<Suggestion> ended(Page page, Runnable decision) {
             List<Suggestion> pending = Suggestions.list(page.text());
             decision.run();
@@ -337,6 +358,8 @@ class NegotiationRandomTest extends RedlineFixture {
             }
             agreedDeletions += " " + suggestion.deleted()
                     + they.replaced.getOrDefault(suggestion.inserted().strip(), "");
+            they.struckClauses.forEach((start, struck) -> agreedDeletions += suggestion.deleted().startsWith(start)
+                    && suggestion.deleted().endsWith("\n") ? " " + struck : "");
             agree(surplus(RichTexts.toPlainText(page.text().collaborative()), before));
             // A deletion that LibreOffice has displaced cuts into words. Accepting it joins what the base has around it.
             String deleted = suggestion.deleted();
@@ -390,13 +413,12 @@ class NegotiationRandomTest extends RedlineFixture {
         }
 
         void receive() throws Exception {
-            WordFiles.Response response = ORIGINALS.receive(client, id, Files.readAllBytes(path("answer")), SENDER)
-                    .join();
+            if (round == 3) {
+                Path wrong = random.nextBoolean() ? path("redline") : folder.resolve(name + "-1-answer.docx");
+                log.add("we upload " + wrong.getFileName() + ": " + answerWith(Files.readAllBytes(wrong)));
+            }
+            WordFiles.Response response = answerWith(Files.readAllBytes(path("answer")));
             log.add((usesLibreOffice() ? "from LibreOffice: " : "") + response);
-            edit(page -> {
-                Suggestions.accept(page.text(), response.accepted());
-                Suggestions.decline(page.text(), response.declined());
-            });
             saveText("merged");
             base = OtherPrograms.read(path("answer"));
             notesWithoutInsertions = TrackedFiles.shown(Files.readAllBytes(path("answer")), "footnotes")

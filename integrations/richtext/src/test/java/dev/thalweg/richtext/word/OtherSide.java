@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import javax.xml.XMLConstants;
 import org.w3c.dom.Element;
 import org.w3c.dom.Node;
@@ -25,6 +26,8 @@ final class OtherSide {
 
     /** For the word of each counter-offer: those that the offer has replaced. */
     final Map<String, String> replaced = new HashMap<>();
+    /** For the first words of each clause that this side has struck: those that were struck in it before. */
+    final Map<String, String> struckClauses = new HashMap<>();
     private final Random random;
     private final List<String> log;
     private int count;
@@ -44,6 +47,7 @@ final class OtherSide {
         for (int i = 0; i < 4; i++) {
             edit(root, random.nextInt(3) > 0);
         }
+        strikeClause(root);
         parts.put(main,
                 new String(new Dom(root).toXml().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
         switch (random.nextInt(4)) {
@@ -133,6 +137,30 @@ final class OtherSide {
             paragraph.insertBefore(tracking ? tracked("ins", run(run, "t", added)) : run(run, "t", added), run);
         }
         paragraph.replaceChild(run(run, "t", text.substring(end)), run);
+    }
+
+    /* It can have changes of ours, and can reappear before an earlier one. */
+    private void strikeClause(Element root) {
+        List<Element> clauses = TrackedFiles.all(root, "p").stream()
+                .filter(each -> each.getParentNode().getLocalName().equals("body") && !TrackedFiles.all(each, "t").isEmpty()
+                        && !TrackedFiles.all(each, "numPr").isEmpty() && !each.getTextContent().contains(WORD)
+                        && TrackedFiles.all(each, "*").stream()
+                                .allMatch(part -> part.getLocalName().matches("pPr|numPr|ilvl|numId|r|t|delText|ins|del")))
+                .toList();
+        if (clauses.size() < 2) {
+            return;
+        }
+        Element clause = clauses.get(1 + random.nextInt(clauses.size() - 1));
+        List<Element> runs = TrackedFiles.all(clause, "t").stream().map(each -> (Element) each.getParentNode()).toList();
+        boolean moves = random.nextBoolean() && runs.size() == 1;
+        log.add((moves ? "they move " : "they strike ") + clause.getTextContent());
+        if (moves) {
+            addClause(clauses.getFirst(), (Element) runs.getFirst().cloneNode(true), true);
+        }
+        String struck = TrackedFiles.all(clause, "delText").stream().map(Node::getTextContent).collect(Collectors.joining(" "));
+        struckClauses.put(runs.getFirst().getTextContent(), struck);
+        runs.forEach(this::strike);
+        TrackedFiles.children(clause, "pPr").getFirst().appendChild(create(clause, "rPr")).appendChild(change("del", clause));
     }
 
     private void addClause(Element next, Element run, boolean tracking) {
