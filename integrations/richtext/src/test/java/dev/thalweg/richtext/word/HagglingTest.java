@@ -123,6 +123,16 @@ class HagglingTest extends RedlineFixture {
     }
 
     @Test
+    void anAnswerWithoutPropertiesThatRepeatsTheirOfferIsComparedWithOurRedline() {
+        String offer = "a reasonable number of working";
+        open(file(line("The host runs the servers of the customer in two separate buildings.") + line(sentence())));
+        receive(countered(redline(), "72", offer));
+        typeOver(find(offer), offer.length(), "24", Tags.of("ours", ADA, 1));
+        receive(TestFiles.inspected(withoutNames(countered(redline(), "24", offer))));
+        assertThat(accepted()).contains("within " + offer + " hours");
+    }
+
+    @Test
     void aNumberWithSeparatorsIsReplacedAsAWhole() {
         open(file(line("Pay 1,000,000.00 euros.")));
         replace("1,", "2,");

@@ -18,6 +18,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.TextEdit;
 import java.util.HashSet;
 import java.util.Set;
@@ -146,6 +147,25 @@ class WordKnownFailuresTest extends RedlineFixture {
         answerWith(edited(redline(), "(</w:tc></w:tr></w:tbl>)<w:p/>", "<w:p/>$1"));
         answerWith(redline());
         assertThat(shown("main")).endsWith("Tent[-Ada]¶¶[+Ada]¶End¶");
+    }
+
+    @Test
+    void knownFailureAnAnswerWithoutPropertiesIsComparedWithAnEarlierRedline() {
+        open(file(line("The tenant pays within thirty days of each invoice for the stall.")));
+        replace("thirty", "sixty");
+        redline();
+        typeOver(find("stall"), 5, "booth", Tags.of("later", RandomEdits.SUGGESTER, 1));
+        byte[] answer = TrackedFiles.decided(redline(), false, RandomEdits.SUGGESTER.name()::equals);
+        assertThat(answerWith(TestFiles.inspected(answer)).decisions()).isEmpty();
+    }
+
+    @Test
+    void knownFailureTheirAcceptedWordLosesTheSpaceThatWeHaveInserted() {
+        open(file(line("The tenant pays.")));
+        change(find("."), plain(" "));
+        answerWith(edited(redline(), "</w:ins>", "$0" + tracked("ins", "Bo", run("cash"))));
+        accept("Bo");
+        assertThat(shown("main")).isEqualTo("The tenant pays[+Ada  ]cash.¶");
     }
 
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {

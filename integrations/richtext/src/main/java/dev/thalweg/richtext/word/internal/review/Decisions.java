@@ -59,7 +59,7 @@ public final class Decisions {
         boolean deletes;
         boolean insertionStays;
         boolean isTheirs;
-        /* If an inserted character is gone that it has struck: the fates of the other words in that passage. */
+        /* If an inserted character is gone that it has struck: the fates of the other characters in that passage. */
         @Nullable
         Set<Fate> aroundLost;
         /* Whether both files have some of its words without tracking. Declining it would remove these, too. */
@@ -256,7 +256,7 @@ public final class Decisions {
         JsonObject sent = comparison.sent.attributes(at);
         boolean boundary = comparison.sent.isBoundary(at);
         boolean lost = Tags.insertion(sent) != null && isLost(at);
-        if (!lost && !boundary) {
+        if (!lost && (!boundary || fate == Fate.DECLINED)) {
             passage.add(fate);
         }
         if (tag == null && Tags.insertsOrDeletes(sent) && (!comparison.direct.get(at) || isTheirs(sent))) {

@@ -106,14 +106,18 @@ public final class FileSearch {
         Entry best = null;
         long least = Long.MAX_VALUE;
         double highest = 0;
-        for (Entry entry : files.history()) {
+        Phrases base = null;
+        for (Entry entry : files.history().reversed()) {
             FileContent content = read(entry, returned);
             if (content != null) {
                 Phrases other = new Phrases(content);
                 double share = Math.min(own.shareIn(other), other.shareIn(own));
-                long distance = (own.missingIn(other) << Integer.SIZE) + other.missingIn(own);
+                base = entry.is(StoredFiles.RECEIVED) ? other : base;
+                long unexplained = base != null && entry.is(StoredFiles.REDLINE) ? own.missingIn(other, base)
+                        : own.missingIn(other);
+                long distance = (unexplained << Integer.SIZE) + other.missingIn(own);
                 highest = Math.max(highest, share);
-                if (share >= MIN_SHARE && distance < least) {
+                if (share >= MIN_SHARE && distance <= least) {
                     best = entry;
                     least = distance;
                 }

@@ -16,14 +16,17 @@ import java.util.function.Predicate;
  */
 final class Phrases {
     private final List<Set<Integer>> views;
+    private final Set<Integer> accepted;
     /* Also has the authors of changes and the comments, which tell files with the same words apart. */
     private final Set<Integer> all = new HashSet<>();
 
     Phrases(FileContent file) {
-        views = List.of(of(file.text, attributes -> true),
-                of(file.text, attributes -> Tags.deletion(attributes) == null),
+        accepted = of(file.text, attributes -> Tags.deletion(attributes) == null);
+        views = List.of(of(file.text, attributes -> true), accepted,
                 of(file.text, attributes -> Tags.insertion(attributes) == null));
         views.forEach(all::addAll);
+        // Without its counter-offers, an answer shows the same words as the redline in which they have struck ours.
+        all.addAll(of(file.text, attributes -> Tags.insertion(attributes) == null || Tags.deletion(attributes) != null));
         Comparison.signatures(file.text).forEach(signature -> all.add(signature.hashCode()));
         FileComment.read(file).forEach(comment -> all.add(comment.body().hashCode()));
     }
@@ -55,6 +58,14 @@ final class Phrases {
         return views.stream()
                 .mapToDouble(view -> view.stream().filter(other.all::contains).count() / Math.max(1.0, view.size()))
                 .max().orElse(0);
+    }
+
+    /**
+     * Returns how many of these phrases a redline lacks, apart from those that its base has with all changes accepted.
+     * A reviewer who insists on an offer brings these back.
+     */
+    long missingIn(Phrases redline, Phrases base) {
+        return all.stream().filter(phrase -> !redline.all.contains(phrase) && !base.accepted.contains(phrase)).count();
     }
 
     /** Returns how many of these phrases the other file lacks. */
