@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Both sides make offers for one number in turn. */
@@ -130,6 +131,21 @@ class HagglingTest extends RedlineFixture {
         typeOver(find(offer), offer.length(), "24", Tags.of("ours", ADA, 1));
         receive(TestFiles.inspected(withoutNames(countered(redline(), "24", offer))));
         assertThat(accepted()).contains("within " + offer + " hours");
+    }
+
+    @ParameterizedTest
+    @EnumSource(Manner.class)
+    void listsAndDecisionsNeverJoinTwoNumbers(Manner manner) {
+        for (int offers : List.of(2, 3)) {
+            haggle(new Chain(true, offers, manner, Ending.THEY_WAIT, true));
+            assertThat(ORIGINALS.preview(client, id, ADA).join().changes().stream()
+                    .flatMap(each -> Stream.of(each.before(), each.after())).filter(each -> !each.isEmpty()))
+                    .contains("72", NUMBERS.get(offers)).isSubsetOf(NUMBERS);
+            var decisions = receive(TrackedFiles.decided(redline(), true, any -> true)).decisions();
+            assertThat(decisions.isEmpty()).isEqualTo(offers == 2);
+            assertThat(decisions.stream().flatMap(each -> Stream.of(each.before(), each.after()))
+                    .filter(each -> !each.isEmpty())).isSubsetOf(NUMBERS);
+        }
     }
 
     @Test

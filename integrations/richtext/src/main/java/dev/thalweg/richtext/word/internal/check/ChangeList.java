@@ -32,7 +32,8 @@ public final class ChangeList {
     private static final String OURS = "ours";
     private static final String UNKNOWN = "unknown";
 
-    private record Key(String kind, String clause, String author) {}
+    /** @param counters whether it strikes inserted words, which would read as one with the words before them */
+    private record Key(String kind, String clause, String author, boolean counters) {}
 
     private static final class Entry {
         final Key key;
@@ -118,29 +119,45 @@ public final class ChangeList {
         By deletion = span.tracked().deletion();
         By format = span.tracked().format();
         if (insertion != null && ids.test(insertion.id())) {
-            entry(TEXT, span, insertion, Tags::insertion).after.append(span.words());
+            Key own = key(TEXT, span, insertion, false);
+            Key counter = key(TEXT, span, insertion, true);
+            boolean counters = open.containsKey(counter) && (!open.containsKey(own) || hasInserted(own));
+            entry(counters ? counter : own, span, Tags::insertion).after.append(span.words());
         }
         if (deletion != null && ids.test(deletion.id())) {
-            entry(TEXT, span, deletion, Tags::deletion).before.append(span.words());
+            Key key = key(TEXT, span, deletion, file != null && insertion != null);
+            if (key.counters && hasInserted(key)) {
+                open.remove(key);
+            }
+            entry(key, span, Tags::deletion).before.append(span.words());
         }
         if (insertion == null && deletion == null) {
             open.keySet().removeIf(key -> !span.words().isEmpty() && (format == null || key.kind.equals(TEXT)));
             if (format != null) {
-                Entry entry = entry(FORMAT, span, format, attributes -> Tags.first(attributes, SuggestionKeys.FORMAT));
+                Entry entry = entry(key(FORMAT, span, format, false), span,
+                        attributes -> Tags.first(attributes, SuggestionKeys.FORMAT));
                 entry.before.append(span.words());
                 entry.after.append(span.words());
             }
         }
     }
 
-    private Entry entry(String kind, Span span, By by, Function<JsonObject, @Nullable JsonObject> tag) {
+    private static Key key(String kind, Span span, By by, boolean counters) {
+        return new Key(kind, span.clause(), by.author(), counters);
+    }
+
+    private boolean hasInserted(Key key) {
+        Entry entry = open.get(key);
+        return entry != null && !entry.after.isEmpty();
+    }
+
+    private Entry entry(Key key, Span span, Function<JsonObject, @Nullable JsonObject> tag) {
         JsonObject change = file == null ? JsonObject.EMPTY : file.tag(span, tag);
         String side = switch (Owner.of(change)) {
             case OURS -> sides.getOrDefault(suggestionOf(change), OURS);
             case THEIRS, DISPUTED -> THEIRS;
             case UNKNOWN -> null;
         };
-        Key key = new Key(kind, span.clause(), by.author());
         Entry entry = open.get(key);
         // Word can give both sides one name.
         if (entry == null || (entry.side != null && side != null && !entry.side.equals(side))) {

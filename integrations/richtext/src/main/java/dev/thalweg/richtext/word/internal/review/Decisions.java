@@ -46,6 +46,9 @@ public final class Decisions {
         final @Nullable String suggestion;
         final StringBuilder before = new StringBuilder();
         final StringBuilder after = new StringBuilder();
+        /* The inserted words that it strikes, and its own that are struck. Beside others, they would read as one. */
+        final StringBuilder struckBefore = new StringBuilder();
+        final StringBuilder struckAfter = new StringBuilder();
         final Set<Fate> ofWords = EnumSet.noneOf(Fate.class);
         /*
          * These count only if there are no words. Word processors do not keep the changes of all paragraph marks, and a
@@ -92,9 +95,15 @@ public final class Decisions {
             return !partlyAgreed && ofWords.stream().allMatch(Fate.REPLACED::equals);
         }
 
+        Decision toDecision() {
+            return new Decision(suggestion, fate == Fate.ACCEPTED,
+                    (before.isEmpty() ? struckBefore : before).toString().strip(),
+                    (after.isEmpty() ? struckAfter : after).toString().strip());
+        }
+
         /* A direct edit without words would tell an application nothing. */
         boolean isDecision() {
-            return fate != Fate.OPEN && (suggestion != null || !(before.toString() + after).isBlank());
+            return fate != Fate.OPEN && (suggestion != null || !(before.toString() + struckBefore + after).isBlank());
         }
     }
 
@@ -125,8 +134,7 @@ public final class Decisions {
 
     /** Returns the changes that the reviewer has accepted or declined as a whole. */
     public List<Decision> list() {
-        return changes.stream().filter(Change::isDecision).map(each -> new Decision(each.suggestion,
-                each.fate == Fate.ACCEPTED, each.before.toString().strip(), each.after.toString().strip())).toList();
+        return changes.stream().filter(Change::isDecision).map(Change::toDecision).toList();
     }
 
     /** Returns whether a tag of the shown text is that of a declined suggestion. */
@@ -190,6 +198,10 @@ public final class Decisions {
                     : kept == null || Differences.isOwn(kept, deletion) ? Fate.DECLINED : Fate.OPEN;
             if (Tags.deletion(stored) == null) {
                 add(at, null, fate, words, "");
+            } else if (direct != null && missing && suggested == null && Tags.insertion(sent) != null && isTheirs(sent)) {
+                // They have countered a direct edit.
+                direct.ofWords.add(Fate.REPLACED);
+                direct.struckAfter.append(words);
             }
             Tags.deletions(stored).forEach(tag -> add(at, tag, fate, words, ""));
             if (suggested != null && Tags.insertion(sent) != null && !missing) {
@@ -273,7 +285,7 @@ public final class Decisions {
         }
         change.insertionStays |= fate == Fate.ACCEPTED && !boundary && !after.isEmpty();
         change.isTheirs |= Tags.deletion(sent) == null && isTheirs(sent);
-        change.before.append(before);
+        (Tags.insertion(sent) == null ? change.before : change.struckBefore).append(before);
         change.after.append(after);
     }
 
@@ -290,6 +302,7 @@ public final class Decisions {
             offer.inserts = true;
             offer.answers.addAll(answers);
             if (!answers.isEmpty() && isLost(comparison.shownToSent[at])) {
+                offer.struckAfter.append(shown.words(at, at + 1));
                 offer.neighbours.addAll(answers);
                 answers.forEach(answer -> answer.neighbours.add(offer));
             }
