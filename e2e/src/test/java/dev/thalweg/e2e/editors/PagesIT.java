@@ -207,7 +207,8 @@ class PagesIT {
         page.reload();
         page.context().setOffline(true);
         page.waitForFunction("!navigator.onLine");
-        assertEquals(1, page.evaluate("sendUnsent(client, { signal: AbortSignal.timeout(500) }).then(all => all.length)"));
+        assertEquals(1,
+                page.evaluate("sendUnsent(client, { signal: AbortSignal.timeout(500) }).then(all => all.length)"));
 
         wiki.setOnline(true);
         page.context().setOffline(false);

@@ -150,7 +150,8 @@ final class ChangeTool {
                             ? new RichEdits.Replace(find.value(), string(change, "with"))
                             : new RichEdits.Fill(words(change, "with")));
             case "replace_all" ->
-                    write(number, place, new RichEdits.Rename(new Term(string(change, "find"), string(change, "with"))));
+                    write(number, place,
+                            new RichEdits.Rename(new Term(string(change, "find"), string(change, "with"))));
             case "append" -> write(number, place, new RichEdits.Append(words(change, "with"), isEmpty(place.text())));
             case "comment" -> comment(number, place, change);
             case "set" -> place.text() != null ? write(number, place, new RichEdits.Fill(words(change, "value")))

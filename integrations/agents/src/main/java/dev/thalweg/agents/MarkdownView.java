@@ -65,7 +65,8 @@ final class MarkdownView {
      */
     private @Nullable TextChange respelled(String find, String with) {
         String words = WordSearch.Searched.of(find).visible();
-        int[] places = words.isBlank() ? new int[0] : WordSearch.indexes(searched().visible(), words).limit(2).toArray();
+        int[] places = words.isBlank() ? new int[0]
+                : WordSearch.indexes(searched().visible(), words).limit(2).toArray();
         if (places.length != 1 || MARKUP.matcher(find + with).find()) {
             return null;
         }

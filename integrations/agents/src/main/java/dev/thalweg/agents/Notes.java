@@ -70,7 +70,8 @@ final class Notes {
         Range range = accepted.range(suggestion.from(), suggestion.to());
         // An editor stores only the characters that were typed, such as 3 -> 9 for 30 -> 90.
         Range old = base.range(suggestion.from(), suggestion.to());
-        CharacterView around = old.from() < old.to() && old.of(base.text).equals(suggestion.deleted()) ? base : undisputed;
+        CharacterView around = old.from() < old.to() && old.of(base.text).equals(suggestion.deleted()) ? base
+                : undisputed;
         Range gap = around.range(suggestion.from(), suggestion.to());
         String left = around.text.substring(Math.max(0, gap.from() - CONTEXT), gap.from());
         String right = around.text.substring(gap.to(), Math.min(around.text.length(), gap.to() + CONTEXT));
@@ -80,7 +81,8 @@ final class Notes {
                 && old.of(base.text).equals(suggestion.deleted());
         for (String words : isolated || countered.contains(suggestion.id())
                 ? List.of(suggestion.deleted(), suggestion.inserted()) : List.<String>of()) {
-            Range whole = WordSearch.whole(left + words + right, new Range(left.length(), left.length() + words.length()));
+            Range whole = WordSearch.whole(left + words + right,
+                    new Range(left.length(), left.length() + words.length()));
             start = Math.min(start, whole.from());
             end = Math.max(end, whole.to() - left.length() - words.length());
         }

@@ -58,7 +58,8 @@ final class ReadTool {
         String section = Objects.requireNonNullElse(arguments.optionalString("section"), "").strip();
         try (Draft<Container> draft = call.draft()) {
             return "version " + draft.sequenceNumber() + "\n"
-                    + draft.read(document -> new ReadTool(call, document, page, outline, section).write(document, path));
+                    + draft.read(
+                            document -> new ReadTool(call, document, page, outline, section).write(document, path));
         }
     }
 

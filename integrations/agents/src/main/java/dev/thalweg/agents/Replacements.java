@@ -42,7 +42,8 @@ final class Replacements {
         } else if (places.length > 1) {
             throw Errors.invalid("%s occurs several times (%d). Add words around it, or use replace_all:%s",
                     Errors.quote(find), places.length, surroundings(text,
-                            IntStream.of(places).mapToObj(at -> new WordSearch.Range(at, at + find.length())).toList()));
+                            IntStream.of(places).mapToObj(at -> new WordSearch.Range(at, at + find.length()))
+                                    .toList()));
         }
         return places[0];
     }

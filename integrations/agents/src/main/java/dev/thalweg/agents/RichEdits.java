@@ -105,7 +105,8 @@ final class RichEdits {
         if (baseMarkdown.markdown().contains(find)) {
             return isRetyped(find.replace("*", "")) && acceptedMarkdown.resembles(find);
         }
-        return acceptedMarkdown.markdown().contains(find) || (!baseMarkdown.resembles(find) && acceptedMarkdown.resembles(find));
+        return acceptedMarkdown.markdown().contains(find)
+                || (!baseMarkdown.resembles(find) && acceptedMarkdown.resembles(find));
     }
 
     /* If a suggestion rewrites a sentence and keeps these words, a change of the old ones would undo all the rest. */

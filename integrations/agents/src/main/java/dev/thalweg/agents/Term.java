@@ -32,7 +32,8 @@ record Term(String find, String with) {
         String longer = WordSearch.typed(with);
         int offset = with.length() > find.length() ? longer.indexOf(WordSearch.typed(find)) : -1;
         List<Range> places = Pattern.compile(WordSearch.typed(find), Pattern.LITERAL).matcher(typed).results()
-                .map(each -> new Range(each.start(), each.end())).filter(each -> WordSearch.whole(text, each).equals(each)
+                .map(each -> new Range(each.start(), each.end()))
+                .filter(each -> WordSearch.whole(text, each).equals(each)
                         && (offset < 0 || !typed.startsWith(longer, each.from() - offset)))
                 .toList();
         require(places.size() <= MAX_PLACES, "%s occurs %d times, the limit is %d.", Errors.quote(find), places.size(),
@@ -59,7 +60,8 @@ record Term(String find, String with) {
         List<Range> places = Pattern
                 .compile(WordSearch.typed(find), Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
                 .matcher(typed).results().map(each -> WordSearch.whole(text, new Range(each.start(), each.end())))
-                .filter(place -> !List.of(WordSearch.typed(find), WordSearch.typed(with)).contains(place.of(typed))).toList();
+                .filter(place -> !List.of(WordSearch.typed(find), WordSearch.typed(with)).contains(place.of(typed)))
+                .toList();
         Map<String, Long> forms = places.stream()
                 .collect(Collectors.groupingBy(place -> place.of(typed), LinkedHashMap::new, Collectors.counting()));
         return forms.isEmpty() ? "" : forms.entrySet().stream().limit(MAX_FORMS)

@@ -1,7 +1,7 @@
 package dev.thalweg.agents;
 
-import dev.thalweg.agents.RichEdits.Outcome;
 import dev.thalweg.agents.Replacements.TextChange;
+import dev.thalweg.agents.RichEdits.Outcome;
 import dev.thalweg.agents.WordSearch.Range;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.richtext.Suggestions;

@@ -35,7 +35,8 @@ final class UndoTool {
     private final List<Consumer<Container>> steps = new ArrayList<>();
     private final Set<String> kept = new LinkedHashSet<>();
 
-    private UndoTool(Call call, Conflicts later, Draft<Container> before, Draft<Container> after, Draft<Container> latest) {
+    private UndoTool(Call call, Conflicts later, Draft<Container> before, Draft<Container> after,
+            Draft<Container> latest) {
         this.call = call;
         this.later = later;
         this.before = before;
@@ -143,9 +144,10 @@ final class UndoTool {
         List<String> withdrawn = new ArrayList<>();
         for (Suggestion made : then.stream().filter(each -> !old.contains(each.id())).toList()) {
             Suggestion present = now.stream().filter(each -> each.id().equals(made.id())).findFirst().orElse(null);
-            if (present != null && Replacements.effect(present).equals(Replacements.effect(made)) && now.stream().noneMatch(
-                    other -> !known.contains(other.id()) && other.from() < present.to()
-                            && present.from() < other.to())) {
+            if (present != null && Replacements.effect(present).equals(Replacements.effect(made))
+                    && now.stream().noneMatch(
+                            other -> !known.contains(other.id()) && other.from() < present.to()
+                                    && present.from() < other.to())) {
                 withdrawn.add(made.id());
             } else {
                 kept.add("The suggestion " + Errors.quote(made.deleted()) + " -> " + Errors.quote(made.inserted())

@@ -31,7 +31,8 @@ class SpellingTest {
                 .doesNotContain("crew");
         assertThat(shop.read(",'find':'**Seller**'")).contains("packs");
         assertThat(shop.read(",'find':'buyer\\u0027s crew'")).contains("loads");
-        assertThat(new WordSearch("a & b").in("<td><em>A</em> &amp; b</td>")).containsExactly(new WordSearch.Range(8, 22));
+        assertThat(new WordSearch("a & b").in("<td><em>A</em> &amp; b</td>"))
+                .containsExactly(new WordSearch.Range(8, 22));
     }
 
     @Test

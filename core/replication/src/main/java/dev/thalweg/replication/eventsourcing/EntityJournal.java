@@ -72,7 +72,8 @@ final class EntityJournal {
             return null;
         } catch (ProtocolException | IllegalArgumentException e) {
             return Failure.permanent(DAMAGED, "record " + entry.version() + " of " + name
-                    + " is damaged, so the node must be started with an empty journal or a new name: " + e.getMessage());
+                    + " is damaged, so the node must be started with an empty journal or a new name: "
+                    + e.getMessage());
         }
     }
 

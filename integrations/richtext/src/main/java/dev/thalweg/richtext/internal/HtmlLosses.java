@@ -14,7 +14,8 @@ import org.jsoup.nodes.Element;
 /** Finds the elements, attributes and styles of some HTML that its export lacks. An import reports only some of them. */
 public final class HtmlLosses {
     /* They mean nothing without attributes. The export has paragraphs in place of divisions. */
-    private static final Set<String> NEUTRAL = Set.of("#root", "html", "head", "body", "div", "p", "span", "font", "br");
+    private static final Set<String> NEUTRAL = Set.of("#root", "html", "head", "body", "div", "p", "span", "font",
+            "br");
     private static final Set<String> MARKS = Set.of("strong", "em", "s", "u", "sub", "sup", "code");
     /* Other spellings of what an export has. */
     private static final Map<String, String> SYNONYMS = Map.ofEntries(Map.entry("b", "strong"), Map.entry("i", "em"),

@@ -226,7 +226,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
 
     private static boolean replacesLaterFile(StoredFiles files, Entry entry) {
         return entry.values().has("point") && !Objects.equals(files.base(), files.find(entry.hash()))
-                && received(files).anyMatch(other -> !other.hash().equals(entry.hash()) && other.point() >= entry.point());
+                && received(files)
+                        .anyMatch(other -> !other.hash().equals(entry.hash()) && other.point() >= entry.point());
     }
 
     /* A user can mean to take a wrong upload back, but can also have picked last round's file. */
@@ -254,7 +255,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
                 });
             }
             AnswerCheck.run(sent, returned, earlier, new AnswerCheck.Result(merged,
-                    FlatText.of(settings.contents(draft)), decisions, each -> each.endsWith(file.wording())), omissions);
+                    FlatText.of(settings.contents(draft)), decisions, each -> each.endsWith(file.wording())),
+                    omissions);
         }
         return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }

@@ -90,7 +90,8 @@ class ChangeOwnersTest extends RedlineFixture {
     void aReviewerWhoseFileWasNotReceivedCanStillBeOfTheirSide() {
         open(file(START + TERMS));
         ORIGINALS.review(client, id, TestFiles.replaced(redline(), "Di", "thirty", "ten"), SENDER).join();
-        receive(edited(redline(), "most", "$0" + TestFiles.inRun(tracked("ins", "Di", run(", net")).replace("2026", "2027"))));
+        receive(edited(redline(), "most",
+                "$0" + TestFiles.inRun(tracked("ins", "Di", run(", net")).replace("2026", "2027"))));
         decideAll(true);
         assertThat(next()).isEqualTo("Pay in [-thirty][+ten] days at most, net.¶");
     }

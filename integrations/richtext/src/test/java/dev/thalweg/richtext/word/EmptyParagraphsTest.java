@@ -32,7 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class EmptyParagraphsTest extends RedlineFixture {
     private static byte[] form(int before, int after) {
         return contract(line(run("The stalls of the market are listed in annex ") + field("REF _Ref1 \\r", "1.1"))
-                + "<w:p/>".repeat(before) + clause("", bookmarked("")) + "<w:p/>".repeat(after) + line("List of stalls"));
+                + "<w:p/>".repeat(before) + clause("", bookmarked("")) + "<w:p/>".repeat(after)
+                + line("List of stalls"));
     }
 
     @ParameterizedTest
@@ -52,7 +53,8 @@ class EmptyParagraphsTest extends RedlineFixture {
         byte[] charter = Files.readAllBytes(Path.of("../../e2e/released/data/e453ba6a/word/charter.docx"));
         open(withOtherEmptyParagraphs(charter, random));
         for (String word : List.of("sixty", "Winter", "crew")) {
-            assertThat(answerWith(withOtherEmptyParagraphs(redline(), random)).review()).as("%s", suggestions()).isEqualTo(NOTHING);
+            assertThat(answerWith(withOtherEmptyParagraphs(redline(), random)).review()).as("%s", suggestions())
+                    .isEqualTo(NOTHING);
             assertThat(shown("document")).isEqualTo(TrackedFiles.shown(original, "document"));
             replace(word, "other");
         }
@@ -61,8 +63,10 @@ class EmptyParagraphsTest extends RedlineFixture {
     /* The end of a table has a known fault. */
     private static byte[] withOtherEmptyParagraphs(byte[] file, Random random) {
         Map<String, String> parts = TestFiles.parts(file);
-        parts.computeIfPresent("word/document.xml", (name, xml) -> Pattern.compile("(</w:p>|</w:tbl>|<w:body>)(<w:p/>)*+(?!</w:tc></w:tr></w:tbl>)")
-                .matcher(xml).replaceAll(end -> random.nextBoolean() ? "$0" : "$1" + "<w:p/>".repeat(random.nextInt(3))));
+        parts.computeIfPresent("word/document.xml",
+                (name, xml) -> Pattern.compile("(</w:p>|</w:tbl>|<w:body>)(<w:p/>)*+(?!</w:tc></w:tr></w:tbl>)")
+                        .matcher(xml)
+                        .replaceAll(end -> random.nextBoolean() ? "$0" : "$1" + "<w:p/>".repeat(random.nextInt(3))));
         return TestFiles.zip(parts);
     }
 

@@ -88,7 +88,8 @@ class HagglingTest extends RedlineFixture {
             }
             case THEY_START_AGAIN -> {
                 byte[] rejected = TrackedFiles.decided(redline(), false, any -> true);
-                assertThat(receive(countered(edited(rejected, "<w:r>.*</w:r>", sentence()), "72", "60")).accepted()).isEmpty();
+                assertThat(receive(countered(edited(rejected, "<w:r>.*</w:r>", sentence()), "72", "60")).accepted())
+                        .isEmpty();
                 expect("72", "60");
             }
             case LAST_IS_DECLINED -> {
@@ -188,7 +189,8 @@ class HagglingTest extends RedlineFixture {
 
     private static byte[] countered(byte[] sent, String number, String other) {
         return edited(sent, "<w:r>(?:<w:rPr/>)?<w:t[^>]*>" + number + "</w:t></w:r>(</w:ins>|)",
-                tracked("del", "Bo", run(number).replace("w:t", "w:delText")) + "$1" + tracked("ins", "Bo", run(other)));
+                tracked("del", "Bo", run(number).replace("w:t", "w:delText")) + "$1"
+                        + tracked("ins", "Bo", run(other)));
     }
 
     private static List<String> offersOf(Page page, String number) {

@@ -100,11 +100,13 @@ class WordSigningTest extends RedlineFixture {
     @Test
     void untrackedFormatsAreOpenIfTheyChangeTheMeaning() {
         open(edited(LEASE, "rent", TestFiles.inRun(field("HYPERLINK \"https://example.org/old\"", "rent"))));
-        answerWith(edited(redline(), "org/old", "org/new", numbered(2) + "(</w:pPr><w:r>)", numbered(1) + "$1", "winter",
-                TestFiles.inRun(TestFiles.formatted("<w:strike/>", "winter")), "two",
-                TestFiles.inRun(TestFiles.formatted("<w:b/>", "two"))));
+        answerWith(
+                edited(redline(), "org/old", "org/new", numbered(2) + "(</w:pPr><w:r>)", numbered(1) + "$1", "winter",
+                        TestFiles.inRun(TestFiles.formatted("<w:strike/>", "winter")), "two",
+                        TestFiles.inRun(TestFiles.formatted("<w:b/>", "two"))));
         assertThat(changes()).containsExactly(
-                new Change("untracked", "1.1", "Sam", "theirs", "rent [https://example.org/old]", "rent [https://example.org/new]"),
+                new Change("untracked", "1.1", "Sam", "theirs", "rent [https://example.org/old]",
+                        "rent [https://example.org/new]"),
                 new Change("untracked", "1.1", "Sam", "theirs", "winter", "winter [struck through]"),
                 new Change("untracked", "1.2", "Sam", "theirs", "[level 3]", "[level 2]"));
         assertRefused(List.of());
@@ -117,7 +119,8 @@ class WordSigningTest extends RedlineFixture {
         open(LEASE);
         answerWith(edited(redline(), numbered(2) + "(</w:pPr><w:r>)",
                 numbered(1) + tracked("pPrChange", "Bo", "<w:pPr>" + numbered(2) + "</w:pPr>") + "$1", "winter",
-                TestFiles.inRun(TestFiles.formatted("<w:strike/>" + tracked("rPrChange", "Bo", "<w:rPr/>"), "winter"))));
+                TestFiles
+                        .inRun(TestFiles.formatted("<w:strike/>" + tracked("rPrChange", "Bo", "<w:rPr/>"), "winter"))));
         assertThat(changes()).extracting(Change::kind).containsExactly("format", "format");
     }
 

@@ -36,7 +36,8 @@ public final class WebFluxCheck {
     WebFluxCheck() {}
 
     record OwnBeans(BeanFactory beans, Environment environment, ClassLoader loader)
-            implements ImportBeanDefinitionRegistrar {
+            implements
+                ImportBeanDefinitionRegistrar {
         @Override
         public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
             List<String> ignored = names(REACTIVE);

@@ -19,7 +19,8 @@ import org.springframework.security.core.authority.AuthorityUtils;
 /** Writes the edits of one link's documents to its tables, after all checks. */
 final class EditWriter {
     private static final int UPDATE_RETRY_SECONDS = 5;
-    private static final Decision AFTER_REFRESH = new Decision.Defer("A change from the database is being merged", 0.25);
+    private static final Decision AFTER_REFRESH = new Decision.Defer("A change from the database is being merged",
+            0.25);
 
     /** The rows that a replica shows. A replica is discarded if it has applied a batch that is refused. */
     private static final class Shown {

@@ -96,7 +96,8 @@ final class Failures {
         String message = String.valueOf(failure.getMessage()).lines().findFirst().orElse("").replace("_", "")
                 .toLowerCase(Locale.ROOT);
         List<Difference.Cell> named = edit.entered().stream()
-                .filter(cell -> message.contains(StringUtils.unqualify(cell.column().name).toLowerCase(Locale.ROOT))).toList();
+                .filter(cell -> message.contains(StringUtils.unqualify(cell.column().name).toLowerCase(Locale.ROOT)))
+                .toList();
         return named.size() == 1 ? named.getFirst().field() : null;
     }
 }

@@ -124,7 +124,8 @@ final class Row {
     /** Returns whether another row has the same identifier, values and children. Texts are not compared. */
     boolean matches(Row other) {
         return id.equals(other.id)
-                && table.columns.stream().allMatch(column -> column.text != null || same(get(column), other.get(column)))
+                && table.columns.stream()
+                        .allMatch(column -> column.text != null || same(get(column), other.get(column)))
                 && table.children.stream().allMatch(child -> matches(list(child), other.list(child)));
     }
 

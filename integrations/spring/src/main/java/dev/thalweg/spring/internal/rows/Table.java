@@ -94,7 +94,8 @@ final class Table {
     static Table of(LinkDefinition link) {
         Table root = new Table(link, link.record, "", "", null);
         link.texts.forEach((name, format) -> root.addText(link, name, format));
-        link.simplified.forEach(name -> require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
+        link.simplified
+                .forEach(name -> require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
         List<String> lists = root.all().skip(1).map(table -> table.path).toList();
         List<String> values = root.all().flatMap(table -> table.columns.stream().map(table::pathOf)).toList();
         Stream.concat(link.deletable.stream(), link.ordered.stream())

@@ -20,7 +20,6 @@ import dev.thalweg.spring.internal.rows.Quotes.QuoteForm;
 import dev.thalweg.spring.internal.rows.Quotes.RemarkRow;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.OrderColumn;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;

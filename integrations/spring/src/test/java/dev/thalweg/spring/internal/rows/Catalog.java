@@ -81,7 +81,8 @@ final class Catalog {
     }
 
     private static String sanitized(String text) {
-        return text == null ? null : text.replace("darn", "****").replace(" style=\"white-space: pre-wrap\"", "").strip();
+        return text == null ? null
+                : text.replace("darn", "****").replace(" style=\"white-space: pre-wrap\"", "").strip();
     }
 
     static void insert(JdbcTemplate sql, long key, String notes, String body) {

@@ -33,7 +33,6 @@ import dev.thalweg.spring.internal.rows.Clinic.TaskRow;
 import dev.thalweg.spring.internal.rows.Clinic.VisitRow;
 import dev.thalweg.spring.test.TestClients;
 import jakarta.persistence.EntityManagerFactory;
-import jakarta.persistence.OrderColumn;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -87,7 +87,8 @@ public final class ChangeList {
         Set<Change> absent = words(spans, listed, unwritten).filter(each -> !(each.before() + each.after()).isBlank())
                 .collect(Collectors.toSet());
         words(spans, listed, theirs)
-                .filter(each -> absent.contains(each) || !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
+                .filter(each -> absent.contains(each)
+                        || !isAmong(each, byClause.getOrDefault(each.clause(), List.of())))
                 .map(each -> new Change(UNTRACKED, each.clause(), each.author(), THEIRS, each.before(), each.after()))
                 .forEach(changes::add);
         changes.addAll(UntrackedFormats.of(text, spans, theirs, written));
@@ -99,7 +100,8 @@ public final class ChangeList {
     }
 
     private static Stream<Change> words(List<Span> spans, Predicate<Span> listed, Predicate<String> ids) {
-        return new ChangeList(null, Map.of()).list(spans, listed, ids).stream().filter(each -> each.kind().equals(TEXT));
+        return new ChangeList(null, Map.of()).list(spans, listed, ids).stream()
+                .filter(each -> each.kind().equals(TEXT));
     }
 
     private static boolean isAmong(Change change, List<Change> others) {

@@ -82,7 +82,7 @@ final class Matching {
     private static void dropMissing(List<Unit> base, List<Unit> present) {
         Set<Unit> empty = IntStream.range(0, present.size()).filter(at -> at == 0 || present.get(at - 1).endsLine())
                 .mapToObj(present::get).filter(unit -> unit.partner != null && isMissing(unit.partner))
-                .filter(unit -> !isNumbered(unit))                .collect(Collectors.toSet());
+                .filter(unit -> !isNumbered(unit)).collect(Collectors.toSet());
         present.removeIf(empty::contains);
         Unit free = null;
         for (Unit unit : base) {

@@ -73,7 +73,7 @@ final class WrittenChanges {
             kind.update(written, at,
                     own -> owner.mark(id == null ? own : own.with(ChangeOwners.SUGGESTION, JsonValue.of(id))));
         });
-        return ChangeOwners.write(written, 
+        return ChangeOwners.write(written,
                 (at, kind) -> written.isBoundary(at) ? null : suggestion(units.get(at), kind));
     }
 

@@ -144,7 +144,8 @@ public final class Decisions {
 
     /** Returns whether a shown character remains if the decisions are applied, and all other suggestions accepted. */
     boolean keeps(JsonObject attributes) {
-        return !isDeclined(Tags.insertion(attributes)) && Tags.deletions(attributes).stream().allMatch(this::isDeclined);
+        return !isDeclined(Tags.insertion(attributes))
+                && Tags.deletions(attributes).stream().allMatch(this::isDeclined);
     }
 
     /** Reports the decided words, also those that are only a part of a change. */
@@ -323,9 +324,11 @@ public final class Decisions {
     private static boolean isOverruled(Change change) {
         Set<Change> chain = reachable(List.of(change), each -> each.answers.stream().filter(other -> other.inserts));
         if (change.fate == Fate.DECLINED) {
-            return chain.stream().anyMatch(each -> change.deletes ? each.fate != Fate.DECLINED : each.fate == Fate.ACCEPTED);
+            return chain.stream()
+                    .anyMatch(each -> change.deletes ? each.fate != Fate.DECLINED : each.fate == Fate.ACCEPTED);
         }
-        return !change.insertionStays && chain.stream().anyMatch(each -> !each.equals(change) && each.endsInTheirWords())
+        return !change.insertionStays
+                && chain.stream().anyMatch(each -> !each.equals(change) && each.endsInTheirWords())
                 && chain.stream().noneMatch(each -> each.insertionStays && !each.endsInTheirWords());
     }
 

@@ -46,7 +46,8 @@ public final class LayoutDifferences {
                 (at, values) -> layout.missing.put(at, Attributes.integer(values, "count", 0)));
         Ranges.read(entry, MEMBER, "formats", file, layout.formats::put);
         layout.formats.values().removeIf(changes -> contentOf(changes).size() > 0
-                || !Attributes.string(changes, Schema.BLOCK, "").matches("|paragraph|heading|codeBlock|horizontalRule"));
+                || !Attributes.string(changes, Schema.BLOCK, "")
+                        .matches("|paragraph|heading|codeBlock|horizontalRule"));
         Ranges.read(entry, MEMBER, "renumbered", file, (at, values) -> layout.renumbered.set(at));
         return layout;
     }

@@ -146,7 +146,8 @@ public final class StoredFiles implements AutoCloseable {
     /** Returns no bytes if the file is missing or damaged. */
     public byte[] bytes(Entry entry) {
         Handle handle = Handle.read(entry.values.get("file"));
-        byte[] bytes = handle == null || document == null ? new byte[0] : ServiceCalls.attachment(document, handle.path());
+        byte[] bytes = handle == null || document == null ? new byte[0]
+                : ServiceCalls.attachment(document, handle.path());
         return Origin.checksum(bytes).equals(entry.string("checksum")) ? bytes : new byte[0];
     }
 
