@@ -34,3 +34,4 @@ create table if not exists customer_labels (
 );
 
 alter table customer add column if not exists discount int default 0 not null;
+alter table customer add column if not exists notes text;

@@ -49,6 +49,7 @@ class CustomersSampleIT {
             Page list = bob.context().newPage();
             list.navigate(address);
             editBesideTheJob(ada, bob, list);
+            writeNotes(ada, bob, list);
             tickLabels(ada, bob);
             addAContact(ada, bob);
             ada.screenshot(new Page.ScreenshotOptions()
@@ -87,6 +88,24 @@ class CustomersSampleIT {
         control(ada, "Charity").uncheck();
         assertThat(bob.locator("output[name=discount]")).hasText("5");
         assertThat(control(bob, "Trade")).isChecked();
+    }
+
+    private static void writeNotes(Page ada, Page bob, Page list) {
+        String fee = "Late fee charged.\n";
+        assertThat(control(ada, "Notes")).hasValue(fee);
+        control(ada, "Notes").press("Control+End");
+        control(ada, "Notes").pressSequentially("Call");
+        assertThat(control(bob, "Notes")).hasValue(fee + "Call");
+        control(bob, "Notes").press("Control+End");
+        control(bob, "Notes").press("Home");
+        control(ada, "Notes").pressSequentially(" Mina");
+        control(bob, "Notes").pressSequentially("Today: ");
+        awaitSaved(ada);
+        awaitSaved(bob);
+        // What the job reads from the column comes back to the forms.
+        button(list, "Run the nightly job").click();
+        assertThat(control(ada, "Notes")).hasValue(fee + fee + "Today: Call Mina");
+        assertThat(control(bob, "Notes")).hasValue(fee + fee + "Today: Call Mina");
     }
 
     private static void addAContact(Page ada, Page bob) {

@@ -40,6 +40,9 @@ public class Customer {
     @ManyToMany
     private Set<Label> labels = new HashSet<>();
 
+    @Size(max = 20_000)
+    private String notes;
+
     @OneToMany(mappedBy = "customer", cascade = CascadeType.ALL, orphanRemoval = true)
     private List<Contact> contacts = new ArrayList<>();
 

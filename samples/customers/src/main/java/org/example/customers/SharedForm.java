@@ -1,5 +1,6 @@
 package org.example.customers;
 
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.*;
@@ -21,15 +22,16 @@ class SharedForm {
 
     record ContactRow(@Identifier String id, String name, String email) {}
 
-    record Parts(TypedTree<CustomerForm> customer, Comments comments) {}
+    record Parts(TypedTree<CustomerForm> customer, SharedString notes, Comments comments) {}
 
     static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
-            parts.tree("customer", TreeTypes.of("customers", CustomerForm.class)), Comments.in(parts, "comments")));
+            parts.tree("customer", TreeTypes.of("customers", CustomerForm.class)),
+            parts.object("notes", SharedString.TYPE), Comments.in(parts, "comments")));
 
     @Bean
     RowLink customerLink(CustomerService service) {
         return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class)
-                .readOnly("balance", "discount").allowDeleting("contacts")
+                .text("notes").readOnly("balance", "discount").allowDeleting("contacts")
                 .allowReference("labels", Label.class, (label, write) -> true)
                 .around(Customer.class, (customer, edit, write) -> {
                     edit.run();
