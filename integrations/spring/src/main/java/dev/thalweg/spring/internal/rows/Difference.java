@@ -85,6 +85,9 @@ final class Difference {
             if (!Row.same(old.get(column), row.get(column))) {
                 Cell cell = new Cell(row, column);
                 permit(column.updatable, cell::field, row.table.pathOf(column) + " cannot be changed here");
+                // A version from before the text was linked lacks what the column had then.
+                permit(!restores || column.text == null || !row.text(column.text).isEmpty(), cell::field,
+                        "This version cannot be restored, because that would empty " + column.name);
                 changed.add(cell);
             }
         }

@@ -361,6 +361,8 @@ class LinkedTextTest {
         var ada = open(user, "article-0");
         assertThat(texts(ada)).isEqualTo("Old notes|Old body");
         save(ada, page -> append(page.notes(), "!"));
+        // A version from before the release says nothing about the columns.
+        assertThatThrownBy(() -> result(user.restore("article-0", 0))).hasMessageContaining("that would empty");
         assertThat(sql.queryForObject("select notes from article where id = 0", String.class)).isEqualTo("Old notes!");
     }
 
