@@ -97,7 +97,8 @@ final class Merge {
                 row.set(column, change.applyTo(row.elements(column)));
                 sets.put(new Difference.Cell(row, column), change);
             }
-        } else if (column.text instanceof Table.Text text) {
+        } else if (column.text != null) {
+            Table.Text text = column.text;
             if (texts.needsWrite(text, before.text(text), cell.row().text(text), row.text(text))) {
                 row.set(column, cell.value());
                 updates.add(new Difference.Cell(row, column));
