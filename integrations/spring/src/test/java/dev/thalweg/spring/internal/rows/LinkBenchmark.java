@@ -11,6 +11,7 @@ import dev.thalweg.spring.internal.rows.Clinic.OwnerForm;
 import dev.thalweg.spring.test.TestClients;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -24,7 +25,11 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.aop.framework.ProxyFactory;
@@ -33,6 +38,8 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** Measures the edits and polls of a link with PostgreSQL, for {@code ./dev bench linked-rows}. Builds do not run it. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.MethodName.class)
 class LinkBenchmark {
     private static final int EDITS = Integer.getInteger("thalweg.bench.edits", 1000);
     private static final int CHANGES = 10;
@@ -60,7 +67,7 @@ class LinkBenchmark {
 
     @Test
     @Timeout(1800)
-    void measure(@TempDir Path folder) throws Exception {
+    void forms(@TempDir Path folder) throws Exception {
         try (DatabaseServer server = DatabaseServer.postgres();
                 var application = Clinic.start(Links.class, server.url(), "thalweg.embedded.data=" + folder,
                         "spring.jpa.properties.hibernate.cache.use_second_level_cache=false");
@@ -99,9 +106,18 @@ class LinkBenchmark {
                 }
                 measurePolls(forms, sql);
             }
-        } finally {
-            Files.write(Path.of("target", "linked-rows.txt"), report);
         }
+    }
+
+    @Test
+    @Timeout(1800)
+    void texts(@TempDir Path folder) throws Exception {
+        new LinkedTextBenchmark(report).measure(folder);
+    }
+
+    @AfterAll
+    void writeReport() throws IOException {
+        Files.write(Path.of("target", "linked-rows.txt"), report);
     }
 
     private static SharedDocument<Form> open(ThalwegClient user, int key) {
