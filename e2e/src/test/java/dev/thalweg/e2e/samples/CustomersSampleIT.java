@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The sample "customers": a form that is linked to entities, beside pages and a job that write the same tables. */
 @Tag("interop")
+@Tag("gate")
 class CustomersSampleIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
     private static final String PASSWORD = "only-for-this-test";
