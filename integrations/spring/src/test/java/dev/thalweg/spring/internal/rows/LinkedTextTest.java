@@ -46,6 +46,7 @@ import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.FileSystemUtils;
 
 /** Shared texts in columns that other code also writes. {@link RandomTextTest} has crashes and several instances. */
 @Tag("slow")
@@ -341,6 +342,26 @@ class LinkedTextTest {
         ada.close();
         link.deleteDocument(key);
         assertThat(texts(open(user, ada.id()))).isEqualTo("First draft|First draft");
+    }
+
+    @Test
+    void theTableWinsAgainstRestoredDocuments(@TempDir Path live, @TempDir Path backup) throws Exception {
+        Catalog.insert(sql, ++key, "A", "<p>A</p>");
+        appendInAnotherApplication(live, " pump");
+        FileSystemUtils.copyRecursively(live, backup);
+        appendInAnotherApplication(live, " with");
+        appendInAnotherApplication(backup, " seals");
+        assertThat(column("notes || body")).isEqualTo("A pump with seals<p>A pump with seals</p>");
+    }
+
+    private void appendInAnotherApplication(Path documents, String words) {
+        try (var other = Clinic.start(Links.class, DATABASE, "thalweg.embedded.data=" + documents);
+                ThalwegClient client = other.getBean(TestClients.class).of("ada")) {
+            soon().ignoreExceptions().until(() -> other.getBean("articles", RowLink.class).prepare(key).isPresent());
+            try (var ada = result(client.openExisting("article-" + key, Catalog.TYPE))) {
+                save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, words)));
+            }
+        }
     }
 
     @Test
