@@ -150,6 +150,14 @@ class HagglingTest extends RedlineFixture {
     }
 
     @Test
+    void twoOffersSideBySideAreReported() {
+        haggle(new Chain(false, 1, Manner.ONE_SUGGESTION, Ending.THEY_WAIT, true));
+        suggest(declined().replace("72", "50"));
+        assertThat(describe(ORIGINALS.preview(client, id, ADA).join().omissions())).singleElement().asString()
+                .matches("difference: .*: two suggestions join into the number “(5024|2450)”");
+    }
+
+    @Test
     void aNumberWithSeparatorsIsReplacedAsAWhole() {
         open(file(line("Pay 1,000,000.00 euros.")));
         replace("1,", "2,");

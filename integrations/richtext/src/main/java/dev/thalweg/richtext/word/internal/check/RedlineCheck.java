@@ -5,6 +5,7 @@ import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -19,9 +20,27 @@ public final class RedlineCheck {
 
     /** Checks that accepting all changes of a file gives a text, with its suggestions accepted. */
     public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
-        Difference.between(Wording.accepted(PlainText.read(text)), Wording.accepted(file.spans))
+        List<Span> spans = PlainText.read(text);
+        joinedNumbers(spans, omissions);
+        Difference.between(Wording.accepted(spans), Wording.accepted(file.spans))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
         references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
+    }
+
+    /* Two pending replacements of one number can stand side by side. */
+    private static void joinedNumbers(List<Span> spans, Omissions omissions) {
+        List<Span> shown = spans.stream().filter(span -> !span.isDeleted() && !span.words().isEmpty()).toList();
+        for (int i = 1; i < shown.size(); i++) {
+            Span first = shown.get(i - 1);
+            Span second = shown.get(i);
+            if (first.isInserted() && second.isInserted()
+                    && !Objects.equals(first.tracked().insertion(), second.tracked().insertion())
+                    && Character.isDigit(first.words().charAt(first.words().length() - 1))
+                    && Character.isDigit(second.words().charAt(0))) {
+                omissions.add(Difference.KIND, first.clause() + ": two suggestions join into the number “"
+                        + Wording.words(first.words()).getLast() + Wording.words(second.words()).getFirst() + "”");
+            }
+        }
     }
 
     /** Checks the same for a file that is to be signed, and also the references that were wrong without tracking. */
