@@ -37,7 +37,7 @@ function Order({ Field }) {
             <button type="button" data-remove="">Remove</button>
             <button type="button" data-remove="" data-thalweg-confirm="For good?">Delete</button>
         </li></template></ul>
-        <p data-new-row="lines"><input name="count" /></p>
+        <p data-new-row="lines"><input name="count" /><button type="button" data-add="lines">Add</button></p>
     </form>;
 }
 

@@ -37,9 +37,10 @@ function numberDoubt({ slot, text, control }: Input): Doubt | undefined {
         return undefined;
     }
     const decimal = `${whole}${separator}${digits}`;
-    // With three decimals, the label would have two meanings itself.
+    // With three decimals, the label and the saved text would have two meanings themselves. Only the label
+    // gets a fourth one, because a field may limit their number.
     const label = digits.endsWith("0") ? decimal.replace(/[.,]000$|0+$/, "") : `${decimal}0`;
-    const both = [{ label, text: isInteger ? label : decimal }, { label: `${whole}${digits}`, text: `${whole}${digits}` }];
+    const both = [{ label, text: digits.endsWith("0") ? label : decimal }, { label: `${whole}${digits}`, text: `${whole}${digits}` }];
     const readings = mark === separator ? both : both.toReversed();
     return { problem: formProblem("ambiguous", "formMeanings", typed, ...readings.map((each) => each.label)), readings };
 }

@@ -6,7 +6,7 @@ let repeating: WeakRef<Element> | undefined;
 function dropRepeated(event: MouseEvent): void {
     if (event.detail === 1) {
         repeating = undefined;
-        (event.currentTarget as Window).removeEventListener("click", dropRepeated, true);
+        (event.currentTarget as Window).removeEventListener(event.type as "mousedown" | "click", dropRepeated, true);
     } else if (event.detail > 1 && !event.composedPath().includes(repeating?.deref() as EventTarget)) {
         event.preventDefault();
         event.stopPropagation();
@@ -21,7 +21,10 @@ function dropRepeated(event: MouseEvent): void {
 export function acceptClick({ detail }: MouseEvent, button: Element, repeatable = false): boolean {
     if (detail === 1) {
         repeating = repeatable ? new WeakRef(button) : undefined;
-        button.ownerDocument.defaultView?.addEventListener("click", dropRepeated, true);
+        // The second mousedown would focus another button, which the next typed space would press.
+        for (const type of ["mousedown", "click"] as const) {
+            button.ownerDocument.defaultView?.addEventListener(type, dropRepeated, true);
+        }
     }
     return !(detail > 1) || button === repeating?.deref();
 }

@@ -91,7 +91,7 @@ class CarefulFormsIT extends OrderForms {
         enter(control(ada, "budget"), "2.000");
         assertThat(error()).hasText("2.000 can mean 2 or 2000. Enter confirms 2.");
         button("2000").click();
-        for (String text : List.of("1.125", "3,500")) {
+        for (String text : List.of("1.125", "3,500", "26.000", "1.250")) {
             enter(control(ada, "budget"), text);
             assertThat(error()).containsText(text);
             press("Enter");
@@ -101,7 +101,7 @@ class CarefulFormsIT extends OrderForms {
         control(ada, "due").pressSequentially("060631");
         control(ada, "title").click();
         assertThat(error()).containsText("Do you mean the year 31?");
-        assertSent("[2000, 1.125, 3500, 1234.5]");
+        assertSent("[2000, 1.125, 3500, 26, 1.25, 1234.5]");
         control(ada, "due").press("Enter");
         awaitStored(order -> order.due().toString(), "Optional[0031-06-06]");
 
@@ -140,6 +140,17 @@ class CarefulFormsIT extends OrderForms {
         button("Delete").first().click();
         awaitStored(order -> order.lines().stream().map(Line::article).toList(), List.of("awl", "axe"));
         assertThat(button("Undo")).hasCount(0);
+    }
+
+    @Test
+    void theNextRowCanBeTypedAfterADoubleClickOnAdd() throws IOException {
+        show("bindForm");
+        type(control(ada, "count"), "6");
+        button("Add").dblclick();
+        press("7", "Enter");
+        awaitStored(order -> order.lines().stream().map(Line::count).toList(), List.of(1, 6, 7));
+        control(ada, "title").click();
+        assertThat(control(ada, "title")).isFocused();
     }
 
     @Test
