@@ -9,6 +9,7 @@ import type { Form } from "./form.js";
 import { guard } from "./guards.js";
 import { insertAfter, Note, setAttribute, setEnabled } from "./marks.js";
 import type { Answer } from "./options.js";
+import { afterPress } from "./press.js";
 import { OTHER_INVALID } from "./problems.js";
 import { offerOf } from "./proposals.js";
 import { asRendered, isChosenEarly, isRevisited, isTypedEarly } from "./rendered.js";
@@ -293,13 +294,13 @@ export class ControlField extends Field {
         }
         if (error !== this.#message) {
             this.#message = error;
-            this.#error.set(error);
+            afterPress(() => this.#error.set(error));
             for (const control of this.controls) {
                 setError(control, error);
                 setAttribute(control, "aria-invalid", error && this.problem !== OTHER_INVALID ? "true" : "");
             }
         }
-        this.#error.offer(answers);
+        afterPress(() => this.#error.offer(answers));
     }
 
     override setEditors(names: readonly string[]): void {

@@ -13,6 +13,7 @@ import { FieldLookup } from "./lookup.js";
 import { returnedNote } from "./marks.js";
 import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
+import { watchPresses } from "./press.js";
 import { originOf, wordsOf } from "./origin.js";
 import { BLOCKED, INVALID_ROW, OTHER_INVALID, problemOf } from "./problems.js";
 import type { Scope } from "./scope.js";
@@ -128,6 +129,7 @@ export class Page {
             this.unsaved.watch(),
             onColorsChanged(() => this.#showEditorsSoon()),
             watchBrowsing(),
+            watchPresses(),
             afterGestures(() => this.#forms().forEach((form) => form.warnOfSilentChanges())),
         );
     }

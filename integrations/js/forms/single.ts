@@ -11,6 +11,7 @@ import { guard } from "./guards.js";
 import type { Kept } from "./kept.js";
 import { sameAnswers } from "./marks.js";
 import type { Answer, BoundField, FieldOptions } from "./options.js";
+import { afterPress } from "./press.js";
 import { INVALID } from "./problems.js";
 import { offerOf } from "./proposals.js";
 import { checkOptions, invalidArgument, Scope } from "./scope.js";
@@ -267,9 +268,13 @@ class ValueField extends Field {
     }
 
     protected override showState(_: boolean, error: string, answers: readonly Answer[]): void {
-        // New functions would render the component again.
-        this.answers = sameAnswers(answers, this.answers) ? this.answers : answers;
-        this.error = error;
+        afterPress(() => {
+            // New functions would render the component again.
+            this.answers = sameAnswers(answers, this.answers) ? this.answers : answers;
+            this.error = error;
+            this.changed();
+        });
+        // The value does not wait, because the user may be dragging a slider.
         this.changed();
     }
 

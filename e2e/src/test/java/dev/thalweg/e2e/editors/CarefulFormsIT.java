@@ -112,6 +112,26 @@ class CarefulFormsIT extends OrderForms {
         awaitStored(order -> order.lines().stream().map(Line::count).toList(), List.of(1, 4000, 5));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"bindForm", "useField"})
+    void aQuestionDoesNotMoveTheTargetOfAClick(String binding) throws IOException {
+        show(binding);
+        ada.addStyleTag(new Page.AddStyleTagOptions().setContent(".thalweg-error { display: block }"));
+        type(control(ada, "budget"), "2.000");
+        control(ada, "payment").last().click();
+        assertThat(control(ada, "payment").last()).isChecked();
+        assertThat(error()).containsText("2.000 can mean");
+        awaitStored(Order::payment, Payment.INVOICE);
+        button("2000").click();
+
+        // The question also appears if the page never learns of the release.
+        type(control(ada, "budget"), "3.000");
+        control(ada, "title").hover();
+        ada.mouse().down();
+        assertThat(error()).containsText("3.000 can mean");
+        assertSent("[2000]");
+    }
+
     @Test
     void aDoubleClickActsOnceAndARemovedRowCanBeBroughtBack() throws IOException {
         show("bindForm");

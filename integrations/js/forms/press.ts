@@ -1,0 +1,34 @@
+// Pressing the mouse button leaves a control. If its error appeared at once, the target of the click would move from under the pointer.
+
+import type { Unsubscribe } from "../stores/store.js";
+
+/* Menus, dragging and disabled controls can keep `mouseup` from the page. */
+const MAX_PRESS_MILLIS = 1000;
+
+let waiting: (() => void)[] | undefined;
+let timer: ReturnType<typeof setTimeout> | undefined;
+
+function release(): void {
+    const changes = waiting;
+    waiting = undefined;
+    clearTimeout(timer);
+    changes?.forEach((change) => change());
+}
+
+/** Follows the mouse button until the returned function is called. A tap causes the same events. */
+export function watchPresses(): Unsubscribe {
+    const page = globalThis.document as Document | undefined;
+    const types = ["keydown", "mouseup", "mousedown"];
+    const record = (event: Event) => {
+        release();
+        if (event.type === "mousedown" && event.isTrusted) {
+            waiting = [];
+            timer = setTimeout(release, MAX_PRESS_MILLIS);
+        }
+    };
+    types.forEach((type) => page?.addEventListener(type, record, true));
+    return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+}
+
+/** Changes the layout now, or when the mouse button is released. The click then has its target, but its listeners have not run. */
+export const afterPress = (change: () => void): void => (waiting ? void waiting.push(change) : change());
