@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import jakarta.servlet.Filter;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.web.servlet.HttpEncodingAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -27,6 +30,12 @@ class WebFluxCheckTest {
     /* The second one adds a servlet filter, which is not the application's own. */
     private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
             .withConfiguration(AutoConfigurations.of(WebFluxCheck.class, HttpEncodingAutoConfiguration.class));
+
+    /* The runner does not set up logging, so the levels are those of the application that has run last. */
+    @BeforeEach
+    void showWarnings() {
+        LoggingSystem.get(getClass().getClassLoader()).setLogLevel(WebFluxCheck.class.getName(), LogLevel.WARN);
+    }
 
     @ParameterizedTest
     @ValueSource(classes = {WebFilter.class, SecurityWebFilterChain.class})
