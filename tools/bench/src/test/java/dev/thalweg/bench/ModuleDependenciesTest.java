@@ -56,7 +56,7 @@ class ModuleDependenciesTest {
                     and("server", "jvm", "jvm/journals", "service/cluster", "service/embedded", "service/s3")),
             Map.entry("integrations/spring",
                     and("jvm", "server", "service/embedded", "service/s3", "integrations/jackson",
-                            "integrations/agents")),
+                            "integrations/agents", "integrations/richtext")),
             Map.entry("samples", and("jvm")),
             Map.entry("samples/game", and("jvm", "server")),
             Map.entry("samples/notes", and("browser")),
