@@ -148,7 +148,8 @@ class CustomersSampleIT {
         assertThat(control(ada, "City")).not().hasAttribute("aria-invalid", "true");
         enter(ada, "Phone", "unknown");
         assertThat(control(ada, "Phone")).hasAccessibleDescription(INVALID_PHONE);
-        assertThat(control(ada, "City")).hasAccessibleDescription("This is saved when the marked fields are corrected.");
+        assertThat(control(ada, "City"))
+                .hasAccessibleDescription("This is saved when the marked fields are corrected.");
         enter(ada, "Phone", "0115 496 0123");
         awaitSaved(ada);
         assertRow(list, 3, "Trent Gravel Derby 0115 496 0123");

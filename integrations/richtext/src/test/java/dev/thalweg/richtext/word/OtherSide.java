@@ -142,25 +142,30 @@ final class OtherSide {
     /* It can have changes of ours, and can reappear before an earlier one. */
     private void strikeClause(Element root) {
         List<Element> clauses = TrackedFiles.all(root, "p").stream()
-                .filter(each -> each.getParentNode().getLocalName().equals("body") && !TrackedFiles.all(each, "t").isEmpty()
+                .filter(each -> each.getParentNode().getLocalName().equals("body")
+                        && !TrackedFiles.all(each, "t").isEmpty()
                         && !TrackedFiles.all(each, "numPr").isEmpty() && !each.getTextContent().contains(WORD)
                         && TrackedFiles.all(each, "*").stream()
-                                .allMatch(part -> part.getLocalName().matches("pPr|numPr|ilvl|numId|r|t|delText|ins|del")))
+                                .allMatch(part -> part.getLocalName()
+                                        .matches("pPr|numPr|ilvl|numId|r|t|delText|ins|del")))
                 .toList();
         if (clauses.size() < 2) {
             return;
         }
         Element clause = clauses.get(1 + random.nextInt(clauses.size() - 1));
-        List<Element> runs = TrackedFiles.all(clause, "t").stream().map(each -> (Element) each.getParentNode()).toList();
+        List<Element> runs = TrackedFiles.all(clause, "t").stream().map(each -> (Element) each.getParentNode())
+                .toList();
         boolean moves = random.nextBoolean() && runs.size() == 1;
         log.add((moves ? "they move " : "they strike ") + clause.getTextContent());
         if (moves) {
             addClause(clauses.getFirst(), (Element) runs.getFirst().cloneNode(true), true);
         }
-        String struck = TrackedFiles.all(clause, "delText").stream().map(Node::getTextContent).collect(Collectors.joining(" "));
+        String struck = TrackedFiles.all(clause, "delText").stream().map(Node::getTextContent)
+                .collect(Collectors.joining(" "));
         struckClauses.put(runs.getFirst().getTextContent(), struck);
         runs.forEach(this::strike);
-        TrackedFiles.children(clause, "pPr").getFirst().appendChild(create(clause, "rPr")).appendChild(change("del", clause));
+        TrackedFiles.children(clause, "pPr").getFirst().appendChild(create(clause, "rPr"))
+                .appendChild(change("del", clause));
     }
 
     private void addClause(Element next, Element run, boolean tracking) {

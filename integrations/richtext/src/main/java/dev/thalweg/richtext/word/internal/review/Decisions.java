@@ -199,7 +199,8 @@ public final class Decisions {
                     : kept == null || Differences.isOwn(kept, deletion) ? Fate.DECLINED : Fate.OPEN;
             if (Tags.deletion(stored) == null) {
                 add(at, null, fate, words, "");
-            } else if (direct != null && missing && suggested == null && Tags.insertion(sent) != null && isTheirs(sent)) {
+            } else if (direct != null && missing && suggested == null && Tags.insertion(sent) != null
+                    && isTheirs(sent)) {
                 // They have countered a direct edit.
                 direct.ofWords.add(Fate.REPLACED);
                 direct.struckAfter.append(words);

@@ -26,7 +26,8 @@ final class Phrases {
                 of(file.text, attributes -> Tags.insertion(attributes) == null));
         views.forEach(all::addAll);
         // Without its counter-offers, an answer shows the same words as the redline in which they have struck ours.
-        all.addAll(of(file.text, attributes -> Tags.insertion(attributes) == null || Tags.deletion(attributes) != null));
+        all.addAll(
+                of(file.text, attributes -> Tags.insertion(attributes) == null || Tags.deletion(attributes) != null));
         Comparison.signatures(file.text).forEach(signature -> all.add(signature.hashCode()));
         FileComment.read(file).forEach(comment -> all.add(comment.body().hashCode()));
     }
