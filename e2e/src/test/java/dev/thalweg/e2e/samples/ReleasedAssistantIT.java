@@ -60,6 +60,7 @@ class ReleasedAssistantIT {
             Page ada = openContract(sample.awaitLine("Open "), "6f37161b");
             assertThat(threadsOf(ada).input()).hasValue("Our limit is June");
             threadsOf(ada).element().getByText("Send ·").click();
+            ada.keyboard().press("Escape");
             assertThat(threadsOf(ada).input()).hasCount(0);
             assertThat(card(ada, "Our limit is June")).containsText("InternalStart");
 
