@@ -35,7 +35,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 final class JpaStore implements RowStore {
     /* A locked root must not occupy one of the few connections for long. */
     private static final Map<String, Object> SHORT_WAIT = Map.of("jakarta.persistence.query.timeout", 1000);
-    /* Whoever has another row may need the root next, and the database could abort them to end the deadlock. */
+    /* A job that has locked another row may need the root next, and the database could abort it to end the deadlock. */
     private static final Map<String, Object> NO_WAIT = Map.of("jakarta.persistence.lock.timeout", 0);
 
     private final LinkDefinition link;
