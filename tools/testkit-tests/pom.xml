@@ -77,6 +77,9 @@
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
               <jvm>${maven.multiModuleProjectDirectory}/tools/scripts/low-priority/bin/java</jvm>
+              <environmentVariables>
+                <THALWEG_MAVEN_JDK>${java.home}</THALWEG_MAVEN_JDK>
+              </environmentVariables>
             </configuration>
           </plugin>
         </plugins>
