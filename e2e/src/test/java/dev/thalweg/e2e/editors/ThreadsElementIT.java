@@ -112,7 +112,7 @@ class ThreadsElementIT {
         press("ControlOrMeta+a");
         page.keyboard().type("Ask @Bob, please\n");
         button("Reply").click();
-        press("a", "Shift+Enter", "b", "Escape", "Tab", "Enter");
+        press("a", "Shift+Enter", "b", "Escape", "Shift+Tab", "Enter");
         button("Resolve").click();
         await("stored()", "30 days resolved: Ask @Bob, please [bob], a\nb");
         button("Resolved 1").click();
