@@ -288,6 +288,9 @@ class LinkedTextTest {
                 "body row-read-only: This text cannot be edited here, because it would lose <p class=\"lead\">");
         assertThat(column("body")).isEqualTo(value);
 
+        // Rights follow the column only after the first poll; see docs/known-faults.md.
+        job("name = 'Seal'");
+        soon().until(() -> name(ada).equals("Seal"));
         var simplified = open(user, "simplified-" + key);
         assertThat(rejection(simplified, page -> append(page.notes(), "!"))).startsWith("notes row-read-only");
         save(simplified, page -> append(page.body(), "!"));
