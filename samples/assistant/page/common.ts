@@ -35,6 +35,10 @@ export const listOf = (title: string, items: string[], open = items.length <= 5)
 export const leftOut = (omissions: Omission[]) => listOf("Left out", omissions.map(({ kind, content }) => `${kind}: ${content}`),
     omissions.length <= 5 || omissions.some(({ kind }) => kind === "difference"));
 
+/** Returns a link that downloads a Word file, which the backend has sent in Base64. */
+export const fileLink = (file: string, name: string, label: string) =>
+    h("a", { href: `data:application/octet-stream;base64,${file}`, download: `${name}.docx` }, label);
+
 /** Disables a button while its task runs, and reports a failure. */
 export function run(button: HTMLButtonElement, task: () => Promise<void>): void {
     button.disabled = true;

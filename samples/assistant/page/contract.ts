@@ -14,10 +14,11 @@ import { AttachedImages } from "thalweg/images/tiptap";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
-import { clauseControls, WordKit } from "thalweg/word/tiptap";
+import { WordKit } from "thalweg/word/tiptap";
 import { api, byId, report, titleOf, user } from "./common";
 import { configurations, schema } from "./schema";
 import { offerStaffActions } from "./staff";
+import { toolbarOf } from "./toolbar";
 
 const id = new URLSearchParams(location.search).get("id") ?? "";
 document.title = document.querySelector("h1")!.textContent = titleOf(id);
@@ -45,14 +46,16 @@ const editor = new Editor({
     ],
     editorProps: { attributes: { "role": "textbox", "aria-label": "Text", "aria-multiline": "true" } },
 });
-byId("editor").prepend(clauseControls(editor));
+byId("editor").prepend(toolbarOf(editor));
 const form = bindForm(byId("terms"), { container, value: terms.viewWith(configurations.terms).root, comments: onFields, careful: true });
 
 Object.assign(document.querySelector("thalweg-status")!, { container, titleOf });
 document.querySelector("thalweg-people")!.container = container;
 Object.assign(document.querySelector("thalweg-history")!, { client, container });
-offerStaffActions(id, container, suggestions);
 
 const users: FindUsers = async (query, _signal, thread) => [...await api<string[]>("staff/colleagues"), ...thread?.internal ? [] : id.split(":", 1)]
     .filter((name) => name !== user.name && name.startsWith(query.toLowerCase())).map((name) => ({ id: name, name }));
 Object.assign(document.querySelector("thalweg-threads")!, { comments: [onWords, onFields], internalDocument, suggestions, editor, form }, user.staff && { users });
+if (user.staff) {
+    await offerStaffActions(id, container, suggestions);
+}

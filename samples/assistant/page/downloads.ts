@@ -1,6 +1,6 @@
 // Shows what a Word file has and lacks before it leaves.
 
-import { h, leftOut, listOf, report, run, titleOf, type Omission } from "./common";
+import { fileLink, h, leftOut, listOf, report, run, titleOf, type Omission } from "./common";
 
 interface Change { kind: string; clause: string; author: string; side: string; before: string; after: string }
 interface Preview { changes: Change[]; omissions: Omission[] }
@@ -28,7 +28,7 @@ export async function prepareDownload(id: string, post: Post, notice = ""): Prom
         if (!isSame(await post("previews"), preview)) {
             return prepareDownload(id, post, "The text has changed meanwhile. ");
         }
-        const link = h("a", { href: `data:application/octet-stream;base64,${file}`, download: `${titleOf(id)} (${name}).docx` }, "Download anyway");
+        const link = fileLink(file, `${titleOf(id)} (${name})`, "Download anyway");
         const unseen = omissions.filter((each) => !preview.omissions.some((seen) => isSame(seen, each)));
         if (unseen.length > 0) {
             return report(leftOut(unseen), link);

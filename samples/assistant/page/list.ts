@@ -8,6 +8,11 @@ async function showContracts(): Promise<void> {
 }
 
 document.querySelector("select")!.append(...user.customers.map((name) => new Option(name)));
+onSubmit(byId("example"), async () => {
+    const { id } = await api<{ id: string }>("staff/examples", {});
+    report();
+    linkTo(id).click();
+});
 onSubmit(byId("upload"), async (fields) => {
     const { id, omissions } = await api<{ id: string; omissions: Omission[] }>("staff/contracts", fields);
     report(`“${titleOf(id)}” is ready. What the page leaves out stays in the file.`, leftOut(omissions));

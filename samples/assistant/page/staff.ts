@@ -1,7 +1,7 @@
 // What only staff can do: instruct the assistant, and exchange Word files with the customer and our counsel.
 
 import type { Suggestions } from "thalweg/suggestions";
-import { api, byId, h, leftOut, listOf, onSubmit, report, run, type Omission } from "./common";
+import { api, byId, fileLink, h, leftOut, listOf, onSubmit, report, run, titleOf, type Omission } from "./common";
 import { prepareDownload } from "./downloads";
 
 interface Answer {
@@ -23,7 +23,7 @@ function showAnswer({ review, accepted, declined }: Answer, suggestions: Suggest
         apply);
 }
 
-export function offerStaffActions(id: string, container: { synced(): Promise<unknown> }, suggestions: Suggestions): void {
+export async function offerStaffActions(id: string, container: { synced(): Promise<unknown> }, suggestions: Suggestions): Promise<void> {
     // The backend reads what the service has stored.
     const post = <Result>(path: string, fields = {}) => container.synced().then(() => api<Result>(`staff/${path}`, { id, ...fields }));
     const [prepare, chooser] = [byId<HTMLButtonElement>("prepare"), byId<HTMLInputElement>("file")];
@@ -33,11 +33,24 @@ export function offerStaffActions(id: string, container: { synced(): Promise<unk
         chooser.click();
     });
 
-    onSubmit(byId("instruct"), async (fields) => report((await post<{ message: string }>("instructions", fields)).message));
+    const instruct = async (fields: object) => report((await post<{ message: string }>("instructions", fields)).message);
+    const receive = async (file: Blob) => showAnswer(await post<Answer>("answers", { file }), suggestions);
+
+    onSubmit(byId("instruct"), instruct);
+    onSubmit(byId("script"), () => instruct({ instruction: "" }));
     prepare.addEventListener("click", () => run(prepare, () => prepareDownload(id, post)));
-    onUpload(byId("answer"), async (file) => showAnswer(await post<Answer>("answers", { file }), suggestions));
+    onUpload(byId("answer"), receive);
     onUpload(byId("advice"), async (file) => {
         showAnswer({ review: await post<Answer["review"]>("advice", { file }), accepted: [], declined: [] }, suggestions);
         byId("report").prepend("The comments are internal. The customer sees the suggestions, here and in the next redline.\n");
     });
+    onSubmit(byId("play"), async () => {
+        const { file } = await post<{ file: string }>("example-answers");
+        const link = fileLink(file, `${titleOf(id)} (answer)`, "Download their file");
+        await receive(await (await fetch(link.href)).blob());
+        byId("report").append(" ", link);
+    });
+
+    byId("play").hidden = !id.includes(":example-");
+    byId(await api<boolean>("staff/has-model") ? "instruct" : "script").hidden = false;
 }

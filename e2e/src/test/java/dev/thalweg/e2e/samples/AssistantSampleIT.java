@@ -9,6 +9,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.Media;
 import dev.thalweg.e2e.demo.LibreOffice;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
@@ -26,6 +27,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Ada negotiates in the sample's pages with a scripted model as her assistant. Carl answers in LibreOffice. */
 @Tag("interop")
-@Tag("gate")
 class AssistantSampleIT {
     private static final String PASSWORD = "only-for-this-test";
     private static final String ID = "carl:Supply+~26+care";
@@ -66,17 +67,14 @@ class AssistantSampleIT {
     private String address = "";
 
     @Test
+    @Tag("gate")
     void aWholeNegotiation() throws Exception {
-        Path script = Samples.install("samples/assistant").resolve("run");
         browser.expect("400 .* at .*/api/staff/contracts");
         browser.expect("403 .* at .*/thalweg/token");
         try (ScriptedModel model = new ScriptedModel();
-                ChildProcess sample = ProcessCommand.of(script.toString(), "--assistant.data=" + folder.resolve("data"),
-                        "--assistant.password=" + PASSWORD, "--server.port=0", "--spring.ai.model.chat=openai",
+                ChildProcess sample = start("--spring.ai.model.chat=openai",
                         "--spring.ai.openai.base-url=" + model.url(), "--spring.ai.openai.api-key=unused",
-                        "--spring.ai.openai.chat.model=scripted")
-                        .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
-                        .limit(Duration.ofMinutes(5)).start()) {
+                        "--spring.ai.openai.chat.model=scripted")) {
             address = sample.awaitLine("Open ");
             Page ada = logIn("ada");
             upload(ada);
@@ -107,6 +105,74 @@ class AssistantSampleIT {
             logOut(ada);
             List.of(ada, carl).forEach(page -> page.navigate("about:blank"));
         }
+    }
+
+    @Test
+    void theExampleNeedsNoFileAndNoModel() throws Exception {
+        try (ChildProcess sample = start()) {
+            address = sample.awaitLine("Open ");
+            Page ada = logIn("ada");
+            button(ada, "Start an example").click();
+            button(ada, "Ask the scripted assistant").click();
+            assertThat(report(ada)).containsText("The scripted assistant suggests");
+            Locator inserted = ada.locator(".tiptap .thalweg-insertion");
+            assertThat(inserted).hasText(new String[] {"30", "capped at the annual fee", "three months"});
+            button(ada, "Ask the scripted assistant").click();
+            assertThat(report(ada)).containsText("nothing to suggest");
+
+            button(ada, "Play the customer's answer").click();
+            assertThat(report(ada)).containsText("New suggestions: 1. New comments: 1.");
+            assertThat(report(ada).locator("li")).hasCount(2);
+            assertThat(report(ada).locator("li")).containsText(new String[] {"accepted: 90 → 30", "declined: unlimited"});
+            check(ada, "example");
+            Path answer = folder.resolve("answer.docx");
+            ada.waitForDownload(() -> ada.getByText("Download their file").click()).saveAs(answer);
+            try (LibreOffice office = new LibreOffice(answer, "Carl", "find(\"within 30 days\").setString(\"soon\")")) {
+                office.awaitSaved();
+            }
+            assertThat(CustomerFile.read(answer)).contains("Scripted customer", "A flood", "five", "soon");
+            button(ada, "Apply their decisions").click();
+            assertThat(inserted).hasText(new String[] {"five", "three months"});
+
+            useToolbar(ada);
+            button(ada, "Play the customer's answer").click();
+            assertThat(report(ada)).containsText("New suggestions: 0. New comments: 0.");
+            ada.setViewportSize(390, 844);
+            assertThat(ada.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+            check(ada, "example-phone");
+            ada.emulateMedia(new Page.EmulateMediaOptions().setMedia(Media.PRINT));
+            assertThat(ada.locator("button:visible")).hasCount(0);
+            assertThat(ada.locator(".tiptap")).isVisible();
+            ada.navigate("about:blank");
+        }
+    }
+
+    private static void useToolbar(Page ada) {
+        assertThat(button(ada, "Add row")).isDisabled();
+        ada.locator(".tiptap").getByText("Replacement of seals").click();
+        button(ada, "Add row").click();
+        ada.keyboard().press("Tab");
+        ada.keyboard().press("Tab");
+        ada.keyboard().press("Tab");
+        button(ada, "Italic").click();
+        ada.keyboard().type("Oil");
+        assertThat(button(ada, "Italic")).hasAttribute("aria-pressed", "true");
+        ada.locator(".tiptap").getByText("The Supplier maintains").click();
+        button(ada, "Add table").click();
+        assertThat(ada.locator("thalweg-status")).hasText("Saved");
+        ada.reload();
+        assertThat(ada.locator(".tiptap tr")).hasCount(7);
+        assertThat(ada.locator(".tiptap tr:last-child em")).hasText("Oil");
+        assertThat(ada.locator(".tiptap p").first()).containsText("maintains the Customer’s three pumping stations at the prices in clause 5.");
+    }
+
+    private ChildProcess start(String... settings) throws IOException {
+        List<String> command = new ArrayList<>(List.of(Samples.install("samples/assistant").resolve("run").toString(),
+                "--assistant.data=" + folder.resolve("data"), "--assistant.password=" + PASSWORD, "--server.port=0"));
+        command.addAll(List.of(settings));
+        return ProcessCommand.of(command.toArray(String[]::new))
+                .environment(Map.of("THALWEG_BUILT", "yes", "JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1"))
+                .limit(Duration.ofMinutes(5)).start();
     }
 
     private Page logIn(String user) {
@@ -205,10 +271,12 @@ class AssistantSampleIT {
 
     private void requestAsCustomers() throws Exception {
         for (String route : List.of("contracts", "previews", "redlines", "clean-copies", "answers", "advice",
-                "instructions")) {
+                "instructions", "examples", "example-answers")) {
             String path = "api/staff/" + route + "?id=" + URLEncoder.encode(ID, UTF_8);
             assertThat(request("carl", path, "{}").statusCode()).as(route).isEqualTo(403);
         }
+        assertThat(request("ada", "api/staff/example-answers?id=" + URLEncoder.encode(ID, UTF_8), "{}").body())
+                .contains("answers only examples");
         String read = """
                 {"jsonrpc": "2.0", "id": 1, "method": "tools/call",
                  "params": {"name": "read_contract", "arguments": {"id": "%s"}}}""".formatted(ID);

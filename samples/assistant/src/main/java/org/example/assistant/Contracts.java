@@ -21,7 +21,7 @@ import org.springframework.web.multipart.MultipartFile;
 @RestController
 @RequestMapping("/api")
 record Contracts(ThalwegClient thalweg, Access access) {
-    private static final WordFiles<Contract> WORD = WordFiles.of(Contract.TYPE, Contract::text)
+    static final WordFiles<Contract> WORD = WordFiles.of(Contract.TYPE, Contract::text)
             .withComments(Contract::comments).withOriginals().withInternalReviewComments();
 
     record User(String name, boolean staff, List<String> customers) {}
