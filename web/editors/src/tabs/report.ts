@@ -13,6 +13,7 @@ import { Board, initializeBoard } from "./board.js";
 import { openBoth, type Client, type Service } from "./clients.js";
 import { button, element } from "./dom.js";
 import { Frame, type Content, type Tab } from "./frame.js";
+import { menu } from "./menu.js";
 import { Proofreading } from "./proofreading.js";
 import { wordControls } from "./word.js";
 
@@ -135,7 +136,8 @@ class Report implements Content {
         this.#board = new Board(board);
         const toolbar = element("div", { class: "toolbar" });
         addButtons(toolbar, this.#editor, TOOLBAR_BUTTONS);
-        toolbar.append(this.proofreading.button, clauseControls(this.#editor), this.proofreading.hint);
+        const more = menu("More", toolbar.querySelector("[data-control=heading]")!, clauseControls(this.#editor));
+        toolbar.append(this.proofreading.button, more, this.proofreading.hint);
         this.elements = [element("div", { class: "report" }, toolbar, writing, threads, this.#board.element)];
     }
 

@@ -68,7 +68,14 @@ class DemoTabsIT {
         assertThat(a.locator(".thalweg-deletion")).hasText("asap");
         assertThat(b.locator(".thalweg-insertion")).hasText("at once");
         screenshot("suggestion-laptop");
+        Assertions.assertThat(control(a, "more").boundingBox().y).isEqualTo(control(a, "bold").boundingBox().y);
+        control(a, "more").press("Enter");
+        page.keyboard().press("Tab");
+        assertThat(control(a, "heading")).isFocused();
+        screenshot("menu-laptop");
         Axe.findsNothingSerious(page, "suggestion");
+        page.keyboard().press("Escape");
+        assertThat(control(a, "heading")).isHidden();
         threadsOf(b).button("Decline").click();
         assertThat(threadsOf(a).suggestions()).hasCount(0);
         assertThat(a.locator(".tiptap li")).not().containsText("at once");
@@ -205,10 +212,10 @@ class DemoTabsIT {
                 new NewContextOptions().setViewportSize(LAPTOP_WIDTH, LAPTOP_HEIGHT)));
         converges();
         typeAfter(a, "at six.", " See ");
-        control(a, "clause").click();
-        control(a, "reference").click();
+        chooseInMenu("clause");
+        chooseInMenu("reference");
         page.keyboard().press("Enter");
-        control(a, "note").click();
+        chooseInMenu("note");
         page.keyboard().type("Or earlier");
         converges();
         Path file = folder.resolve("contract.docx");
@@ -218,7 +225,7 @@ class DemoTabsIT {
         assertThat(control(tab, "download")).hasText("Download the redline");
         assertThat(b.locator(".thalweg-reference")).hasText("1");
         typeAfter(a, "Flood plan", "\nWatch the gauge.");
-        control(a, "clause").click();
+        chooseInMenu("clause");
         assertThat(b.locator(".thalweg-reference")).hasText("2");
         converges();
         page.reload();
@@ -334,6 +341,9 @@ class DemoTabsIT {
             tab.evaluate("tab => tab.scrollIntoView()");
             screenshot(name + "-phone");
         }
+        assertThat(a.locator(".thalweg-state")).hasText("Some changes were not saved");
+        Assertions.assertThat(a.locator(".client-head").boundingBox().height).as("the row with a long status")
+                .isEqualTo(b.locator(".client-head").boundingBox().height);
         for (int width : new int[] {320, 1024, 1280, PHONE_WIDTH}) {
             page.setViewportSize(width, PHONE_HEIGHT);
             BoundingBox status = a.locator(".thalweg-state").boundingBox();
@@ -378,6 +388,12 @@ class DemoTabsIT {
         page.locator("[data-tab=" + name + "]").click();
         assertThat(tab).hasAttribute("data-shown", name);
         converges();
+    }
+
+    private void chooseInMenu(String name) {
+        assertThat(control(a, name)).isHidden();
+        control(a, "more").click();
+        control(a, name).click();
     }
 
     private void converges() {
