@@ -297,7 +297,10 @@ class NegotiationRandomTest extends RedlineFixture {
                     .as("removed without tracking")
                     .filteredOn(word -> word.getValue() > 0).isEmpty();
             assertThat(describe(redline.omissions())).as("omissions of the redline")
-                    .filteredOn(each -> !each.equals("field: the table of contents is not updated")).isEmpty();
+                    .filteredOn(each -> !each.equals("field: the table of contents is not updated"))
+                    // A suggestion from Java can replace a word that they have replaced, too. A user must learn of that.
+                    .filteredOn(each -> !file.accepted().contains(each.replaceFirst(".* join into “(.+?) ?”", "$1")))
+                    .isEmpty();
             return redline.bytes();
         }
 
@@ -326,6 +329,12 @@ class NegotiationRandomTest extends RedlineFixture {
                 String word = each.inserted().strip();
                 FlatText text = stored();
                 int at = text.substring(0, text.length()).indexOf(word + " ");
+                int clause = text.substring(0, text.length()).indexOf(Schema.MARKER + word + "\n");
+                if (word.startsWith("The buyer") && clause >= 0 && Tags.deletion(text.attributes(clause)) == null) {
+                    log.add("we strike " + word);
+                    change(clause, new TextEdit.Retain(word.length() + 2, Tags.withDeletion(JsonObject.EMPTY,
+                            Tags.of("ours" + ++count, ADA, TestFiles.TIME.toEpochMilli()))));
+                }
                 if (!word.matches("(ours|their)\\d+") || at < 0 || Tags.deletion(text.attributes(at)) != null
                         || random.nextBoolean()) {
                     continue;

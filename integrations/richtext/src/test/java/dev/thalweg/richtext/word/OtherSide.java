@@ -125,7 +125,13 @@ final class OtherSide {
         log.add("they " + List.of("delete", "insert before", "add a clause near", "replace", "replace").get(action)
                 + " " + word.group() + ": " + added + (tracking ? "" : "untracked"));
         if (action == 2) {
-            addClause(paragraph, run(run, "t", "The buyer may " + added + "at any time."), tracking);
+            Element clause = addClause(paragraph, run(run, "t", "The buyer may " + added + "at any time."), tracking);
+            if (random.nextBoolean()) {
+                log.add("they type it after the end of that paragraph");
+                List<Element> typed = TrackedFiles.children(clause, "(?!pPr).*");
+                TrackedFiles.children(paragraph, "(?!pPr).*").forEach(clause::appendChild);
+                typed.forEach(paragraph::appendChild);
+            }
             return;
         }
         int end = action == 1 ? word.start() : word.end() + 1;
@@ -153,14 +159,14 @@ final class OtherSide {
             return;
         }
         Element clause = clauses.get(1 + random.nextInt(clauses.size() - 1));
-        List<Element> runs = TrackedFiles.all(clause, "t").stream().map(each -> (Element) each.getParentNode())
-                .toList();
+        List<Element> runs = TrackedFiles.all(clause, "r").stream()
+                .filter(each -> !each.getParentNode().getLocalName().equals("del")).toList();
         boolean moves = random.nextBoolean() && runs.size() == 1;
         log.add((moves ? "they move " : "they strike ") + clause.getTextContent());
         if (moves) {
-            addClause(clauses.getFirst(), (Element) runs.getFirst().cloneNode(true), true);
+            addClause(clauses.getFirst(), run(runs.getFirst(), "t", runs.getFirst().getTextContent()), true);
         }
-        String struck = TrackedFiles.all(clause, "delText").stream().map(Node::getTextContent)
+        String struck = TrackedFiles.all(clause, "del").stream().map(Node::getTextContent)
                 .collect(Collectors.joining(" "));
         struckClauses.put(runs.getFirst().getTextContent(), struck);
         runs.forEach(this::strike);
@@ -168,7 +174,7 @@ final class OtherSide {
                 .appendChild(change("del", clause));
     }
 
-    private void addClause(Element next, Element run, boolean tracking) {
+    private Element addClause(Element next, Element run, boolean tracking) {
         Element clause = create(next, "p");
         Node properties = clause.appendChild(create(next, "pPr"));
         TrackedFiles.children(next, "pPr").stream()
@@ -179,6 +185,7 @@ final class OtherSide {
         }
         clause.appendChild(tracking ? tracked("ins", run) : run);
         next.getParentNode().insertBefore(clause, next);
+        return clause;
     }
 
     private String newWord() {
