@@ -16,6 +16,7 @@ import dev.thalweg.richtext.word.internal.check.PlainFile;
 import dev.thalweg.richtext.word.internal.check.RedlineCheck;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Origin;
+import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.redline.CleanCopy;
@@ -197,14 +198,11 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             refuseAdvice(returned);
             Redline.requireWritable(file);
             Entry entry = upload(files, file);
-            Set<String> theirs = files.members(StoredFiles.THEIR_WORDINGS);
-            // That they have accepted a change of their own must not make an application accept it.
-            List<Decision> decisions = returned.decisions().list().stream()
-                    .filter(each -> !each.accepted() || !isTheirs(each.suggestion(), theirs)).toList();
+            List<Decision> decisions = returned.decisions().list(theirs(files));
             JsonValue compared = JsonValue.of(search.compared());
             Stream<PlainFile> earlier = received(files).filter(each -> compared.equals(each.values().get("compared")))
                     .map(files::bytes).filter(bytes -> bytes.length > 0).map(PlainFile::read);
-            WordFiles.Review review = mergeAndCheck(returned, sender, decisions, earlier);
+            WordFiles.Review review = mergeAndCheck(returned, sender, decisions, earlier, search.laterRedline());
             if (replacesLaterFile(files, entry)) {
                 review = withOlderBase(review);
             }
@@ -239,12 +237,15 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     private WordFiles.Review mergeAndCheck(ReturnedFile file, Author sender, List<Decision> decisions,
-            Stream<PlainFile> earlier) {
+            Stream<PlainFile> earlier, @Nullable FileContent laterRedline) {
         PlainFile sent = new PlainFile(file.sent());
         PlainFile returned = new PlainFile(file.returned());
         WordFiles.Review review = new FileReview(settings, client, id, file, sender).merge(false);
         WordFiles.Response response = new WordFiles.Response(review, decisions);
         Omissions omissions = new Omissions(review.omissions());
+        if (laterRedline != null) {
+            AnswerCheck.unanswered(new PlainFile(laterRedline), sent, omissions);
+        }
         // The draft is never merged. It shows what the application will get from the decisions.
         try (Draft<Container> draft = client.draft(id, settings.type()).join()) {
             FlatText merged = FlatText.of(settings.contents(draft));
@@ -261,14 +262,10 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         return new WordFiles.Review(review.suggestions(), review.comments(), review.conflicts(), omissions.list());
     }
 
-    private static boolean isTheirs(@Nullable String suggestion, Set<String> wordings) {
-        return suggestion != null && (suggestion.endsWith(IMPORTED)
-                || wordings.contains(suggestion.substring(suggestion.lastIndexOf(LaterEdits.ID_SEPARATOR) + 1)));
-    }
-
     private static Predicate<String> theirs(StoredFiles files) {
         Set<String> wordings = files.members(StoredFiles.THEIR_WORDINGS);
-        return suggestion -> isTheirs(suggestion, wordings);
+        return suggestion -> suggestion.endsWith(IMPORTED)
+                || wordings.contains(suggestion.substring(suggestion.lastIndexOf(LaterEdits.ID_SEPARATOR) + 1));
     }
 
     /* The service refuses a file that exceeds a limit or a quota. */

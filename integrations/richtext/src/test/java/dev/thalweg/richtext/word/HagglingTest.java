@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both sides make offers for one number in turn. */
 class HagglingTest extends RedlineFixture {
@@ -155,6 +156,40 @@ class HagglingTest extends RedlineFixture {
         suggest(declined().replace("72", "50"));
         assertThat(describe(ORIGINALS.preview(client, id, ADA).join().omissions())).singleElement().asString()
                 .matches("difference: .*: two suggestions join into the number “(5024|2450)”");
+    }
+
+    @Test
+    void twoOffersInWordsAreReportedToo() {
+        open(file(THEIR_REPLACEMENT));
+        suggest("Pay in one week at most.");
+        assertThat(describe(ORIGINALS.preview(client, id, ADA).join().omissions())).singleElement().asString()
+                .contains("two replacements of the same words join into", "forty days", "week");
+    }
+
+    @Test
+    void theirReturnToAnUntrackedNumberIsOneSuggestion() {
+        haggle(new Chain(true, 2, Manner.ONE_SUGGESTION, Ending.THEY_WAIT, true));
+        receive(TrackedFiles.decided(redline(), true, any -> true));
+        decline("Bo");
+        receive(TrackedFiles.decided(redline(), false, any -> true));
+        assertThat(suggestions()).containsExactly("sam -72 +45");
+        expect("45", "45");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theirAcceptedNumberStaysTrackedWithTheSpaceThatWeHaveInserted(boolean spaceIsFirst) {
+        open(file(line("The fee is due in week.")));
+        change(find(spaceIsFirst ? "." : "The"), plain(" "));
+        String number = tracked("ins", "Bo", run("12"));
+        receive(edited(redline(), "<w:ins .*</w:ins>", spaceIsFirst ? "$0" + number : number + "$0"));
+        accept("Bo");
+        checkAccepted(redline());
+        assertThat(TrackedFiles.shown(TrackedFiles.decided(redline(), false, any -> true), "main"))
+                .isEqualTo("The fee is due in week.¶");
+        receive(TrackedFiles.decided(redline(), true, any -> true));
+        assertThat(suggestions()).isEmpty();
+        assertThat(shown("main")).contains("12").doesNotContain("[");
     }
 
     @Test

@@ -14,6 +14,7 @@ import static dev.thalweg.richtext.word.TestFiles.tracked;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
@@ -156,16 +157,109 @@ class WordKnownFailuresTest extends RedlineFixture {
         redline();
         typeOver(find("stall"), 5, "booth", Tags.of("later", RandomEdits.SUGGESTER, 1));
         byte[] answer = TrackedFiles.decided(redline(), false, RandomEdits.SUGGESTER.name()::equals);
-        assertThat(answerWith(TestFiles.inspected(answer)).decisions()).isEmpty();
+        var response = answerWith(TestFiles.inspected(answer));
+        assertThat(response.decisions()).isEmpty();
+        assertThat(warnings(response)).singleElement().asString()
+                .endsWith("compared with an earlier download, which has “stall” instead of “booth”");
     }
 
     @Test
-    void knownFailureTheirAcceptedWordLosesTheSpaceThatWeHaveInserted() {
-        open(file(line("The tenant pays.")));
-        change(find("."), plain(" "));
-        answerWith(edited(redline(), "</w:ins>", "$0" + tracked("ins", "Bo", run("cash"))));
-        accept("Bo");
-        assertThat(shown("main")).isEqualTo("The tenant pays[+Ada  ]cash.¶");
+    void knownFailureTwoReplacementsOfOneWordAreBothAccepted() {
+        open(replaced(file(line("Pay within thirty days.")), "Bo", "thirty", "ten"));
+        suggest("Pay within sixty days.");
+        assertThat(accepted()).containsAnyOf("tensixty", "sixtyten");
+    }
+
+    @Test
+    void knownFailureADeclinedDeletionAroundOurSuggestionIsInsertedInTwoPieces() {
+        open(file(line("The host will no longer provide the services.") + line("Both sides sign two copies.")));
+        typeOver(find("provide"), 7, "render", Tags.of("ours", ADA, 1));
+        String struck = tracked("del", "Bo", "<w:r><w:delText>$1</w:delText></w:r>");
+        String words = "<w:r>(?:<w:rPr/>)?<w:t[^>]*>(%s)</w:t></w:r>";
+        answerWith(edited(redline(), words.formatted("The host[^<]*"), struck, words.formatted("render"), struck,
+                words.formatted(" the services."), struck, "<w:body><w:p>(<w:pPr/>|<w:pPr></w:pPr>)?",
+                "<w:body><w:p><w:pPr>" + mark("del", "Bo") + "</w:pPr>"));
+        decline("Bo");
+        assertThat(shown("main")).contains("[+Ada The host will no longer ][-Ada provide]", "¶[+Ada render]");
+        var response = answerWith(TrackedFiles.decided(redline(), false, any -> true));
+        assertThat(response.decisions()).anyMatch(WordFiles.Decision::accepted);
+        assertThat(accepted()).startsWith("The host will no longer provide the services.");
+    }
+
+    /* The answer imitates LibreOffice 7.4, which gives the new words the address of the struck ones. */
+    @Test
+    void knownFailureANewAddressIsAcceptedAlthoughTheirFileHasTheOldOne() {
+        openWithNewAddress();
+        var response = answerWith(edited(TrackedFiles.decided(redline(), true, any -> true), "org/new", "org/old"));
+        assertThat(response.decisions()).singleElement().matches(WordFiles.Decision::accepted);
+        assertThat(accepted()).contains("org/old");
+    }
+
+    @Test
+    void knownFailureAPreviewLacksTheValuesOfATrackedAddressAndLevel() {
+        openWithNewAddress();
+        assertThat(ORIGINALS.preview(client, id, ADA).join().changes()).extracting(WordFiles.Change::after)
+                .containsExactly("terms");
+        open(contract(clause(tracked("pPrChange", "Bo", "<w:pPr>" + TestFiles.numbered(0) + "</w:pPr>"), run("Keys"))));
+        assertThat(ORIGINALS.preview(client, id, ADA).join().changes()).extracting(WordFiles.Change::after)
+                .containsExactly("");
+    }
+
+    private void openWithNewAddress() {
+        open(file(line(run("The ") + field("HYPERLINK \"https://example.org/old\"", "terms") + run(" apply."))));
+        write(declined().replace("org/old", "org/new"));
+    }
+
+    @Test
+    void knownFailureAnUntrackedSplitIsSuggestedAsAMove() {
+        open(file(line("The tenant pays within thirty days of each invoice. Cash is fine.") + line("End")));
+        answerWith(edited(redline(), " Cash", "</w:t></w:r></w:p><w:p><w:r><w:t>Cash"));
+        assertThat(suggestions()).containsExactly("sam - Cash is fine. +", "sam - +Cash is fine.\n");
+    }
+
+    @Test
+    void knownFailureDecliningAnAppendedParagraphThatWeHaveStruckLeavesAStruckEnd() {
+        open(file(TestFiles.paragraph(mark("ins", "Bo"), run("Keys")) + line(tracked("ins", "Bo", run("Pets")))
+                + line("End")));
+        change(find("Pets") - 1, new TextEdit.Retain(6, Tags.withDeletion(JsonObject.EMPTY, Tags.of("ours", ADA, 1))));
+        decline("Bo");
+        assertThat(suggestions()).containsExactly("ada -\n +");
+        accept("Ada");
+        assertThat(declined()).isEqualTo("Keys\n\nEnd");
+    }
+
+    @Test
+    void knownFailureDecliningAnAppendedParagraphOfAnotherFormatTracksAFormat() {
+        open(file(TestFiles.paragraph("<w:jc w:val='both'/>" + mark("ins", "Bo"), run("Keys"))
+                + line(tracked("ins", "Bo", run("Pets"))) + line("End")));
+        decline("Bo");
+        assertThat(checked()).contains("[~Ada]");
+    }
+
+    @Test
+    void knownFailureTheEditedParagraphsThatAMovePassesAreTrackedInstead() {
+        open(file(line("Keys come on Monday.") + line("Pay within thirty days.") + line("No pets.") + line("End")));
+        write("No pets.\n\nKeys come on Friday.\n\nPay within sixty days.\n\nEnd");
+        assertThat(checked()).contains("[-Ada Keys come on Monday.]", "¶No pets.¶");
+    }
+
+    @Test
+    void knownFailureWordsThatReturnFromTheirDeletionAreStruckAndInserted() {
+        String struck = tracked("del", "Bo", "<w:r><w:delText>%s</w:delText></w:r>");
+        open(file(line(run("The rent is due in winter. ") + struck.formatted("No pets. No music."))));
+        answerWith(edited(redline(), "<w:del .*</w:del>", run("No pets. ") + struck.formatted("No music.")));
+        assertThat(shown("main")).contains("[-Bo No pets. ]", "[+Sam No pets. ]");
+    }
+
+    /* The answer imitates LibreOffice 7.4. */
+    @Test
+    void knownFailureWhatTheirProgramHasDamagedIsSuggested() {
+        open(withNote(contract(line(run("Fees") + NOTE) + clause("", run("Keys come on Monday."))), "Paid in money."));
+        assertThat(warnings(answerWith(edited(redline(), "Paid in money.", "", TestFiles.numbered(1),
+                TestFiles.numbered(0))))).isEmpty();
+        assertThat(suggestions()).hasSize(2).anyMatch(each -> each.contains("Paid in money."));
+        decline("Sam");
+        assertThat(shown("main")).contains("[~Ada]");
     }
 
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {

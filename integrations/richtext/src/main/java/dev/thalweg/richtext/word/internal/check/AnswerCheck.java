@@ -63,6 +63,12 @@ public final class AnswerCheck {
         references(sent, returned, omissions);
     }
 
+    /** Reports what a later redline has changed since the compared file. They may have rejected it, or never seen it. */
+    public static void unanswered(PlainFile later, PlainFile compared, Omissions omissions) {
+        Difference.between(Wording.accepted(later.spans), Wording.accepted(compared.spans)).forEach(each -> omissions
+                .add(Difference.KIND, each.describe("their file was compared with an earlier download, which")));
+    }
+
     /* Returns the words of a change in which another wording also differs from the answer at that place. */
     private static Set<String> wordsAmong(Difference change, List<Difference> others) {
         Set<String> words = new HashSet<>();

@@ -4,8 +4,9 @@ import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
@@ -21,24 +22,33 @@ public final class RedlineCheck {
     /** Checks that accepting all changes of a file gives a text, with its suggestions accepted. */
     public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
         List<Span> spans = PlainText.read(text);
-        joinedNumbers(spans, omissions);
+        joinedOffers(text, spans, omissions);
         Difference.between(Wording.accepted(spans), Wording.accepted(file.spans))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
         references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
     }
 
-    /* Two pending replacements of one number can stand side by side. */
-    private static void joinedNumbers(List<Span> spans, Omissions omissions) {
+    /* Two pending replacements of one number or word can stand side by side. */
+    private static void joinedOffers(FlatText text, List<Span> spans, Omissions omissions) {
+        List<List<String>> rivals = spans.stream().filter(Span::isDeleted)
+                .map(span -> Tags.deletions(text.attributes(span.position())).stream().map(SuggestionKeys::id).toList())
+                .filter(ids -> ids.size() > 1).toList();
         List<Span> shown = spans.stream().filter(span -> !span.isDeleted() && !span.words().isEmpty()).toList();
         for (int i = 1; i < shown.size(); i++) {
             Span first = shown.get(i - 1);
             Span second = shown.get(i);
-            if (first.isInserted() && second.isInserted()
-                    && !Objects.equals(first.tracked().insertion(), second.tracked().insertion())
-                    && Character.isDigit(first.words().charAt(first.words().length() - 1))
+            Span.By one = first.tracked().insertion();
+            Span.By other = second.tracked().insertion();
+            if (one == null || other == null || one.equals(other)) {
+                continue;
+            }
+            if (Character.isDigit(first.words().charAt(first.words().length() - 1))
                     && Character.isDigit(second.words().charAt(0))) {
                 omissions.add(Difference.KIND, first.clause() + ": two suggestions join into the number “"
                         + Wording.words(first.words()).getLast() + Wording.words(second.words()).getFirst() + "”");
+            } else if (rivals.stream().anyMatch(ids -> ids.contains(one.id()) && ids.contains(other.id()))) {
+                omissions.add(Difference.KIND, first.clause() + ": two replacements of the same words join into “"
+                        + Names.shortened(first.words() + second.words(), Difference.MAX_QUOTE) + "”");
             }
         }
     }

@@ -83,9 +83,17 @@ final class Settlement {
         boolean inside = isOpenInsertion(passage.getFirst()) && isOpenInsertion(passage.getLast());
         boolean replaces = IntStream.range(1, passage.size())
                 .anyMatch(at -> isOpenDeletion(passage.get(at - 1)) && passage.get(at).isInsertedBy(Owner.THEIRS));
-        if (accepted && ((countered && open) || inside || replaces)) {
+        if (accepted && ((countered && open) || inside || replaces || needsOurSpace(passage)
+                || needsOurSpace(passage.reversed()))) {
             passage.stream().filter(unit -> unit.isInsertedBy(Owner.THEIRS) || isCountered(unit)).forEach(held::add);
         }
+    }
+
+    /* Rejecting the space at the start of a passage would join their accepted words to the previous one. */
+    private boolean needsOurSpace(List<Unit> passage) {
+        return passage.getFirst().character == ' ' && isOpenInsertion(passage.getFirst())
+                && passage.stream().filter(this::accepts).limit(1)
+                        .anyMatch(unit -> Character.isLetterOrDigit(unit.character));
     }
 
     /* Editing the words that a declined deletion has given back accepts no part of it. */

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -76,7 +77,7 @@ public final class Decisions {
         void decide() {
             Set<Fate> fates = EnumSet.copyOf(ofWords.isEmpty() ? ofOthers : ofWords);
             if (aroundLost != null && ofWords.isEmpty()) {
-                fates = EnumSet.of(showsAcceptance(aroundLost) ? Fate.ACCEPTED : Fate.OPEN);
+                fates = EnumSet.of(showsAcceptance(aroundLost) || hasRemovedMark() ? Fate.ACCEPTED : Fate.OPEN);
             }
             // Other words in the place of all inserted ones are a counter-offer, which accepts nothing.
             boolean countered = fates.remove(Fate.REPLACED) && !insertionStays;
@@ -85,6 +86,19 @@ public final class Decisions {
             } else if (fates.equals(Set.of(Fate.DECLINED)) && !partlyAgreed) {
                 fate = Fate.DECLINED;
             }
+        }
+
+        boolean hasRemovedMark() {
+            return ofOthers.equals(Set.of(Fate.ACCEPTED));
+        }
+
+        /*
+         * A paragraph that is added at the end of another one takes over its mark, and gives it a new one. Once it is
+         * deleted again, the new mark is all that is left of the change, and the earlier paragraph needs it.
+         */
+        boolean onlyReplacesMark() {
+            return ofWords.isEmpty() && !deletes && !partlyAgreed && after.length() == 1 && !answers.isEmpty()
+                    && answers.stream().allMatch(each -> each.fate == Fate.ACCEPTED && each.hasRemovedMark());
         }
 
         boolean endsInTheirWords() {
@@ -132,9 +146,17 @@ public final class Decisions {
         accepted.stream().boxed().toList().forEach(this::reportWithDeletion);
     }
 
-    /** Returns the changes that the reviewer has accepted or declined as a whole. */
-    public List<Decision> list() {
-        return changes.stream().filter(Change::isDecision).map(Change::toDecision).toList();
+    /**
+     * Returns the changes that the reviewer has accepted or declined as a whole. That they have accepted a change of
+     * their own must not make an application accept it.
+     *
+     * @param isTheirs tells whether the suggestion with an id has come from the other side
+     */
+    public List<Decision> list(Predicate<String> isTheirs) {
+        return changes.stream().filter(Change::isDecision)
+                .filter(each -> each.fate == Fate.DECLINED || each.suggestion == null
+                        || !isTheirs.test(each.suggestion) || each.onlyReplacesMark())
+                .map(Change::toDecision).toList();
     }
 
     /** Returns whether a tag of the shown text is that of a declined suggestion. */

@@ -225,6 +225,11 @@ final class Differences {
             to = unsent.nextClearBit(from);
             boolean balanced = IntStream.range(from, to).filter(shown::isBoundary).count() % 2 == 0;
             open.clear();
+            // With the words that their file has in this place, it is one replacement.
+            int start = shown.source(from);
+            proposals.stream()
+                    .filter(each -> each.tag == null && !each.isFormat() && each.steps.getLast().to() == start)
+                    .forEach(each -> open.put("+", each));
             IntStream.range(from, to).filter(at -> balanced || !shown.isBoundary(at)).map(shown::source)
                     .forEach(at -> add(null, new Proposal.Delete(at, at + 1)));
         }

@@ -27,6 +27,7 @@ public final class FileSearch {
     private final byte[] bytes;
     private final PackageReader file;
     private String compared = "";
+    private @Nullable FileContent laterRedline;
 
     /** @param isTheirs tells whether the suggestion with an id has come from the other side */
     public FileSearch(Exports exports, StoredFiles files, Predicate<String> isTheirs, byte[] bytes) {
@@ -40,6 +41,11 @@ public final class FileSearch {
     /** Returns the hash of the entry that {@link #compare} has chosen, or the empty string. */
     public String compared() {
         return compared;
+    }
+
+    /** Returns the last redline if {@link #compare} has chosen an earlier file of ours only by its words. */
+    public @Nullable FileContent laterRedline() {
+        return laterRedline;
     }
 
     public ReturnedFile compare() {
@@ -120,6 +126,9 @@ public final class FileSearch {
                 if (share >= MIN_SHARE && distance <= least) {
                     best = entry;
                     least = distance;
+                    laterRedline = null;
+                } else if (entry.is(StoredFiles.REDLINE) && best != null && !best.is(StoredFiles.RECEIVED)) {
+                    laterRedline = content;
                 }
             }
         }
