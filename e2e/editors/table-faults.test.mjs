@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { joinBackward, splitBlock } from "@tiptap/pm/commands";
-import { addRowAfter, addRowBefore, deleteColumn, deleteRow, deleteTable, goToNextCell } from "@tiptap/pm/tables";
+import { addColumnAfter, addRowAfter, addRowBefore, deleteColumn, deleteRow, deleteTable, goToNextCell } from "@tiptap/pm/tables";
 import { setInitialContent, undo } from "thalweg/prosemirror";
 import { doc, outline, p, table } from "./documents.mjs";
 import { deleteBlock, Editor, kinds, mergeWithNext } from "./replicas.mjs";
@@ -79,4 +79,15 @@ fault("two values in a row that has stayed need an extra column", "{[a|b|c|] [1|
     await settle();
     ada.at("1|").run(next).type("2");
     bob.at("1|").run(next).run(next).type("3");
+});
+
+fault("two merges of the same cells double the lower one", "{[a ¶ d ¶ d|b|c] [e|f]} / Net / End", (ada, bob) => {
+    [ada, bob].forEach((editor) => editor.at("a|").run(mergeWithNext("vert")));
+});
+
+fault("two merges in a divided row double the lower cell", "{[a ¶ 1 ¶ 1|b|c|2] [||] [d|e|f|]} / Net / End", async (ada, bob, settle) => {
+    ada.at("c|").run(addRowAfter).run(next).type("1");
+    bob.at("c|").run(addColumnAfter).run(next).type("2");
+    await settle();
+    [ada, bob].forEach((editor) => editor.at("a|").run(mergeWithNext("vert")));
 });
