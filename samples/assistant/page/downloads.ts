@@ -6,7 +6,7 @@ interface Change { kind: string; clause: string; author: string; side: string; b
 interface Preview { changes: Change[]; omissions: Omission[] }
 type Post = <Result>(path: string, fields?: Record<string, string | Blob>) => Promise<Result>;
 
-const quote = (words: string) => `“${words.replaceAll("\n", "¶")}”`;
+const quote = (words: string) => `“${words.replaceAll(/\n+/g, "¶")}”`;
 const isSame = (one: unknown, other: unknown) => JSON.stringify(one) === JSON.stringify(other);
 
 function describe({ kind, clause, author, side, before, after }: Change, customer: string): string {

@@ -1,26 +1,23 @@
 // What only staff can do: instruct the assistant, and exchange Word files with the customer and our counsel.
 
 import type { Suggestions } from "thalweg/suggestions";
-import { api, byId, fileLink, h, leftOut, listOf, onSubmit, report, run, titleOf, type Omission } from "./common";
+import { api, byId, fileLink, leftOut, listOf, onSubmit, report, run, titleOf, type Omission } from "./common";
+import { offerDecisions, requireNoDecisions, type Decisions } from "./decisions";
 import { prepareDownload } from "./downloads";
 
-interface Answer {
-    review: { suggestions: number; comments: number; conflicts: { before: string; after: string }[]; omissions: Omission[] };
-    /** The ids of our suggestions. */
-    accepted: string[];
-    declined: string[];
-}
+interface Review { suggestions: number; comments: number; conflicts: { before: string; after: string }[]; omissions: Omission[] }
+interface Decision { suggestion: string | null; accepted: boolean; before: string; after: string }
+interface Answer extends Decisions { review: Review; decisions: Decision[] }
 
 const isDecision = ({ kind }: Omission) => kind === "decision";
 
-function showAnswer({ review, accepted, declined }: Answer, suggestions: Suggestions): void {
-    const apply = h("button", { className: "primary", hidden: accepted.length + declined.length === 0 }, "Apply their decisions");
-    apply.addEventListener("click", () => apply.replaceWith(`Accepted: ${suggestions.accept(accepted)}. Declined: ${suggestions.decline(declined)}.`));
+function showReview(review: Review, decisions: Decision[] = []): void {
     report(`New suggestions: ${review.suggestions}. New comments: ${review.comments}.`,
         listOf("Changed by both sides", review.conflicts.map(({ before, after }) => `${before} → ${after}`)),
         leftOut(review.omissions.filter((each) => !isDecision(each))),
         listOf("Their decisions", review.omissions.filter(isDecision).map(({ content }) => content)),
-        apply);
+        listOf("Their decisions on your direct edits", decisions.filter(({ suggestion }) => suggestion === null)
+            .map(({ accepted, before, after }) => `${accepted ? "accepted" : "declined"}: ${before} → ${after}`)));
 }
 
 export async function offerStaffActions(id: string, container: { synced(): Promise<unknown> }, suggestions: Suggestions): Promise<void> {
@@ -34,17 +31,26 @@ export async function offerStaffActions(id: string, container: { synced(): Promi
     });
 
     const instruct = async (fields: object) => report((await post<{ message: string }>("instructions", fields)).message);
-    const receive = async (file: Blob) => showAnswer(await post<Answer>("answers", { file }), suggestions);
+    const keepDecisions = offerDecisions(id, suggestions);
+    async function receive(file: Blob): Promise<void> {
+        const answer = await post<Answer>("answers", { file });
+        showReview(answer.review, answer.decisions);
+        keepDecisions(answer);
+    }
 
     onSubmit(byId("instruct"), instruct);
     onSubmit(byId("script"), () => instruct({ instruction: "" }));
-    prepare.addEventListener("click", () => run(prepare, () => prepareDownload(id, post)));
+    prepare.addEventListener("click", () => run(prepare, async () => {
+        requireNoDecisions();
+        await prepareDownload(id, post);
+    }));
     onUpload(byId("answer"), receive);
     onUpload(byId("advice"), async (file) => {
-        showAnswer({ review: await post<Answer["review"]>("advice", { file }), accepted: [], declined: [] }, suggestions);
+        showReview(await post<Review>("advice", { file }));
         byId("report").prepend("The comments are internal. The customer sees the suggestions, here and in the next redline.\n");
     });
     onSubmit(byId("play"), async () => {
+        requireNoDecisions();
         const { file } = await post<{ file: string }>("example-answers");
         const link = fileLink(file, `${titleOf(id)} (answer)`, "Download their file");
         await receive(await (await fetch(link.href)).blob());

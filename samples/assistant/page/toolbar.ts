@@ -37,10 +37,12 @@ export function toolbarOf(editor: Editor): HTMLElement {
 
     const group = (ariaLabel: string, buttons: HTMLElement[]) => h("div", { role: "group", ariaLabel }, ...buttons);
     const isInTable = () => editor.isActive("table");
+    // In Word, a paragraph has either a number or a bullet.
+    const isInClause = () => Boolean(editor.state.selection.$from.parent.attrs.thalwegNumber);
     // At the selection, a table would replace words or divide a clause.
     const addTable: Command = (chain) => chain.setTextSelection(editor.state.selection.$to.end()).insertTable({ rows: 3, cols: 3 });
     return h("div", { id: "toolbar" },
-        group("Formats", FORMATS.map(([label, command, format]) => button(label, command, () => true, format))),
+        group("Formats", FORMATS.map(([label, command, format]) => button(label, command, () => format !== "bulletList" || !isInClause(), format))),
         clauseControls(editor),
         group("Tables", [button("Add table", addTable, () => !isInTable()), ...IN_TABLE.map(([label, command]) => button(label, command, isInTable))]));
 }

@@ -123,7 +123,8 @@ class AssistantSampleIT {
             button(ada, "Play the customer's answer").click();
             assertThat(report(ada)).containsText("New suggestions: 1. New comments: 1.");
             assertThat(report(ada).locator("li")).hasCount(2);
-            assertThat(report(ada).locator("li")).containsText(new String[] {"accepted: 90 → 30", "declined: unlimited"});
+            assertThat(report(ada).locator("li"))
+                    .containsText(new String[] {"accepted: 90 → 30", "declined: unlimited"});
             check(ada, "example");
             Path answer = folder.resolve("answer.docx");
             ada.waitForDownload(() -> ada.getByText("Download their file").click()).saveAs(answer);
@@ -131,12 +132,21 @@ class AssistantSampleIT {
                 office.awaitSaved();
             }
             assertThat(CustomerFile.read(answer)).contains("Scripted customer", "A flood", "five", "soon");
+            ada.reload();
+            assertThat(ada.locator("#decisions")).containsText("accepted 1 and declined 1");
+            button(ada, "Prepare download").click();
+            assertThat(report(ada)).containsText("First apply");
             button(ada, "Apply their decisions").click();
             assertThat(inserted).hasText(new String[] {"five", "three months"});
 
             useToolbar(ada);
+            ada.locator(".tiptap").getByText("liability for damage").click();
+            assertThat(button(ada, "List")).isDisabled();
+            ada.keyboard().press("End");
+            ada.keyboard().type(" Floods are excluded.");
             button(ada, "Play the customer's answer").click();
-            assertThat(report(ada)).containsText("New suggestions: 0. New comments: 0.");
+            assertThat(report(ada)).containsText("New suggestions: 1. New comments: 0.");
+            assertThat(report(ada).locator("li")).hasText(new String[] {"declined: → Floods are excluded."});
             ada.setViewportSize(390, 844);
             assertThat(ada.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
             check(ada, "example-phone");
@@ -163,7 +173,8 @@ class AssistantSampleIT {
         ada.reload();
         assertThat(ada.locator(".tiptap tr")).hasCount(7);
         assertThat(ada.locator(".tiptap tr:last-child em")).hasText("Oil");
-        assertThat(ada.locator(".tiptap p").first()).containsText("maintains the Customer’s three pumping stations at the prices in clause 5.");
+        assertThat(ada.locator(".tiptap p").first())
+                .containsText("maintains the Customer’s three pumping stations at the prices in clause 5.");
     }
 
     private ChildProcess start(String... settings) throws IOException {

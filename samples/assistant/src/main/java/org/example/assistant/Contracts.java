@@ -34,7 +34,7 @@ record Contracts(ThalwegClient thalweg, Access access) {
         }
     }
 
-    record Answer(WordFiles.Review review, Set<String> accepted, Set<String> declined) {}
+    record Answer(WordFiles.Review review, List<WordFiles.Decision> decisions, Set<String> accepted, Set<String> declined) {}
 
     @GetMapping("/user")
     User user(Authentication user) {
@@ -83,7 +83,7 @@ record Contracts(ThalwegClient thalweg, Access access) {
     Answer receive(@RequestParam String id, @RequestParam MultipartFile file) throws IOException {
         String customer = Contract.customerOf(id);
         var response = WORD.receive(thalweg, id, file.getBytes(), new Author(customer, customer)).join();
-        return new Answer(response.review(), response.accepted(), response.declined());
+        return new Answer(response.review(), response.decisions(), response.accepted(), response.declined());
     }
 
     /** Adds the changes of our own counsel as suggestions, and their comments as internal threads. */

@@ -21,7 +21,8 @@ record ScriptedAssistant(ToolCallbackProvider tools) {
         String terms = call("read_contract", Map.of("id", id, "path", "/terms"));
         List<Rewording> due = SCRIPT.stream().filter(each -> isUnchanged(id, each.find())).toList();
         if (due.isEmpty()) {
-            return "The scripted assistant has nothing to suggest. It knows only three phrases of the example contract.";
+            return "The scripted assistant has nothing to suggest. It knows only three phrases of the example, "
+                    + "and skips clauses with pending suggestions.";
         }
         List<Map<String, Object>> changes = new ArrayList<>();
         due.forEach(each -> changes.add(Map.of("op", "replace", "path", "/text", "find", each.find(), "with", each.with())));

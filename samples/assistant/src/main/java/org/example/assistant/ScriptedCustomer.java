@@ -93,6 +93,9 @@ final class ScriptedCustomer {
     }
 
     private void comment(Element run, String body) {
+        if (comments.text().contains(body)) {
+            return;
+        }
         Element comment = annotation("w:comment").appendTo(comments.child(0));
         comment.appendElement("w:p").appendElement("w:r").appendElement("w:t").text(body);
         run.before("<w:commentRangeStart w:id='%s'/>".formatted(lastId));
