@@ -22,7 +22,7 @@ export function menu(label: string, ...controls: Element[]): HTMLElement {
     // The editor keeps the focus and its selection.
     toggle.onmousedown = (event) => event.preventDefault();
     // "Reference" opens its picker inside the menu.
-    items.onclick = ({ target }) => show((target as Element).matches("[aria-expanded=true]"));
+    items.onclick = ({ target }) => show((target as Element).matches("[aria-expanded=true], [aria-disabled=true]"));
     whole.onkeydown = ({ key, defaultPrevented }) => {
         if (key === "Escape" && !defaultPrevented) {
             toggle.focus();

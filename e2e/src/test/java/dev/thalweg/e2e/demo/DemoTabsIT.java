@@ -344,6 +344,11 @@ class DemoTabsIT {
         assertThat(a.locator(".thalweg-state")).hasText("Some changes were not saved");
         Assertions.assertThat(a.locator(".client-head").boundingBox().height).as("the row with a long status")
                 .isEqualTo(b.locator(".client-head").boundingBox().height);
+        control(a, "increment").tap();
+        control(a, "increment").tap();
+        assertThat(a.locator(".thalweg-notice:visible")).containsText(new String[] {"500 bags"});
+        assertThat(a.locator(".thalweg-notice:visible")).hasCount(1);
+        screenshot("notices-phone");
         for (int width : new int[] {320, 1024, 1280, PHONE_WIDTH}) {
             page.setViewportSize(width, PHONE_HEIGHT);
             BoundingBox status = a.locator(".thalweg-state").boundingBox();
