@@ -25,7 +25,11 @@ export function offerDecisions(id: string, suggestions: Suggestions): (decisions
     }
 
     function keep({ accepted, declined }: Decisions): void {
-        localStorage.setItem(key, JSON.stringify({ accepted, declined }));
+        if (accepted.length + declined.length > 0) {
+            localStorage.setItem(key, JSON.stringify({ accepted, declined }));
+        } else {
+            localStorage.removeItem(key);
+        }
         show();
     }
 
