@@ -262,6 +262,33 @@ class WordKnownFailuresTest extends RedlineFixture {
         assertThat(shown("main")).contains("[~Ada]");
     }
 
+    @Test
+    void knownFailureATableThatASuggestionReplacesIsListedAsOurs() {
+        open(file(table(cell("", "Item") + cell("", "Size"), cell("", "Tent") + cell("", "large")) + line("End")));
+        answerWith(redline());
+        edit(page -> RichTexts.setHtml(Suggestions.by(SENDER, page.text()),
+                "<table><tr><td>Item<tr><td>Tent</table><p>End</p>"));
+        assertThat(ORIGINALS.preview(client, id, ADA).join().changes())
+                .extracting(each -> each.author() + " " + each.side()).contains("Ada ours")
+                .noneMatch(each -> each.startsWith("Sam"));
+    }
+
+    @Test
+    void knownFailureARedlineLacksTheListAroundAClause() {
+        open(contract(clause("", run("Keys"))));
+        String listed = "<ul><li>" + html() + "</li></ul>";
+        edit(page -> RichTexts.setHtml(page.text().collaborative(), listed));
+        assertThat(html()).startsWith("<ul>");
+        assertThat(shown("main")).isEqualTo("Keys¶");
+        assertThat(omissions).isEmpty();
+    }
+
+    @Test
+    void knownFailureAPreviewListsTheMarkOfANoteAsABreak() {
+        open(withNote(contract(line(run("Fees") + tracked("ins", "Bo", NOTE))), "Paid in money."));
+        assertThat(ORIGINALS.preview(client, id, ADA).join().changes().getFirst().after()).isEqualTo("\n");
+    }
+
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {
         edit(page -> RichTexts.setHtml(Suggestions.by(RandomEdits.SUGGESTER, page.text()),
                 "<table>" + suggestedRows + "</table><p>End</p>"));
