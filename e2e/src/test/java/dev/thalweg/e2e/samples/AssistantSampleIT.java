@@ -264,6 +264,7 @@ class AssistantSampleIT {
         assertThat(threadsOf(carl).threads()).hasCount(2);
         assertThat(carl.locator("[data-staff]:visible, .thalweg-internal")).hasCount(0);
         assertThat(threadsOf(carl).threads().getByText("Apply")).isDisabled();
+        assertThat(carl.locator("#toolbar")).containsText("Add rowDelete rowDelete table");
         check(carl, "customer");
     }
 
