@@ -18,6 +18,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
+import dev.thalweg.richtext.internal.Block;
+import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.TextEdit;
@@ -287,6 +289,33 @@ class WordKnownFailuresTest extends RedlineFixture {
     void knownFailureAPreviewListsTheMarkOfANoteAsABreak() {
         open(withNote(contract(line(run("Fees") + tracked("ins", "Bo", NOTE))), "Paid in money."));
         assertThat(ORIGINALS.preview(client, id, ADA).join().changes().getFirst().after()).isEqualTo("\n");
+    }
+
+    @Test
+    void knownFailureTheirNextOfferAfterADeclinedOneArrivesAsTwoSuggestions() {
+        open(file(THEIR_REPLACEMENT));
+        decline("Bo");
+        answerWith(edited(redline(), "<w:ins .*</w:ins>", tracked("ins", "Bo", run("one week"))));
+        assertThat(suggestions()).containsExactlyInAnyOrder("sam -thirty days +", "word:Bo - +one week");
+    }
+
+    @Test
+    void knownFailureTheReferenceToAClauseThatIsGoneBecomesAPlaceholder() {
+        open(contract(clause("", bookmarked("No pets."))
+                + line(run("The tenant keeps the rules of section ") + field(" REF _Ref1 \\w \\h ", "1.1"))));
+        change(0, new TextEdit.Delete(find("The tenant") - 1));
+        answerWith(edited(TrackedFiles.decided(redline(), true, any -> true), "<w:bookmarkStart[^>]*>", ""));
+        assertThat(shown("main")).contains("[+Ada [?]]");
+        assertThat(omissions).contains("reference: it has no target, and has become text: [?]");
+    }
+
+    @Test
+    void knownFailureASentenceWithoutANameAfterOurNewParagraphSuggestsTheNextOneAgain() {
+        open(file(line("The rent is due in winter.") + line("Keys") + line("Both sides sign two copies.")));
+        change(find("Keys") - 1, new TextEdit.Insert(Schema.MARKER, Block.PARAGRAPH),
+                plain("The tenant may keep one cat in the flat.\n"));
+        answerWith(TestFiles.withoutNames(edited(redline(), "flat\\.", "$0 Dogs stay outside.")));
+        assertThat(suggestions()).anyMatch(each -> each.contains("Keys"));
     }
 
     private WordFiles.Response answer(String suggestedRows, boolean accepts) {
