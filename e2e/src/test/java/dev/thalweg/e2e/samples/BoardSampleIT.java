@@ -45,6 +45,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,7 +68,9 @@ class BoardSampleIT {
     private Page editor;
     private Page guest;
 
+    /* It builds and starts the sample twice, and each time may take two minutes. */
     @Test
+    @Timeout(600)
     void threeUsersShareABoard(@TempDir Path data) throws Exception {
         String copy = System.getProperty("thalweg.board");
         Path folder = copy == null ? Samples.install("samples/board") : Path.of(copy);
