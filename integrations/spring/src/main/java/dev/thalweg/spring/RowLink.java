@@ -41,7 +41,8 @@ public final class RowLink {
     public interface Around<E> {
         /**
          * Checks and completes an edit in its transaction, with the author's {@code Authentication}. An exception rolls
-         * the transaction back. One edit can take several transactions, so send mails only after the commit.
+         * the transaction back. One edit can take several transactions, so send mails only after the commit. The
+         * edit does not wait for what runs then, and stays saved if that fails.
          *
          * @param entity the locked root, as the table has it
          * @param edit   changes the entities and flushes them. Run it once on the calling thread, or throw
@@ -157,7 +158,8 @@ public final class RowLink {
      * Gives each write an {@code Authentication} with the application's own kind of principal.
      *
      * @param author gets one with the user's id as its name, and the authorities from the token. It runs before the
-     *               transaction, inside the {@link #tenantScope}
+     *               transaction, inside the {@link #tenantScope}. For an edit of the backend's own client, that name is
+     *               {@code backend}, which is no user of the application
      */
     public RowLink author(Function<Authentication, Authentication> author) {
         return with(copy -> copy.author = Objects.requireNonNull(author, "author"));

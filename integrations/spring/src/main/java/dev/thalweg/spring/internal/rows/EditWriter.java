@@ -91,7 +91,7 @@ final class EditWriter {
                     : tables.write(polls.form(submission.document()), author(submission), edit);
         } catch (Rejected e) {
             return e.decision("");
-        } catch (StoredTexts.Outdated e) {
+        } catch (TextColumns.Outdated e) {
             polls.refreshSoon(polls.form(submission.document()));
             return AFTER_REFRESH;
         }

@@ -132,7 +132,7 @@ final class LinkedTables {
     /**
      * Writes an edit, and accepts it if the tables have it afterwards.
      *
-     * @throws StoredTexts.Outdated if the document needs a refresh first
+     * @throws TextColumns.Outdated if the document needs a refresh first
      */
     Decision write(OpenForm form, Authentication author, Difference edit) {
         DocumentKey document = form.document;
@@ -141,7 +141,7 @@ final class LinkedTables {
                     () -> write(document, edit, form.normalized, form.texts));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
-            Failures.cause(e, StoredTexts.Outdated.class).ifPresent(outdated -> {
+            Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {
                 throw outdated;
             });
             Optional<Rejected> known = Failures.cause(e, Rejected.class)
@@ -158,7 +158,7 @@ final class LinkedTables {
     }
 
     private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized,
-            StoredTexts texts) {
+            TextColumns texts) {
         if (validation != null) {
             validation.check(edit);
         }

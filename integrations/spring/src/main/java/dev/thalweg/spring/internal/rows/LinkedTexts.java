@@ -62,7 +62,7 @@ final class LinkedTexts {
      *
      * @return the names of those that an edit would damage
      */
-    Set<String> update(Container container, Row stored, StoredTexts known) {
+    Set<String> update(Container container, Row stored, TextColumns known) {
         Row values = new Row(table);
         table.texts.forEach((text, column) -> {
             SharedString string = container.object(text.name(), SharedString.TYPE);

@@ -37,14 +37,14 @@ final class Merge {
     private final Difference edit;
     private final RowKeys keys;
     private final NormalizedValues normalized;
-    private final StoredTexts texts;
+    private final TextColumns texts;
     private final Map<String, Row> stored;
 
     /**
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized, StoredTexts texts) {
+    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized, TextColumns texts) {
         this.edit = edit;
         this.root = root;
         this.keys = keys;

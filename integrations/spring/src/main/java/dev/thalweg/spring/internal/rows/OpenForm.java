@@ -20,7 +20,7 @@ final class OpenForm {
     /** Whether its rows are loaded alone, because they might make the query for all documents fail. */
     volatile boolean unreadable;
     volatile NormalizedValues normalized = NormalizedValues.NONE;
-    final StoredTexts texts = new StoredTexts();
+    final TextColumns texts = new TextColumns();
     /** The texts for which its tokens have no rights, or null if these are unknown. */
     final AtomicReference<@Nullable Set<String>> uneditable = new AtomicReference<>();
     /** The number of refreshes for which edits of texts are deferred, because typing has left them no pause. */

@@ -115,7 +115,7 @@ final class Refresher {
         return new Skipped();
     }
 
-    private Result create(DocumentKey document, StoredTexts known) {
+    private Result create(DocumentKey document, TextColumns known) {
         Row rows = load(document);
         if (rows == null) {
             return new Missing();
@@ -132,7 +132,7 @@ final class Refresher {
     }
 
     /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
-    private Result merge(ThalwegClient client, DocumentKey document, StoredTexts known) {
+    private Result merge(ThalwegClient client, DocumentKey document, TextColumns known) {
         try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
             Row rows = load(document);
             if (rows == null) {

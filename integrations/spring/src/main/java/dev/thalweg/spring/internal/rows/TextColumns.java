@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * value, by their hashes. A pair is true whenever both occur, so it does no harm if the commit or the refresh fails.
  * Polls and refreshes run beside the writes, and may still see the pairs before the latest.
  */
-final class StoredTexts {
+final class TextColumns {
     /** Other code has changed the column of an edited text. The edit is deferred until the document has that change. */
     static final class Outdated extends RuntimeException {
         private static final long serialVersionUID = 1L;
