@@ -58,7 +58,7 @@ final class EditWriter {
             return new Decision.Defer(Reasons.laterRelease(batch.release(), release), UPDATE_RETRY_SECONDS);
         } else if (!isRefresh && !linked) {
             return Decision.ACCEPT;
-        } else if (!texts.isEmpty() && polls.form(submission.document()).urgentRefreshes.get() > 0) {
+        } else if (!texts.isEmpty() && polls.form(submission.document()).defersTexts()) {
             return AFTER_REFRESH;
         }
         Shown shown = batch.replica().companion(Shown.class, replica -> {

@@ -135,10 +135,10 @@ final class LinkedTables {
      * @throws TextColumns.Outdated if the document needs a refresh first
      */
     Decision write(OpenForm form, Authentication author, Difference edit) {
-        DocumentKey document = form.document;
+        DocumentKey document = form.document();
         try {
-            form.normalized = transactions.write(document.tenantId(), author,
-                    () -> write(document, edit, form.normalized, form.texts));
+            form.committed(transactions.write(document.tenantId(), author,
+                    () -> write(document, edit, form.normalized(), form.texts())));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {

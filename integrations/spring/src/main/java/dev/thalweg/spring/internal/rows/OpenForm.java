@@ -2,36 +2,71 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What the polls know about a linked document that this instance has loaded, and so owns. */
+/**
+ * The state of a linked document that this instance has loaded, and so owns. Edits, polls, refreshes and requests for
+ * tokens report their results here, each from its own thread. Thread-safe.
+ */
 final class OpenForm {
     /* Longer than a document stays loaded without clients, which the attempts to merge would otherwise prevent. */
     private static final int MAX_PAUSE = 60;
 
-    final DocumentKey document;
-    /** The rows that it shows, or null if these are unknown. All its edits pass through this instance. */
-    final AtomicReference<@Nullable Row> shown = new AtomicReference<>();
-    /** Whether its tokens were revoked, because its root is missing or unreadable. */
-    final AtomicBoolean closed = new AtomicBoolean();
-    /** Whether its rows are loaded alone, because they might make the query for all documents fail. */
-    volatile boolean unreadable;
-    volatile NormalizedValues normalized = NormalizedValues.NONE;
-    final TextColumns texts = new TextColumns();
-    /** The texts for which its tokens have no rights, or null if these are unknown. */
-    final AtomicReference<@Nullable Set<String>> uneditable = new AtomicReference<>();
-    /** The number of refreshes for which edits of texts are deferred, because typing has left them no pause. */
-    final AtomicInteger urgentRefreshes = new AtomicInteger();
+    private final DocumentKey document;
+    private final TextColumns texts = new TextColumns();
+    private @Nullable Row shown;
+    private NormalizedValues normalized = NormalizedValues.NONE;
+    /* Null until a token or a poll has compared the texts. */
+    private @Nullable Set<String> uneditable;
+    private boolean revoked;
+    private boolean unreadable;
     private boolean refreshing;
+    private int urgentRefreshes;
     /* In polls: the pause after the last refresh, and how much of it is left. */
     private int pause;
     private int remaining;
 
     OpenForm(DocumentKey document) {
         this.document = document;
+    }
+
+    DocumentKey document() {
+        return document;
+    }
+
+    TextColumns texts() {
+        return texts;
+    }
+
+    /** Returns the rows that the document shows, or null if these are unknown. */
+    synchronized @Nullable Row shown() {
+        return shown;
+    }
+
+    /** Notes the rows after an accepted edit. All edits of the document pass through this instance. */
+    synchronized void edited(@Nullable Row rows) {
+        shown = rows;
+    }
+
+    /**
+     * Notes the rows after a refresh, unless an edit has set later ones meanwhile.
+     *
+     * @param earlier what {@link #shown} returned before the refresh
+     */
+    synchronized void refreshed(@Nullable Row earlier, Row rows) {
+        if (shown == earlier) {
+            shown = rows;
+        }
+    }
+
+    synchronized NormalizedValues normalized() {
+        return normalized;
+    }
+
+    /** Notes the values that the tables have stored differently, after the commit of an edit. */
+    synchronized void committed(NormalizedValues values) {
+        normalized = values;
     }
 
     /** Returns whether this poll may start a refresh. */
@@ -48,5 +83,67 @@ final class OpenForm {
         refreshing = false;
         pause = refused ? Math.min(2 * pause + 1, MAX_PAUSE) : 0;
         remaining = pause;
+    }
+
+    /** Runs a refresh for which typing has left no pause. Edits of texts are deferred meanwhile. */
+    <T> T refreshUrgently(Supplier<T> refresh) {
+        synchronized (this) {
+            urgentRefreshes++;
+        }
+        try {
+            return refresh.get();
+        } finally {
+            synchronized (this) {
+                urgentRefreshes--;
+            }
+        }
+    }
+
+    synchronized boolean defersTexts() {
+        return urgentRefreshes > 0;
+    }
+
+    /** Returns whether its rows must be loaded alone, because they might make the query for all documents fail. */
+    synchronized boolean isUnreadable() {
+        return unreadable;
+    }
+
+    synchronized void readFailed() {
+        unreadable = true;
+    }
+
+    synchronized void readSucceeded() {
+        unreadable = false;
+    }
+
+    /** Returns whether the caller must revoke the tokens. That is true once, until {@link #allowRevocation}. */
+    synchronized boolean beginRevocation() {
+        boolean first = !revoked;
+        revoked = true;
+        return first;
+    }
+
+    /** Notes that valid tokens may exist, because a poll has found the root or a revocation has failed. */
+    synchronized void allowRevocation() {
+        revoked = false;
+    }
+
+    /** Returns the texts for which tokens have no rights. */
+    synchronized Set<String> uneditable() {
+        return uneditable == null ? Set.of() : uneditable;
+    }
+
+    /** Notes the texts that a new token lacks. Earlier tokens count first, so that the next poll finds a difference. */
+    synchronized void tokenIssued(Set<String> withheld) {
+        if (uneditable == null) {
+            uneditable = withheld;
+        }
+    }
+
+    /** Notes the texts that an edit would damage now, and returns whether existing tokens have other rights. */
+    synchronized boolean updateUneditable(Set<String> current) {
+        boolean changed = uneditable != null && !uneditable.equals(current);
+        uneditable = current;
+        return changed;
     }
 }

@@ -42,14 +42,14 @@ final class Polls {
 
     /** Called for each accepted edit of the record. */
     void shows(DocumentKey document, @Nullable Row rows) {
-        form(document).shown.set(rows);
+        form(document).edited(rows);
     }
 
     /** Starts a poll for each tenant whose last one has ended. */
     void start() {
         open.values().stream()
-                .filter(form -> form.document.documentId().startsWith(prefix) && tables.hasKey(form.document))
-                .collect(Collectors.groupingBy(form -> form.document.tenantId())).forEach((tenantId, forms) -> {
+                .filter(form -> form.document().documentId().startsWith(prefix) && tables.hasKey(form.document()))
+                .collect(Collectors.groupingBy(form -> form.document().tenantId())).forEach((tenantId, forms) -> {
                     if (busyTenants.add(tenantId)) {
                         threads.polls.execute(() -> poll(tenantId, forms));
                     }
@@ -59,8 +59,8 @@ final class Polls {
     private void poll(String tenantId, List<OpenForm> forms) {
         String subject = tenantId + "/" + prefix + "*";
         try {
-            forms.stream().filter(form -> form.unreadable).forEach(this::refreshSoon);
-            List<OpenForm> readable = forms.stream().filter(form -> !form.unreadable).toList();
+            forms.stream().filter(OpenForm::isUnreadable).forEach(this::refreshSoon);
+            List<OpenForm> readable = forms.stream().filter(form -> !form.isUnreadable()).toList();
             for (int start = 0; start < readable.size(); start += MAX_KEYS) {
                 compare(readable.subList(start, Math.min(readable.size(), start + MAX_KEYS)));
             }
@@ -74,10 +74,10 @@ final class Polls {
 
     private void compare(List<OpenForm> forms) {
         Map<OpenForm, @Nullable Row> earlier = new HashMap<>();
-        forms.forEach(form -> earlier.put(form, form.shown.get()));
+        forms.forEach(form -> earlier.put(form, form.shown()));
         Map<DocumentKey, Row> stored;
         try {
-            stored = tables.load(forms.stream().map(form -> form.document).toList());
+            stored = tables.load(forms.stream().map(OpenForm::document).toList());
         } catch (RuntimeException e) {
             if (Failures.isTransient(e)) {
                 throw e;
@@ -90,18 +90,18 @@ final class Polls {
             return;
         }
         for (OpenForm form : forms) {
-            Row rows = stored.get(form.document);
-            Row shown = form.shown.get();
+            Row rows = stored.get(form.document());
+            Row shown = form.shown();
             if (rows == null) {
                 close(form);
                 continue;
             }
-            form.closed.set(false);
+            form.allowRevocation();
             if (shown == null || !shown.matches(rows) || lacksText(form, earlier.get(form), shown, rows)) {
                 refreshSoon(form);
             } else {
-                updateRights(form, form.texts.uneditable(shown, rows));
-                problems.clear(form.document);
+                updateRights(form, form.texts().uneditable(shown, rows));
+                problems.clear(form.document());
             }
         }
     }
@@ -110,12 +110,11 @@ final class Polls {
     private static boolean lacksText(OpenForm form, @Nullable Row earlier, Row shown, Row stored) {
         return shown.table.texts.keySet().stream()
                 .anyMatch(text -> (earlier == null || earlier.text(text).equals(shown.text(text)))
-                        && !form.texts.knows(text, shown.text(text), stored.text(text)));
+                        && !form.texts().knows(text, shown.text(text), stored.text(text)));
     }
 
     private void updateRights(OpenForm form, Set<String> uneditable) {
-        Set<String> earlier = form.uneditable.getAndSet(uneditable);
-        if (earlier != null && !earlier.equals(uneditable)) {
+        if (form.updateUneditable(uneditable)) {
             close(form);
         }
     }
@@ -127,20 +126,19 @@ final class Polls {
     }
 
     private void refresh(OpenForm form) {
-        Row earlier = form.shown.get();
+        Row earlier = form.shown();
         boolean refused = false;
         try {
             if (refresher.refresh(form, false) instanceof Refresher.Current current) {
-                // An edit since then has set a later state.
-                form.shown.compareAndSet(earlier, current.rows());
+                form.refreshed(earlier, current.rows());
                 updateRights(form, current.uneditable());
             }
-            form.unreadable = false;
-            problems.clear(form.document);
+            form.readSucceeded();
+            problems.clear(form.document());
         } catch (RuntimeException e) {
             refused = e instanceof ServiceException;
-            if (problems.report(form.document, e).failure().code() == Problems.UNREADABLE) {
-                form.unreadable = true;
+            if (problems.report(form.document(), e).failure().code() == Problems.UNREADABLE) {
+                form.readFailed();
                 close(form);
             }
         } finally {
@@ -149,13 +147,13 @@ final class Polls {
     }
 
     private void close(OpenForm form) {
-        if (form.closed.compareAndSet(false, true)) {
+        if (form.beginRevocation()) {
             threads.calls.execute(() -> {
                 try {
-                    refresher.closeForms(form.document);
+                    refresher.closeForms(form.document());
                 } catch (ServerException e) {
                     // The next poll tries again. Edits are rejected in any case.
-                    form.closed.set(false);
+                    form.allowRevocation();
                 }
             });
         }

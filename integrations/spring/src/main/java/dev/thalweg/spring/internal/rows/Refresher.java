@@ -70,7 +70,7 @@ final class Refresher {
 
     /** @param opens whether the document is about to be opened, and so is created if it is missing */
     Result refresh(OpenForm form, boolean opens) {
-        DocumentKey document = form.document;
+        DocumentKey document = form.document();
         if (!tables.hasKey(document)) {
             return new Missing();
         }
@@ -83,7 +83,7 @@ final class Refresher {
             throw unavailable(e);
         }
         if (header == null && opens) {
-            return create(document, form.texts);
+            return create(document, form.texts());
         }
         if (header == null || locked) {
             return opens && load(document) == null ? new Missing() : new Skipped();
@@ -93,19 +93,14 @@ final class Refresher {
             if (!(result instanceof Skipped) || opens || tables.root.texts.isEmpty()) {
                 return result;
             }
-            form.urgentRefreshes.incrementAndGet();
-            try {
-                return mergeRepeatedly(client, form);
-            } finally {
-                form.urgentRefreshes.decrementAndGet();
-            }
+            return form.refreshUrgently(() -> mergeRepeatedly(client, form));
         }
     }
 
     private Result mergeRepeatedly(ThalwegClient client, OpenForm form) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                return merge(client, form.document, form.texts);
+                return merge(client, form.document(), form.texts());
             } catch (ServiceException e) {
                 if (e.failure().code() != 409) {
                     throw e;

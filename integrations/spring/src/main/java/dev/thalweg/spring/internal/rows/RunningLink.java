@@ -5,7 +5,6 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -67,10 +66,9 @@ final class RunningLink implements LinkDefinition.Running {
             OpenForm form = polls.form(document);
             return switch (result) {
                 case Refresher.Missing missing -> null;
-                case Refresher.Skipped skipped ->
-                        texts.without(Objects.requireNonNullElse(form.uneditable.get(), Set.of()), scopes);
+                case Refresher.Skipped skipped -> texts.without(form.uneditable(), scopes);
                 case Refresher.Current current -> {
-                    form.uneditable.compareAndSet(null, current.uneditable());
+                    form.tokenIssued(current.uneditable());
                     yield texts.without(current.uneditable(), scopes);
                 }
             };
