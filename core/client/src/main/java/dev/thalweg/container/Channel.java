@@ -473,15 +473,14 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     @Override
     public Subscription holdMessages() {
-        container.deltas.hold();
+        Subscription hold = container.deltas.hold();
         boolean[] released = {false};
         return () -> {
             if (!released[0]) {
                 released[0] = true;
                 // Bursts and compositions that overlap would hold the messages for as long as the user types.
                 container.submissions.sendTyping();
-                container.deltas.release();
-                container.services.timers().schedule(0, container.connection.nacks::proceed);
+                hold.cancel();
             }
         };
     }

@@ -41,6 +41,9 @@ final class DeltaManager {
             return false;
         }
 
+        /** Called in a later task after a {@link DeltaManager#hold} has ended, for other work that has waited for that. */
+        default void released() {}
+
         /** Called when all recorded messages have been processed. */
         void caughtUp();
 
@@ -199,17 +202,34 @@ final class DeltaManager {
         }
     }
 
-    /** Pauses processing until {@link #release} has been called as often. Received messages are buffered. */
-    void hold() {
+    /** Pauses processing until the result is cancelled, which may be done twice. Received messages are buffered. */
+    Subscription hold() {
         pauses++;
+        boolean[] released = {false};
+        return () -> {
+            if (!released[0]) {
+                released[0] = true;
+                release();
+                timers.schedule(0, handler::released);
+            }
+        };
+    }
+
+    /** Pauses processing while a task runs. No nack or timer can be due meanwhile, so the handler is not called. */
+    void holdDuring(Runnable task) {
+        pauses++;
+        try {
+            task.run();
+        } finally {
+            release();
+        }
     }
 
     boolean held() {
         return pauses > 0;
     }
 
-    /** Ends a {@link #hold}. */
-    void release() {
+    private void release() {
         pauses--;
         drain();
         if (pauses == 0 && fetchHeld) {
@@ -291,7 +311,7 @@ final class DeltaManager {
             early.remove(last + 1);
             process(next);
             if (early.containsKey(last + 1) && handler.interruptible() && runs.interrupt(this::release)) {
-                hold();
+                pauses++;
             }
         }
         if (ready() && !early.isEmpty()) {

@@ -88,6 +88,11 @@ final class Inbound implements DeltaManager.Handler {
     }
 
     @Override
+    public void released() {
+        container.connection.nacks.proceed();
+    }
+
+    @Override
     public void caughtUp() {
         container.connection.caughtUp();
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import dev.thalweg.platform.Subscription;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -11,6 +12,7 @@ final class ResubmissionWork {
     private final Container container;
     private final BooleanSupplier connected;
     private List<Channel> channels = List.of();
+    private Subscription hold = () -> {};
     private boolean started;
     private boolean interrupted;
 
@@ -27,7 +29,7 @@ final class ResubmissionWork {
             channels = container.stores.channels();
             container.deltas.runs.run(this::work);
             if (interrupted) {
-                container.deltas.hold();
+                hold = container.deltas.hold();
             }
         }
         return !interrupted && connected.getAsBoolean();
@@ -53,7 +55,7 @@ final class ResubmissionWork {
                 container.connection.advanced();
             } finally {
                 end();
-                container.deltas.release();
+                hold.cancel();
             }
         }
     }

@@ -221,11 +221,9 @@ final class Submissions implements BatchOrder {
      * sequence number.
      */
     void batch(Runnable edits) {
-        container.deltas.hold();
         try {
-            outbox.batch(edits);
+            container.deltas.holdDuring(() -> outbox.batch(edits));
         } finally {
-            container.deltas.release();
             notifyIfSaved();
         }
     }

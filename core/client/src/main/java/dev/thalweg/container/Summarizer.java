@@ -108,7 +108,7 @@ final class Summarizer {
         private final DocumentService document;
         private final Outcome<SummaryReport> outcome;
         private SummaryNode.Tree tree = SummaryNode.Tree.EMPTY;
-        private boolean holding;
+        private @Nullable Subscription hold;
         private int writtenAt;
         private String proposedBy = "";
         private int proposed = -1;
@@ -162,8 +162,7 @@ final class Summarizer {
                 failed(new Failure(409, "no summary can be written: " + refusal, notNow != null, 0));
                 return;
             }
-            container.deltas.hold();
-            holding = true;
+            hold = container.deltas.hold();
             writtenAt = container.deltas.sequenceNumber();
             tree = container.writer.write(on, container.history.last());
             document.uploadSummary(tree, on.handle(), Outcome.then(this, handle -> {
@@ -217,10 +216,8 @@ final class Summarizer {
         }
 
         private void release() {
-            if (holding) {
-                holding = false;
-                container.deltas.release();
-                timers.schedule(0, container.connection.nacks::proceed);
+            if (hold != null) {
+                hold.cancel();
             }
         }
     }

@@ -19,6 +19,7 @@ final class TypingBurst {
     List<PendingOp> operations = new ArrayList<>();
     private final Container container;
     private @Nullable Subscription timer;
+    private Subscription hold = () -> {};
     private int bytes;
 
     TypingBurst(Container container) {
@@ -60,7 +61,7 @@ final class TypingBurst {
         bytes = total;
         operations.addAll(batch);
         if (timer == null) {
-            container.deltas.hold();
+            hold = container.deltas.hold();
             timer = container.services.timers().schedule(interval, this::end);
         }
         return true;
@@ -77,10 +78,7 @@ final class TypingBurst {
         operations = new ArrayList<>();
         bytes = 0;
         // The caller may have further operations for the present state.
-        container.services.timers().afterTurn(() -> {
-            container.deltas.release();
-            container.connection.nacks.proceed();
-        });
+        container.services.timers().afterTurn(hold::cancel);
         container.submissions.sendTogether(typed, null);
     }
 }
