@@ -1,5 +1,6 @@
 package dev.thalweg.container;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -34,6 +35,20 @@ final class PendingBatch {
     PendingBatch(List<PendingOp> operations, @Nullable String batchId) {
         this.operations = operations;
         this.batchId = batchId;
+    }
+
+    /** Returns a batch with the operations of one or more others, and with the id of the first. */
+    static PendingBatch join(List<PendingBatch> parts) {
+        PendingBatch first = parts.get(0);
+        PendingBatch joined = new PendingBatch(new ArrayList<>(1), first.batchId);
+        joined.parts = parts;
+        joined.number = first.number;
+        joined.seen = first.seen;
+        for (PendingBatch part : parts) {
+            joined.operations.addAll(part.operations);
+            joined.seen = Math.min(joined.seen, part.seen);
+        }
+        return joined;
     }
 
     /**

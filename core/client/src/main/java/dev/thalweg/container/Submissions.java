@@ -26,17 +26,8 @@ final class Submissions implements BatchOrder {
      */
     private static final int MAX_PACKED_BYTES = OpCompressor.MAX_UNPACKED / 2;
 
-    /**
-     * The number of pending batches above which consecutive ones are joined when they are resubmitted, because services
-     * limit the rate of messages.
-     */
-    private static final int MAX_SEPARATE_BATCHES = 1_000;
-
     /** The number of resubmitted batches up to which they are sent in one task, however long that takes. */
     private static final int MAX_UNINTERRUPTED_BATCHES = 16;
-
-    /** The maximum size of joined batches, as estimated by {@link Outbox#bytes}: about 16,000 characters. */
-    private static final int MAX_JOINED_BYTES = 48_000;
 
     final Container container;
     private final Outbox outbox;
@@ -426,34 +417,24 @@ final class Submissions implements BatchOrder {
     }
 
     private void joinAndTransmit(List<PendingBatch> batches) {
-        boolean many = batches.size() > MAX_SEPARATE_BATCHES;
+        List<BatchJoining.Candidate> candidates = new ArrayList<>();
+        PendingBatch previous = null;
+        for (PendingBatch batch : batches) {
+            candidates.add(new BatchJoining.Candidate(batch.bytes(),
+                    container.store == null
+                            || previous != null && StoredBatch.distance(previous.batchId, batch.batchId) == 1,
+                    previous != null && burst.joins(previous, batch)));
+            previous = batch;
+        }
         int keys = typing.together(batches);
-        for (int next = 0; next < batches.size();) {
-            boolean typed = next == 0 && keys > 1;
-            List<PendingBatch> parts = new ArrayList<>(1);
-            List<PendingOp> operations = new ArrayList<>(1);
-            String id = batches.get(next).batchId;
-            int bytes = 0;
-            do {
-                bytes += batches.get(next).bytes();
-                operations.addAll(batches.get(next).operations);
-                parts.add(batches.get(next++));
-            } while ((typed ? next < keys : next > separate && next < batches.size())
-                    && bytes + batches.get(next).bytes() <= (typed ? MAX_BATCH_BYTES : MAX_JOINED_BYTES)
-                    && (typed || many || burst.joins(batches, next))
-                    && (container.store == null
-                            || StoredBatch.distance(id, batches.get(next).batchId) == parts.size()));
-            PendingBatch joined = new PendingBatch(operations, id);
-            joined.parts = parts;
-            joined.typing = typed;
-            joined.number = parts.get(0).number;
+        for (int first = 0; first < batches.size();) {
+            int end = BatchJoining.end(candidates, first, keys, separate);
+            PendingBatch joined = PendingBatch.join(Outbox.part(batches, first, end));
+            joined.typing = first == 0 && keys > 1;
             joined.reference = reference();
-            joined.seen = Integer.MAX_VALUE;
-            for (PendingBatch part : parts) {
-                joined.seen = Math.min(joined.seen, part.seen);
-            }
             transmit(joined);
-            interruptIfSlow(batches.size() - next);
+            interruptIfSlow(batches.size() - end);
+            first = end;
         }
     }
 

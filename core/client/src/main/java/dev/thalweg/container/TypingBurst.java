@@ -27,11 +27,10 @@ final class TypingBurst {
     }
 
     /** Returns whether a resubmitted batch continues the typing of the one before it. */
-    boolean joins(List<PendingBatch> batches, int index) {
-        List<PendingOp> earlier = batches.get(index - 1).operations;
-        // The oldest stays alone, so that its deferral is reported, and a table that has it already can recognize it.
-        return interval > 0 && index > 1 && !earlier.isEmpty() && isTyping(earlier, earlier.get(0))
-                && isTyping(batches.get(index).operations, earlier.get(0));
+    boolean joins(PendingBatch previous, PendingBatch batch) {
+        List<PendingOp> earlier = previous.operations;
+        return interval > 0 && !earlier.isEmpty() && isTyping(earlier, earlier.get(0))
+                && isTyping(batch.operations, earlier.get(0));
     }
 
     /* The service rejects a decision on a suggestion if another user was faster, which must not cost the keys around it. */
