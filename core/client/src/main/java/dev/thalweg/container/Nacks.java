@@ -25,7 +25,7 @@ final class Nacks {
     private @Nullable Nack rejection;
     /* The client sequence number with which the current connection resumes, or 0 if it does not wait for that. */
     private int resumeAt;
-    /* The delay that the service has asked for before that, while it lasts. */
+    /* The delay that the service has asked for before that, or the wait for the next key after a rejection. */
     private @Nullable Subscription delay;
 
     Nacks(Container container, Connection connection) {
@@ -43,10 +43,7 @@ final class Nacks {
     void disconnected() {
         rejection = null;
         resumeAt = 0;
-        if (delay != null) {
-            delay.cancel();
-            delay = null;
-        }
+        cancelDelay();
         container.submissions.pending.needResubmission();
     }
 
@@ -99,7 +96,8 @@ final class Nacks {
 
     /**
      * Withdraws a rejected batch, or resumes afterwards, if that is due. A nack can overtake the acknowledgements of
-     * earlier batches, and an editor can hold back all changes while the user composes a character.
+     * earlier batches, and an editor can hold back all changes while the user composes a character. Rejected typing also
+     * waits for the next key or a pause, see {@link RejectedTyping}.
      */
     void proceed() {
         Nack nack = rejection;
@@ -117,7 +115,27 @@ final class Nacks {
         if (first == null || first.clientId() == null || csn < first.nextCsn()) {
             failed(failure(nack, 0));
         } else if (csn < first.endCsn()) {
-            rejected(first, nack);
+            double typing = pending.second() == null ? container.submissions.burst.untilPause(first.series) : 0;
+            if (typing > 0) {
+                proceedAfter(typing);
+            } else {
+                rejected(first, nack);
+            }
+        }
+    }
+
+    private void proceedAfter(double millis) {
+        cancelDelay();
+        delay = container.services.timers().schedule(millis, () -> {
+            delay = null;
+            proceed();
+        });
+    }
+
+    private void cancelDelay() {
+        if (delay != null) {
+            delay.cancel();
+            delay = null;
         }
     }
 
@@ -125,9 +143,14 @@ final class Nacks {
         Submissions submissions = container.submissions;
         boolean again = submissions.typing.rejected(first, nack.message());
         // Of joined batches, only one may be at fault. Cancelled edits are older, and must be sent first.
-        boolean known = (first.parts.size() <= 1 || first.typing && again) && submissions.pending.cancelled.isEmpty();
+        boolean known = (first.parts.size() <= 1 || first.retried || first.typing && again)
+                && submissions.pending.cancelled.isEmpty();
+        PendingBatch next = submissions.pending.second();
+        boolean continued = next != null && first.series != 0 && next.series == first.series;
         if (!known) {
             submissions.separate(first.parts.size());
+        } else if (continued) {
+            submissions.typing.retry = first.series;
         }
         submissions.window.rejected();
         // Queues, task managers and their like expect that they are resubmitted only after their client has left.
@@ -135,14 +158,11 @@ final class Nacks {
             rejection = null;
             resumeAt = first.nextCsn();
             submissions.pause();
-            delay = container.services.timers().schedule(nack.retryAfterSeconds() * 1000, () -> {
-                delay = null;
-                proceed();
-            });
+            proceedAfter(nack.retryAfterSeconds() * 1000);
         } else {
             connection.reconnect(failure(nack, 0), 0);
         }
-        if (!known) {
+        if (!known || continued) {
             submissions.pending.needResubmission();
         } else if (!container.disposed()) {
             Withdrawing.run(container, Rejections.read(nack), Math.max(1, first.parts.size()));

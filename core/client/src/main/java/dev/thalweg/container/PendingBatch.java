@@ -24,6 +24,10 @@ final class PendingBatch {
     List<PendingBatch> parts = List.of();
     /** Whether its parts are decided together, see {@link RejectedTyping}. */
     boolean typing;
+    /** The number of its {@linkplain TypingBurst#note series of keys}, or 0 if no later batch can continue it. */
+    int series;
+    /** Whether its first part was rejected, and is sent again with the keys that continue it. */
+    boolean retried;
     /** The client id of the connection on which it was sent, or null if it has not been sent. */
     private @Nullable String clientId;
 
@@ -43,6 +47,7 @@ final class PendingBatch {
         PendingBatch joined = new PendingBatch(new ArrayList<>(1), first.batchId);
         joined.parts = parts;
         joined.number = first.number;
+        joined.series = first.series;
         joined.seen = first.seen;
         for (PendingBatch part : parts) {
             joined.operations.addAll(part.operations);
@@ -95,6 +100,7 @@ final class PendingBatch {
         batch.seen = seen;
         batch.inherited = inherited;
         batch.number = number;
+        batch.series = series;
         return batch;
     }
 

@@ -29,6 +29,17 @@ final class PendingState {
         return count;
     }
 
+    /** Returns the batch after the oldest one, or null. */
+    @Nullable
+    PendingBatch second() {
+        for (PendingBatch batch : batches) {
+            if (batch != batches.peekFirst()) {
+                return batch;
+            }
+        }
+        return null;
+    }
+
     /** Removes the oldest batch, which has not been sent. */
     void removeFirst() {
         PendingBatch first = batches.removeFirst();

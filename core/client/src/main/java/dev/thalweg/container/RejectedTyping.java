@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Notices that the service rejects one key after the other in a text, or in fields of a tree. From then on, the keys that
  * were typed at one place are sent as one batch, which is accepted or rejected as a whole. Otherwise each key would cost a
  * round trip, a reload of the service's replica, and a rebase of all later edits.
+ *
+ * <p>With a typing interval, the first rejection is enough. A later and shorter burst could still fit into a maximum length,
+ * and would be saved behind a gap. So a rejected burst is sent again with the keys that continue it, until the service
+ * accepts them all, or the user pauses or edits another place. Only then are they withdrawn.
  */
 final class RejectedTyping {
     /** The number of keys in a row that are decided separately. */
@@ -25,12 +29,18 @@ final class RejectedTyping {
     private static final int REMOVE = 1;
     private static final int ANNOTATE = 2;
 
+    /** The series whose rejected batch is sent again with the next resubmission, or 0. */
+    int retry;
     private @Nullable Channel text;
     private String reason = "";
     private int rejections;
     /* The range that the keys so far have typed. The start is -1 before the first key. */
     private int start;
     private int end;
+    /* Whether a batch has operations that touch that range, whether it has others, and whether these have moved it. */
+    private boolean near;
+    private boolean far;
+    private boolean moved;
     /* In a tree, the field that they have written, or null before the first key. */
     private @Nullable Object field;
 
@@ -59,56 +69,64 @@ final class RejectedTyping {
         return same;
     }
 
-    /** Returns how many of the oldest batches are to be decided together, which is 0 until enough were rejected. */
+    /** Returns how many of the oldest batches are to be decided together, which may be 0. */
     int together(List<PendingBatch> batches) {
         start = -1;
         field = null;
         int count = 0;
-        while (rejections >= SEPARATE_KEYS && count < batches.size() && continues(batches.get(count))) {
+        while ((retry != 0 || rejections >= SEPARATE_KEYS) && count < batches.size() && continues(batches.get(count))) {
             count++;
         }
         return count;
     }
 
     private boolean continues(PendingBatch batch) {
+        near = start < 0;
+        far = false;
+        moved = false;
         for (PendingOp operation : batch.operations) {
             if (!(operation instanceof PendingOp.Allocate
-                    || operation instanceof PendingOp.Edit edit && edit.owner() == text && continues(edit))) {
+                    || operation instanceof PendingOp.Edit edit && edit.owner() == text && follow(edit))) {
                 return false;
             }
         }
-        return true;
+        // A burst cannot be divided, and the user may have moved the caret during it.
+        return retry == 0 ? !far : batch.series == retry && (near || !far);
     }
 
-    private boolean continues(PendingOp.Edit edit) {
+    /* Returns false for an edit of another field. */
+    private boolean follow(PendingOp.Edit edit) {
         if (!(edit.operation() instanceof FieldWrite write)) {
-            return continues(edit.operation().toJson());
+            follow(edit.operation().toJson());
+            return true;
         }
         field = field == null ? write.field() : field;
         return field != null && field.equals(write.field());
     }
 
-    private boolean continues(JsonValue value) {
-        if (!(value instanceof JsonObject operation)) {
-            return false;
-        }
+    /* Extends the range by an operation, or moves it to the operation's place. */
+    private void follow(JsonValue value) {
+        JsonObject operation = value instanceof JsonObject object ? object : JsonObject.EMPTY;
         if (operation.get("ops") instanceof JsonArray members) {
-            boolean all = true;
             for (JsonValue member : members.values()) {
-                all = all && continues(member);
+                follow(member);
             }
-            return all;
+            return;
         }
         int type = number(operation, "type");
         int from = number(operation, "pos1");
         int to = type == INSERT ? from : number(operation, "pos2");
-        if (type < INSERT || type > ANNOTATE || from < 0 || to < 0 || start >= 0 && (from > end || to < start)) {
-            return false;
+        boolean valid = type >= INSERT && type <= ANNOTATE && from >= 0 && to >= 0;
+        boolean touches = valid && (start < 0 || from <= end && to >= start);
+        near |= touches && !moved;
+        far |= !touches;
+        if (touches || valid && type != ANNOTATE) {
+            moved |= !touches;
+            boolean begins = start < 0 || !touches;
+            end = begins ? to : Math.max(end, to);
+            start = begins ? from : Math.min(start, from);
+            end += type == INSERT ? length(operation.get("seg")) : type == REMOVE ? from - to : 0;
         }
-        end = start < 0 ? to : Math.max(end, to);
-        start = start < 0 ? from : Math.min(start, from);
-        end += type == INSERT ? length(operation.get("seg")) : type == REMOVE ? from - to : 0;
-        return true;
     }
 
     /* A segment is a string, an object with a text and properties, or a marker. */

@@ -226,6 +226,7 @@ final class Submissions implements BatchOrder {
      * @param together whether the operations must not be split into several batches
      */
     void send(List<PendingOp> operations, @Nullable String batchId, boolean together) {
+        int series = burst.note(operations);
         if (lag == 0 && !withheld && burst.add(operations)) {
             return;
         }
@@ -235,16 +236,16 @@ final class Submissions implements BatchOrder {
         for (int i = 0; !together && i < operations.size(); i++) {
             int more = Outbox.bytes(operations.get(i));
             if (bytes + more > MAX_BATCH_BYTES && i > from) {
-                sendTogether(Outbox.part(operations, from, i), null);
+                sendTogether(Outbox.part(operations, from, i), null, series);
                 from = i;
                 bytes = 0;
             }
             bytes += more;
         }
-        sendTogether(from == 0 ? operations : Outbox.part(operations, from, operations.size()), batchId);
+        sendTogether(from == 0 ? operations : Outbox.part(operations, from, operations.size()), batchId, series);
     }
 
-    void sendTogether(List<PendingOp> operations, @Nullable String batchId) {
+    void sendTogether(List<PendingOp> operations, @Nullable String batchId, int series) {
         StoreHooks store = container.store;
         // A part is added before a store follows the container, and a store recognizes batches only by their ids.
         PendingBatch batch = new PendingBatch(operations, store != null ? store.nextBatchId()
@@ -254,6 +255,7 @@ final class Submissions implements BatchOrder {
         batch.reference = reference();
         batch.seen = batch.reference;
         batch.number = ++made;
+        batch.series = series;
         if (store != null) {
             store.added(batch);
         }
@@ -427,10 +429,17 @@ final class Submissions implements BatchOrder {
             previous = batch;
         }
         int keys = typing.together(batches);
+        boolean retry = typing.retry != 0;
+        typing.retry = 0;
         for (int first = 0; first < batches.size();) {
             int end = BatchJoining.end(candidates, first, keys, separate);
             PendingBatch joined = PendingBatch.join(Outbox.part(batches, first, end));
             joined.typing = first == 0 && keys > 1;
+            joined.retried = joined.typing && retry;
+            if (first == 0 && retry && end < batches.size()) {
+                // The next batch does not continue it, so its next rejection is final.
+                joined.series = 0;
+            }
             joined.reference = reference();
             transmit(joined);
             interruptIfSlow(batches.size() - end);

@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * resubmission joins these.
  */
 final class TypingBurst {
+    /** The time without a key that ends a series, in milliseconds. */
+    static final int PAUSE = 1_000;
+
     /** In milliseconds; 0 if nothing is collected. */
     int interval;
     /** Newer than all pending batches, and older than the operations of the {@link Outbox}. */
@@ -21,6 +24,12 @@ final class TypingBurst {
     private @Nullable Subscription timer;
     private Subscription hold = () -> {};
     private int bytes;
+    /* The text of the latest edit, or null if that was no typing. */
+    private PendingOp.@Nullable Owner text;
+    private double typedAt;
+    private int series;
+    /* The series of the collected operations. */
+    private int collected;
 
     TypingBurst(Container container) {
         this.container = container;
@@ -44,7 +53,31 @@ final class TypingBurst {
         return true;
     }
 
-    /** Takes the operations of a turn or a transaction, unless they must be sent at once. */
+    /**
+     * Notes the operations of a turn or a transaction. A series consists of the keys in one text, up to a pause or another
+     * edit.
+     *
+     * @return the number of their series, or 0 if they are no typing or there is no interval
+     */
+    int note(List<PendingOp> batch) {
+        PendingOp.Owner previous = text;
+        text = interval > 0 && isTyping(batch, batch.get(0)) ? batch.get(0).owner() : null;
+        if (text == null) {
+            return 0;
+        }
+        if (text != previous || timer == null && untilPause(series) <= 0) {
+            series++;
+        }
+        typedAt = container.services.timers().now();
+        return series;
+    }
+
+    /** Returns for how many milliseconds a key would still continue a series. It is not positive if that has ended. */
+    double untilPause(int number) {
+        return text == null || number != series ? 0 : typedAt + PAUSE - container.services.timers().now();
+    }
+
+    /** Takes the operations that were noted last, unless they must be sent at once. */
     boolean add(List<PendingOp> batch) {
         if (interval == 0 || !container.connection.sends()
                 || !isTyping(batch, (timer == null ? batch : operations).get(0))) {
@@ -58,6 +91,7 @@ final class TypingBurst {
             return false;
         }
         bytes = total;
+        collected = series;
         operations.addAll(batch);
         if (timer == null) {
             hold = container.deltas.hold();
@@ -78,6 +112,6 @@ final class TypingBurst {
         bytes = 0;
         // The caller may have further operations for the present state.
         container.services.timers().afterTurn(hold::cancel);
-        container.submissions.sendTogether(typed, null);
+        container.submissions.sendTogether(typed, null, collected);
     }
 }

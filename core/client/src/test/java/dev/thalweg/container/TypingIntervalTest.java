@@ -87,15 +87,20 @@ class TypingIntervalTest {
     }
 
     @Test
-    void aRejectedBurstIsReturnedWhileTheUserGoesOnTyping() {
+    void aRejectedBurstIsReturnedWhileTheUserGoesOnTypingElsewhere() {
         List<ReturnedWork<Container>> returned = new ArrayList<>();
         ada.onReturnedWork(returned::add);
         front.forbidden = batch -> batch.contains("§");
-        type(ada, "01234§6789abcdefghijklmnopqrst");
+        type(bob, "[]");
+        type(ada, "01234§6789");
+        for (char key : "abcdefghijklmnopqrstuvwxyz".toCharArray()) {
+            text(ada).insertText(key - 'a', String.valueOf(key));
+            rig.service.advance(51);
+        }
         assertThat(peer.rejected).hasSize(1);
         rig.service.advance(2 * INTERVAL);
-        assertThat(text(bob).getText()).isEqualTo("abcdefghijklmnopqrst");
-        assertThat(text(returned.getFirst().document()).getText()).startsWith("01234§6789");
+        assertThat(text(bob).getText()).isEqualTo("abcdefghijklmnopqrstuvwxyz[]");
+        assertThat(text(returned.getFirst().document()).getText()).endsWith("[]01234§6789");
     }
 
     @Test
