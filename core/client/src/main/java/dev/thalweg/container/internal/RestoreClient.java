@@ -6,6 +6,11 @@ import dev.thalweg.protocol.Client;
 public final class RestoreClient {
     /** Its type. */
     public static final String TYPE = "restore";
+    /**
+     * The code with which a link rejects a restore that would empty one of its texts. The field is the name of that part.
+     * If the earlier state has the part, the restore is repeated without it.
+     */
+    public static final String EMPTIES_TEXT = "restore-empties-text";
     private static final String POINT = ";restores:";
     /* Longer numbers would overflow. */
     private static final int MAX_DIGITS = 9;

@@ -5,6 +5,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.RejectedEdit;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
@@ -60,6 +61,8 @@ public final class Restorer {
     public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts) {}
 
     private final Request request;
+    /* The linked texts that earlier attempts would have emptied. */
+    private final Set<String> kept;
     private final Container container;
     private final Timers timers;
     private final Turn turn;
@@ -75,9 +78,10 @@ public final class Restorer {
     private boolean attached;
     private boolean done;
 
-    private Restorer(Request request, Container container, Timers timers, Consumer<Exception> errors,
+    private Restorer(Request request, Set<String> kept, Container container, Timers timers, Consumer<Exception> errors,
             Outcome<JsonObject> outcome) {
         this.request = request;
+        this.kept = kept;
         this.container = container;
         this.timers = timers;
         this.errors = errors;
@@ -97,20 +101,25 @@ public final class Restorer {
      */
     public static void run(ContainerServices services, Request request, double limitMillis,
             Consumer<Exception> errors, Outcome<JsonObject> outcome) {
+        attempt(services, request, new LinkedHashSet<>(), limitMillis, errors, outcome);
+    }
+
+    private static void attempt(ContainerServices services, Request request, Set<String> kept, double limitMillis,
+            Consumer<Exception> errors, Outcome<JsonObject> outcome) {
         Timers timers = services.timers();
         double end = timers.now() + limitMillis;
         ContainerServices announced = services
                 .withClient(RestoreClient.of(services.client(), request.earlier().sequenceNumber()));
         Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
-                container -> new Restorer(request, container, timers, errors, outcome).start(end - timers.now(),
-                        () -> run(services, request, end - timers.now(), errors, outcome))));
+                container -> new Restorer(request, kept, container, timers, errors, outcome).start(end - timers.now(),
+                        () -> attempt(services, request, kept, end - timers.now(), errors, outcome))));
     }
 
     private void start(double limitMillis, Runnable again) {
         Subscription limit = timers.schedule(Math.max(0, limitMillis), () -> fail(Failure.temporary(503, omitted == null
                 ? "The restore could not begin in time; repeat it"
                 : "The restore was not stored in time. It may still take effect; look at the history")));
-        container.onRejectedEdit(rejected -> fail(Failure.permanent(403, rejected.reason())));
+        container.onRejectedEdit(rejected -> rejected(rejected, again));
         container.onEditRefused(refused -> fail(Failure.permanent(409,
                 "The schema of a tree has changed meanwhile, so that tree was not restored")));
         container.onReadOnlyChanged(readOnly -> timers.schedule(0, this::advance));
@@ -140,14 +149,29 @@ public final class Restorer {
         timers.schedule(0, this::advance);
     }
 
+    /* Only the link knows which parts are columns, and what it writes for them. */
+    private void rejected(RejectedEdit edit, Runnable again) {
+        String part = edit.field();
+        if (!done && RestoreClient.EMPTIES_TEXT.equals(edit.code()) && part != null
+                && request.earlier().parts().roots().containsKey(part) && kept.add(part)) {
+            repeat(again);
+        } else {
+            fail(Failure.permanent(403, edit.reason()));
+        }
+    }
+
     private void lost(Runnable again) {
         if (turn.hasOthers()) {
             fail(Failure.temporary(503, "The restore was not stored, and another one has begun; repeat it"));
         } else if (!done && !stored) {
-            done = true;
-            container.dispose();
-            again.run();
+            repeat(again);
         }
+    }
+
+    private void repeat(Runnable again) {
+        done = true;
+        container.dispose();
+        again.run();
     }
 
     private void advance() {
@@ -220,7 +244,8 @@ public final class Restorer {
             Lineage lineage = request.log().follow(sequenceNumber);
             Set<String> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
             all.addAll(container.runTransaction(
-                    () -> Structures.restore(request.earlier(), container, lineage, request.parts(), cancellations)));
+                    () -> Structures.restore(request.earlier(), container, lineage, request.parts(), kept,
+                            cancellations)));
             omitted = List.copyOf(all);
         } catch (EditTooLarge e) {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));

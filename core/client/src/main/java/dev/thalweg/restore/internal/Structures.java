@@ -76,13 +76,14 @@ final class Structures {
      * Makes the edits. Must be called in a transaction.
      *
      * @param chosen        the names of the parts to restore, or null for all but comments
+     * @param kept          the names of linked texts that stay as they are nevertheless
      * @param cancellations receives the tests of {@link Place#repeatIf}
      * @return what was left out
      */
     static List<String> restore(Replica earlier, Container present, Lineage lineage, @Nullable List<String> chosen,
-            List<BooleanSupplier> cancellations) {
+            Set<String> kept, List<BooleanSupplier> cancellations) {
         Structures structures = new Structures(earlier, present, lineage, id -> {});
-        structures.restore(chosen);
+        structures.restore(chosen, kept);
         cancellations.addAll(structures.cancellations);
         return List.copyOf(structures.omitted);
     }
@@ -94,7 +95,7 @@ final class Structures {
      */
     static List<String> compare(Replica wanted, Draft draft) {
         Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft::nextId);
-        structures.restore(List.copyOf(names(wanted, draft.container())));
+        structures.restore(List.copyOf(names(wanted, draft.container())), Set.of());
         return List.copyOf(structures.omitted);
     }
 
@@ -113,13 +114,17 @@ final class Structures {
         return objects;
     }
 
-    private void restore(@Nullable List<String> chosen) {
+    private void restore(@Nullable List<String> chosen, Set<String> kept) {
         Map<String, Handle> roots = earlierParts.roots();
         Map<String, SharedObject<?, ?>> now = present.initialObjects();
         restored.addAll(chosen != null ? chosen : roots.keySet());
         if (chosen == null) {
             restored.addAll(now.keySet());
             leaveComments(now);
+        }
+        for (String name : kept) {
+            restored.remove(name);
+            omitted.add(name + ": the linked text, which was empty then and stays as it is");
         }
         for (String name : restored) {
             Handle root = roots.get(name);

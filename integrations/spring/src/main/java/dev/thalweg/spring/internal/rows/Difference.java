@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.container.internal.RestoreClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -84,10 +85,12 @@ final class Difference {
         for (Table.Column column : row.table.columns) {
             if (!Row.same(old.get(column), row.get(column))) {
                 Cell cell = new Cell(row, column);
+                if (restores && column.text != null && row.text(column.text).isEmpty()) {
+                    // A version from before the text was linked lacks what the column had then.
+                    throw new Rejected(column.name, RestoreClient.EMPTIES_TEXT,
+                            "This version cannot be restored, because that would empty " + column.name);
+                }
                 permit(column.updatable, cell::field, row.table.pathOf(column) + " cannot be changed here");
-                // A version from before the text was linked lacks what the column had then.
-                permit(!restores || column.text == null || !row.text(column.text).isEmpty(), cell::field,
-                        "This version cannot be restored, because that would empty " + column.name);
                 changed.add(cell);
             }
         }
