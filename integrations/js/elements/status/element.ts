@@ -7,6 +7,7 @@ import type { Container } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
+import { inWords } from "../values.js";
 import { Documents, type Covered } from "./documents.js";
 import { noticesOf, openingNotice, waitingNotice } from "./left.js";
 import { Notices, WARNING, type Notice } from "./notices.js";
@@ -55,6 +56,8 @@ class Lasting {
     }
 }
 
+const listOf = (names: readonly string[]) => [...names.slice(0, MAX_NAMES), ...names.length > MAX_NAMES ? ["…"] : []].join(", ");
+
 /* Returns what limits a user who may still edit something. */
 function limitOf(container: Container, texts: Messages): string {
     const parts = Object.keys(container.initialObjects);
@@ -68,7 +71,12 @@ function limitOf(container: Container, texts: Messages): string {
     if (parts.some((part) => !editable.includes(part) && container.canSuggest(part))) {
         return texts.statusSuggestionsOnly;
     }
-    return editable.join() === "comments" ? texts.statusCommentsOnly : "";
+    if (editable.join() === "comments") {
+        return texts.statusCommentsOnly;
+    }
+    // Unlike the controls of a form, an editor looks the same when it accepts no input.
+    const readOnly = parts.filter((part) => !editable.includes(part) && "getText" in Object(container.initialObjects[part]));
+    return readOnly.length > 0 ? texts.statusTextsReadOnly(listOf(readOnly.map(inWords))) : "";
 }
 
 /* Whether a document has work that can still be saved. */
@@ -122,7 +130,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
         const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
-        setText(this.#names, texts.statusElsewhere([...names.slice(0, MAX_NAMES), ...names.length > MAX_NAMES ? ["…"] : []].join(", ")));
+        setText(this.#names, texts.statusElsewhere(listOf(names)));
         setChildren(this.#line, [state === this.#state ? this.#line.firstElementChild! : icon(ICONS[state]), this.#text, limit !== "" && this.#limit,
             elsewhere && this.#names]);
         this.#state = state;

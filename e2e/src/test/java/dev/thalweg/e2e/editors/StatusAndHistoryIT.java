@@ -208,6 +208,7 @@ class StatusAndHistoryIT extends OrderForms {
     @Test
     void replacesTextsForDevelopersInTheLanguageOfThePage() {
         visit(List.of("doc:read", "part:write:order"), STORE);
+        assertThat(state.locator(".thalweg-tag")).hasText("Read-only: Text");
         run("ada.order.payment = 'GOLD'; await ada.container.synced().catch(() => {}); ada.extras.set('gate', 'north')");
         String[] reasons = {"The value is not valid.GOLD", "You do not have permission for this.north"};
         assertThat(notice).containsText(reasons);
@@ -224,6 +225,7 @@ class StatusAndHistoryIT extends OrderForms {
         assertThat(page.locator("form .thalweg-error")).hasText("Geben Sie eine Zahl wie 1234.5 ein.");
 
         for (var role : List.of(List.of("part:write:comments", "Nur Kommentare"),
+                List.of("part:write:order", "Schreibgeschützt: Text"),
                 List.of("part:suggest:text", "Nur Vorschläge"), List.of("doc:read", "Nur lesen"))) {
             run("$('thalweg-status').container = (await join('" + token("Cy", List.of("doc:read", role.getFirst()))
                     + "')).container");
