@@ -95,6 +95,7 @@
                   <classesDirectory>${project.basedir}</classesDirectory>
                   <includes>
                     <include>build</include>
+                    <include>editor.ts</include>
                   </includes>
                 </configuration>
               </execution>

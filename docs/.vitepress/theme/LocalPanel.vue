@@ -5,7 +5,7 @@ import { useSeen } from "./demo.js";
 
 /*
  * A panel of the page local.html: editor, rich or table. The sheet "document" is that tab of the demo. With `element`
- * instead of `sheet`, it is the example of a ready-made element: threads, history, status or people.
+ * instead of `sheet`, it is the example of a ready-made element: editor, threads, history, status or people.
  */
 const props = defineProps({ sheet: String, element: String, title: { type: String, required: true } });
 const page = props.element ? `/example.html?element=${props.element}`

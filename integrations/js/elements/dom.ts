@@ -7,6 +7,9 @@ import { inOrder } from "../internal/order.js";
 export type Child = Node | string | false | undefined;
 type Attributes = Readonly<Record<string, string | boolean | undefined>>;
 
+/* In pixels, between a popover and what it belongs to. */
+const GAP = 4;
+
 /** Sets the attributes that differ. False and undefined remove one. */
 export function setAttributes(element: Element, attributes: Attributes): void {
     for (const [name, given] of Object.entries(attributes)) {
@@ -71,4 +74,21 @@ export function setChildren(parent: Element, given: readonly (Element | false | 
     const active = activeElement(parent.ownerDocument) ?? null;
     const staying = inOrder(children, parent, children.find((child) => child.parentNode === parent && child.contains(active)), true);
     children.reduceRight<Element | null>((next, child) => (staying.has(child) ? child : parent.insertBefore(child, next)), null);
+}
+
+/** Safari ends a composition before the key that has ended it. */
+export const isComposing = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === 229;
+
+/** Shows a popover below a rectangle, or above it if the screen ends there. No dialog or scrolling element clips it. */
+export function showBelow(popover: HTMLElement, { left, right, top, bottom }: DOMRect): void {
+    popover.togglePopover?.(true);
+    const { offsetWidth: width, offsetHeight: height, style } = popover;
+    const end = visualViewport ? visualViewport.offsetTop + visualViewport.height : innerHeight;
+    const start = getComputedStyle(popover).direction === "rtl" ? right - width : left;
+    Object.assign(style, {
+        margin: "0",
+        right: "auto",
+        left: `${Math.max(GAP, Math.min(start, document.documentElement.clientWidth - width - GAP))}px`,
+        top: `${bottom + GAP + height > end && top > height ? top - height - GAP : bottom + GAP}px`,
+    });
 }

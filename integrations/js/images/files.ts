@@ -5,6 +5,7 @@ const SIGNATURES = Object.entries({ png: /^\x89PNG/, jpeg: /^\xFF\xD8\xFF/, gif:
 const CHUNK = 8192;
 
 export const UNKNOWN_FORMAT = "it is not a PNG, JPEG, GIF, WebP or AVIF image";
+export const NO_BYTES = "the clipboard does not have its bytes";
 
 /** Returns the media type of an image by its first bytes, or undefined for other formats. */
 export function imageType(bytes: Uint8Array): string | undefined {

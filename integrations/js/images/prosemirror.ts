@@ -7,7 +7,7 @@ import { DOMSerializer, type Attrs, type Node, type NodeType, type Schema, type 
 import { Plugin, PluginKey, TextSelection, type Command, type EditorState, type Transaction } from "prosemirror-state";
 import { insertPoint } from "prosemirror-transform";
 import { Decoration, DecorationSet, type EditorView } from "prosemirror-view";
-import { uploadsOf, type Uploads } from "../internal/uploads.js";
+import { uploaders, uploadsOf, type Uploads } from "../internal/uploads.js";
 import { key as collaborationKey } from "../prosemirror/connection.js";
 import { isRemote } from "../prosemirror/index.js";
 import { rememberFile } from "../stores/files.js";
@@ -16,7 +16,7 @@ import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import { completeCopy, contentOf, embedImages, lateFile, PATH } from "./copies.js";
 import { Display, handleOf, isAttachment } from "./display.js";
-import { fromDataUrl, imageType, UNKNOWN_FORMAT } from "./files.js";
+import { fromDataUrl, imageType, NO_BYTES, UNKNOWN_FORMAT } from "./files.js";
 import { continueUnseen } from "./unseen.js";
 
 export interface ImageOptions {
@@ -154,13 +154,6 @@ function reasonOf({ message, status }: Error & { status?: number }): string {
         : status ? `the server has refused it with the status ${status}` : "the server cannot be reached";
 }
 
-function placeholder({ dom }: EditorView): HTMLElement {
-    const element = dom.ownerDocument.createElement("progress");
-    element.className = "thalweg-upload";
-    element.setAttribute("aria-label", "Uploading an image");
-    return element;
-}
-
 /**
  * Returns a plugin that stores pasted and dropped images as attachments of a document, and shows such images. The schema needs
  * a node `image` with the attribute `src`. Uploads continue when the editor is destroyed, as long as the document is open.
@@ -175,6 +168,7 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     if (typeof container?.uploadBlob !== "function") {
         throw Object.assign(new TypeError("container must be a service document; local-first texts have no attachments"), { code: "argument" });
     }
+    const uploader = uploaders.get(options);
     const known = named.get(container) ?? new Set<string>();
     named.set(container, known);
     /* The files of the HTML that is being pasted, by the address that stands for each until the end of the transaction. */
@@ -194,8 +188,18 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
     const report = (file: Blob | undefined, cause: Error) =>
         queueMicrotask(() => onError(new Error(`${nameOf(file)} was not added: ${reasonOf(cause)}`, { cause })));
 
+    function placeholder({ dom }: EditorView): HTMLElement {
+        const element = dom.ownerDocument.createElement("progress");
+        element.className = "thalweg-upload";
+        element.setAttribute("aria-label", uploader?.label() ?? "Uploading an image");
+        return element;
+    }
+
     async function upload(given: Blob): Promise<string> {
         const original = await contentOf(given);
+        if (uploader) {
+            return uploader.upload(original);
+        }
         const file = prepare ? await prepare(original) : original;
         if (file.size > maxBytes) {
             throw new RangeError(`it has ${file.size} bytes, and the limit is ${maxBytes}`);
@@ -304,7 +308,7 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
                 lacking++;
                 queueMicrotask(() => {
                     for (; lacking > 0; lacking--) {
-                        report(undefined, new Error("the clipboard does not have its bytes"));
+                        report(undefined, new Error(NO_BYTES));
                     }
                 });
             }

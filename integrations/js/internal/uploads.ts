@@ -10,3 +10,14 @@ export interface Uploads {
 
 export const uploadsOf = ({ plugins }: EditorState): Uploads | undefined =>
     plugins.find(({ spec }) => spec["thalwegUploads"])?.spec["thalwegUploads"] as Uploads | undefined;
+
+/** Stores images outside of the document. */
+export interface Uploader {
+    /** Returns the URL. */
+    upload(image: Blob): Promise<string>;
+    /** Returns the accessible name of the progress bar. */
+    label(): string;
+}
+
+/** By the options of the plugin. Without an entry, it stores images as attachments. */
+export const uploaders = new WeakMap<object, Uploader>();

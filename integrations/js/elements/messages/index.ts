@@ -1,4 +1,5 @@
 import * as common from "./common.js";
+import type { EditorMessages } from "./editor.js";
 import * as forms from "./forms.js";
 import * as history from "./history.js";
 import * as status from "./status.js";
@@ -9,12 +10,15 @@ const de = { ...common.de, ...forms.de, ...history.de, ...status.de, ...threads.
 
 /** All texts of the elements. */
 export type Messages = typeof en;
+/** Importing `thalweg/editor` adds the texts of that element. */
+export type AllMessages = Messages & EditorMessages;
+type Translation = Partial<AllMessages>;
 
 /**
  * The texts by language. An element uses those of the nearest `lang` attribute: for `de-CH` first that entry, then `de`, then
  * `en`. Change or add texts before the elements get their properties.
  */
-export const messages: { en: Partial<Messages>; de: Partial<Messages>; [language: string]: Partial<Messages> } = { en: { ...en }, de };
+export const messages: { en: Translation; de: Translation; [language: string]: Translation } = { en: { ...en }, de };
 
 export function messagesFor(language: string): Messages {
     return { ...en, ...messages.en, ...messages[language.split("-")[0]!], ...messages[language] };

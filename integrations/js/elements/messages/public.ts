@@ -1,4 +1,4 @@
-import type { Messages as AllMessages } from "./index.js";
+import type { AllMessages } from "./index.js";
 
 /* The texts that the type has had from the start. All later ones are optional, so that a complete translation still compiles. */
 type RequiredKey =

@@ -2,12 +2,12 @@
 
 import type { Comments } from "../../comments/index.js";
 import { atSigns } from "../../comments/mentions.js";
-import { button, h, setAttributes, setChildren, setText } from "../dom.js";
+import { button, h, isComposing, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { CommonProperties, Person } from "../types.js";
 import { AudienceControl, audienceName } from "./audience.js";
 import { hasWords, type Draft } from "./drafts.js";
-import { isComposing, Picker } from "./picker.js";
+import { Picker } from "./picker.js";
 import type { FindUsers } from "./types.js";
 
 /* Up to two words. */

@@ -5,11 +5,10 @@ import { adapterListeners, editedBy, selectionHiders } from "../../internal/adap
 import { activeElement } from "../../internal/focus.js";
 import { suggesters } from "../../internal/suggested.js";
 import { all, same, type Unsubscribe } from "../../stores/store.js";
-import { h, iconButton, setAttributes } from "../dom.js";
+import { h, iconButton, setAttributes, showBelow } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { ADD } from "./icons.js";
 import { hasId, type Item } from "./items.js";
-import { showBelow } from "./picker.js";
 import { adaptersOf, boundAt, type Places } from "./places.js";
 import { containerOf, type Subject } from "./subjects.js";
 import type { ThreadsProperties } from "./types.js";

@@ -2,36 +2,18 @@
 
 import { randomId } from "../../internal/hash.js";
 import { avatar } from "../avatar.js";
-import { h, setAttributes } from "../dom.js";
+import { h, isComposing, setAttributes, showBelow } from "../dom.js";
 import { languageOf, messagesFor } from "../messages/index.js";
 import type { CommonProperties, Person } from "../types.js";
 import type { FindUsers } from "./types.js";
 
 const MAX_OPTIONS = 8;
-const GAP = 4;
 
 export interface PickerOptions extends CommonProperties {
     readonly users: FindUsers;
     /** Returns what the box appears below. */
     rect(): DOMRect | null | undefined;
     pick(user: Person): void;
-}
-
-/** Safari ends a composition before the key that has ended it. */
-export const isComposing = (event: KeyboardEvent): boolean => event.isComposing || event.keyCode === 229;
-
-/** Shows a popover below a rectangle, or above it if the screen ends there. No dialog or scrolling element clips it. */
-export function showBelow(popover: HTMLElement, { left, right, top, bottom }: DOMRect): void {
-    popover.togglePopover?.(true);
-    const { offsetWidth: width, offsetHeight: height, style } = popover;
-    const end = visualViewport ? visualViewport.offsetTop + visualViewport.height : innerHeight;
-    const start = getComputedStyle(popover).direction === "rtl" ? right - width : left;
-    Object.assign(style, {
-        margin: "0",
-        right: "auto",
-        left: `${Math.max(GAP, Math.min(start, document.documentElement.clientWidth - width - GAP))}px`,
-        top: `${bottom + GAP + height > end && top > height ? top - height - GAP : bottom + GAP}px`,
-    });
 }
 
 export class Picker {

@@ -1,5 +1,6 @@
 // The live examples of thalweg/elements in the manual, which docs/public/example.html shows. They also work on a host
 // for static files, with the in-memory service.
+import "thalweg/editor";
 import "thalweg/elements";
 import { bindForm } from "thalweg/forms";
 import { ThalwegClient, type Container } from "thalweg/full";
@@ -8,6 +9,8 @@ import { button, element } from "../tabs/dom.js";
 import { ID, open, preparePlan, userOf, USERS, type Clients, type Writer } from "./plan.js";
 
 type Example = (ada: Writer, clients: Clients) => HTMLElement[] | Promise<HTMLElement[]>;
+
+const MAX_PICTURE_BYTES = 200_000;
 
 const bar = (...children: HTMLElement[]) => element("div", { class: "bar" }, ...children);
 const columns = (...children: HTMLElement[]) => element("div", { class: "columns" }, ...children);
@@ -37,7 +40,22 @@ function toggle(label: string, changed: (checked: boolean) => void): HTMLElement
     return element("label", {}, box, ` ${label}`);
 }
 
+/** The example has no server for pictures, so it puts small ones into the text. */
+async function toDataUrl(file: File): Promise<string> {
+    if (file.size > MAX_PICTURE_BYTES) {
+        throw new Error(`it has ${file.size} bytes, and this example accepts ${MAX_PICTURE_BYTES}.`);
+    }
+    const bytes = Array.from(new Uint8Array(await file.arrayBuffer()), (byte) => String.fromCharCode(byte));
+    return `data:${file.type};base64,${btoa(bytes.join(""))}`;
+}
+
 const EXAMPLES = new Map(Object.entries<Example>({
+    async editor(_, clients) {
+        const editorOf = async (name: string) =>
+            Object.assign(element("thalweg-editor", { "text": "text", "aria-label": `${name}'s editor` }),
+                { container: (await open(clients, name)).container, upload: toDataUrl });
+        return [hint("Write as Ada above, and as Carol below."), await editorOf("Ada"), await editorOf("Carol")];
+    },
     threads: (ada) => [bar(hint("Select words to comment on them. Type @ in a comment to mention a user.")), columns(sheet(ada), threads(ada))],
     history: (ada) => [bar(hint("Edit the plan, and open an entry of its history.")), columns(sheet(ada, form(ada.container)), history(ada))],
     async status(_, clients) {

@@ -57,6 +57,15 @@ class ElementExamplesIT {
             inspect(page, "status");
             page.getByText("Dismiss").click();
 
+            page.navigate(address + "?element=editor");
+            Locator editors = page.locator("thalweg-editor");
+            editors.first().locator("h2").click();
+            page.keyboard().press("End");
+            editors.first().getByLabel("Italic").click();
+            page.keyboard().type(" B");
+            assertThat(editors.last().locator("h2 em")).hasText(" B");
+            inspect(page, "editor");
+
             page.navigate(address + "?element=people");
             page.getByText("Add a guest").click(new Locator.ClickOptions().setClickCount(4));
             assertThat(page.locator("summary")).hasText("+2");

@@ -1,0 +1,138 @@
+// The element thalweg-editor: it creates an editor for its properties, and replaces that when they change.
+
+import { Editor, Extension, type Extensions } from "@tiptap/core";
+import { Plugin, TextSelection } from "prosemirror-state";
+import { anchorsOf } from "../comments/shared.js";
+import { CommentHighlights } from "../comments/tiptap.js";
+import { BaseElement } from "../elements/base.js";
+import { h, setAttributes } from "../elements/dom.js";
+import { en, type EditorMessages } from "../elements/messages/editor.js";
+import { announce, editableOf } from "../internal/adapters.js";
+import { suggesters } from "../internal/suggested.js";
+import { same, type Unsubscribe } from "../stores/store.js";
+import { SuggestionHighlights } from "../suggestions/tiptap.js";
+import type { SharedString } from "../thalweg-string.js";
+import type { Container } from "../thalweg.js";
+import { Collaboration } from "../tiptap/index.js";
+import { WordKit } from "../word/tiptap.js";
+import { FURTHER_NODES } from "./nodes.js";
+import { pasteProps } from "./paste.js";
+import { pictures } from "./pictures.js";
+import { Toolbar } from "./toolbar.js";
+import type { EditorProperties } from "./types.js";
+
+/* In pixels. The toolbar stays at the top of the window, and must not cover the caret. */
+const CLEARANCE = { top: 64, right: 5, bottom: 24, left: 5 };
+
+export class EditorElement extends BaseElement implements EditorProperties {
+    static override readonly properties = ["container", "text", "comments", "suggestions", "upload"];
+    static override readonly observedAttributes = ["text", "aria-label", "aria-labelledby", "aria-describedby"];
+
+    declare container: EditorProperties["container"];
+    declare text: EditorProperties["text"];
+    declare comments: EditorProperties["comments"];
+    declare suggestions: EditorProperties["suggestions"];
+    declare upload: EditorProperties["upload"];
+
+    #running: { readonly editor: Editor; readonly toolbar: Toolbar } | undefined;
+    #name: string | undefined;
+    /* The selection of the previous editor, if that had the focus. */
+    #left: { readonly key: unknown; readonly anchor: number; readonly head: number } | undefined;
+
+    get #texts(): EditorMessages & BaseElement["texts"] {
+        return { ...en, ...this.texts };
+    }
+
+    protected override subscribe(): Unsubscribe | undefined {
+        const [container, name, left] = [this.container, this.#name = this.text, this.#left];
+        this.#left = undefined;
+        if (!container || name === undefined) {
+            return undefined;
+        }
+        const parts: Record<string, unknown> = container.initialObjects ?? {};
+        const text = parts[name] as SharedString | undefined;
+        if (typeof text?.collaborative !== "function") {
+            const known = Object.keys(parts).join(", ");
+            console.error(`thalweg-editor: text must name a SharedString of the container, was ${name}. Its parts are: ${known}`);
+            return undefined;
+        }
+        const element = h("div", "editor-text");
+        const editor = new Editor({
+            element,
+            injectCSS: false,
+            extensions: this.#extensions(container, text),
+            editorProps: {
+                attributes: { "aria-multiline": "true", "tabindex": "0" },
+                scrollMargin: CLEARANCE,
+                scrollThreshold: CLEARANCE,
+                ...pasteProps,
+                handleDOMEvents: { keydown: (_, event) => toolbar.pressedInText(event) },
+            },
+        });
+        const toolbar: Toolbar = new Toolbar(editor);
+        const { view } = editor;
+        const key = [container.id, name];
+        this.#running = { editor, toolbar };
+        this.role ??= "group";
+        this.render();
+        this.replaceChildren(toolbar.element, element);
+        // Plugins add their styles to the tree that the editor is in.
+        view.updateRoot();
+        view.dispatch(view.state.tr);
+        if (left && same(left.key, key)) {
+            const at = (position: number) => view.state.doc.resolve(Math.min(position, view.state.doc.content.size));
+            view.dispatch(view.state.tr.setSelection(TextSelection.between(at(left.anchor), at(left.head))));
+            view.focus();
+        }
+        editableOf.set(this, view.dom);
+        announce(view.dom);
+        return () => {
+            const { anchor, head } = view.state.selection;
+            this.#left = this.matches(":focus-within") ? { key, anchor, head } : undefined;
+            this.#running = undefined;
+            editableOf.delete(this);
+            toolbar.close();
+            editor.destroy();
+            this.replaceChildren();
+        };
+    }
+
+    #extensions(container: Container, text: SharedString): Extensions {
+        // When a container is replaced, the page may set the other properties later.
+        const own = [this.comments ?? []].flat().filter((each) => anchorsOf.get(each)?.text === text);
+        const [comments, internal] = [own.find((each) => !each.internal), own.find((each) => each.internal)];
+        const suggestions = this.suggestions && suggesters.get(this.suggestions)?.string === text ? this.suggestions : undefined;
+        const name = [container.user["name"], container.user["id"]].find((each) => typeof each === "string") ?? this.#texts.unknownUser;
+        return [
+            WordKit.configure({ starterKit: { link: { openOnClick: false, defaultProtocol: "https" } } }),
+            ...FURTHER_NODES,
+            Collaboration.configure({ text, container, suggestions, user: { name } }),
+            ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
+            ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),
+            pictures(container, this, () => this.#texts, (message) => this.#running?.toolbar.report(message)),
+            // Tiptap has no event for a change of the user's rights.
+            Extension.create({
+                name: "thalwegElement",
+                addProseMirrorPlugins: () => [new Plugin({ view: () => ({ update: this.update }) })],
+            }),
+        ];
+    }
+
+    protected override render(): void {
+        if (this.#name !== this.text) {
+            this.resubscribe();
+        } else if (this.#running) {
+            const { editor: { view }, toolbar } = this.#running;
+            const given = (name: string) => this.getAttribute(name) ?? undefined;
+            const texts = this.#texts;
+            setAttributes(view.dom, {
+                "aria-label": given("aria-label") ?? texts.editorText,
+                "aria-labelledby": given("aria-labelledby"),
+                "aria-describedby": given("aria-describedby"),
+                "aria-description": view.editable && texts.editorKeys,
+                "aria-readonly": String(!view.editable),
+            });
+            toolbar.update(texts, this.upload !== undefined);
+        }
+    }
+}

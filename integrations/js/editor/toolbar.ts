@@ -1,0 +1,155 @@
+// The toolbar, which is one tab stop, and the message below it.
+
+import type { Editor } from "@tiptap/core";
+import { button, h, icon, iconButton, setAttributes, setText } from "../elements/dom.js";
+import { CLOSE } from "../elements/threads/icons.js";
+import { insertImages } from "../images/prosemirror.js";
+import { CHEVRON } from "./icons.js";
+import { moveFocus, perform, Popup, type Texts } from "./popup.js";
+import { labelOf, LINK, TOOLS, type Tool } from "./tools.js";
+
+const isApple = () => /Mac|iP/.test(navigator.platform);
+
+export class Toolbar {
+    readonly #buttons = new Map(TOOLS.flat().map((tool) => [tool, this.#buttonOf(tool)]));
+    readonly #bar = h("div", "", { role: "toolbar" },
+        ...TOOLS.map((group) => h("div", "", {}, ...group.map((tool) => this.#buttons.get(tool)))));
+    /* It takes the place of the toolbar, so that the text does not move. */
+    readonly #readOnly = h("div", "editor-note");
+    readonly #alert = h("div", "", { role: "alert" });
+    readonly element = h("div", "editor-bar", {}, this.#bar, this.#readOnly, this.#alert);
+    readonly #popup: Popup;
+    #current = this.#buttons.values().next().value!;
+    #texts: Texts | undefined;
+    #previousKey = "";
+
+    constructor(private readonly editor: Editor) {
+        const bar = this.#bar;
+        this.#popup = new Popup(editor, this.element);
+        // The text keeps the focus and its selection.
+        bar.addEventListener("mousedown", (event) => event.target !== bar && event.preventDefault());
+        bar.addEventListener("focusin", ({ target }) => this.#setTabStop(target as HTMLButtonElement));
+        bar.addEventListener("keydown", (event) => {
+            const [previous, next] = bar.matches(":dir(rtl)") ? ["ArrowRight", "ArrowLeft"] as const : ["ArrowLeft", "ArrowRight"] as const;
+            moveFocus(event, [...this.#buttons.values()].filter(({ hidden }) => !hidden), previous, next);
+            if (event.key === "Escape") {
+                event.preventDefault();
+                editor.view.focus();
+            } else if (event.key === "ArrowDown" && this.#current.ariaHasPopup === "menu") {
+                event.preventDefault();
+                this.#current.click();
+            }
+        });
+    }
+
+    #buttonOf(tool: Tool): HTMLButtonElement {
+        const element = button(tool.icon ? icon(tool.icon) : h("span"), () => this.#use(tool), "quiet");
+        const popup = tool.kind === "menu" ? "menu" : tool.kind === "question" && "dialog";
+        setAttributes(element, { "tabindex": "-1", "aria-haspopup": popup, "aria-expanded": popup && "false" });
+        element.append(...(tool.kind === "menu" ? [icon(CHEVRON)] : []));
+        return element;
+    }
+
+    #setTabStop(element: HTMLButtonElement): void {
+        this.#current.tabIndex = -1;
+        this.#current = element;
+        element.tabIndex = 0;
+    }
+
+    #use(tool: Tool): void {
+        const { editor } = this;
+        const opener = this.#buttons.get(tool)!;
+        if (this.#popup.opener === opener) {
+            this.#popup.close();
+            editor.view.focus();
+        } else if (tool.enabled?.(editor) !== false) {
+            switch (tool.kind) {
+                case "action": return perform(tool, editor);
+                case "menu": return this.#popup.showMenu(tool, opener, this.#texts!);
+                case "question": return this.#popup.ask(tool, opener, this.#texts!);
+                case "file": return this.#choosePictures();
+            }
+        }
+    }
+
+    #choosePictures(): void {
+        const { view } = this.editor;
+        const input = h("input", "", { type: "file", accept: "image/*", multiple: true });
+        input.addEventListener("change", () => {
+            this.#alert.replaceChildren();
+            if (view.isDestroyed || !insertImages(input.files!, view.state.selection.to)(view.state, view.dispatch, view)) {
+                this.report(this.#texts!.editorPictureFailed);
+            }
+        });
+        view.focus();
+        input.click();
+    }
+
+    /** Handles a key in the text. Returns whether the editor must ignore it. */
+    pressedInText(event: KeyboardEvent): boolean {
+        const { key, altKey, shiftKey } = event;
+        const previous = this.#previousKey;
+        this.#previousKey = key === "Shift" ? previous : key;
+        if (altKey && key === "F10") {
+            event.preventDefault();
+            this.#current.focus();
+        } else if (key === "k" && (isApple() ? event.metaKey : event.ctrlKey) && !altKey && !shiftKey && this.editor.view.editable) {
+            event.preventDefault();
+            this.#use(LINK);
+        }
+        // Lists and tables take the key otherwise.
+        return key === "Tab" && previous === "Escape";
+    }
+
+    /** Shows a message until the user dismisses it. */
+    report(message: string): void {
+        const dismiss = iconButton(CLOSE, this.#texts!.editorDismiss, () => (this.#alert.replaceChildren(), this.editor.view.focus()));
+        this.#alert.replaceChildren(h("span", "", {}, message), dismiss);
+    }
+
+    update(texts: Texts, canUpload: boolean): void {
+        const { editor } = this;
+        const { editable } = editor.view;
+        const hadFocus = !editable && this.element.matches(":focus-within");
+        this.#texts = texts;
+        setAttributes(this.#bar, { "aria-label": texts.editorToolbar, "hidden": !editable });
+        setAttributes(this.#readOnly, { hidden: editable });
+        setText(this.#readOnly, texts.editorReadOnly);
+        if (!editable) {
+            this.#popup.close();
+            return hadFocus && !this.#alert.matches(":focus-within") ? editor.view.dom.focus() : undefined;
+        }
+        this.#buttons.forEach((element, tool) => this.#show(tool, element, texts, tool.kind !== "file" || canUpload));
+        this.#setTabStop(this.#current.hidden ? this.#buttons.values().next().value! : this.#current);
+    }
+
+    #show(tool: Tool, element: HTMLButtonElement, texts: Texts, isOffered: boolean): void {
+        const { editor } = this;
+        const label = labelOf(tool, texts);
+        const chosen = tool.kind === "menu" ? tool.groups.flat().find(({ active }) => active?.(editor)) : undefined;
+        const isEnabled = tool.enabled?.(editor) !== false;
+        const keys = tool.key && texts.editorShortcut(isApple(), tool.key);
+        setAttributes(element, {
+            "aria-label": chosen ? `${label}: ${labelOf(chosen, texts)}` : label,
+            "aria-pressed": tool.active && String(tool.active(editor)),
+            "aria-disabled": !isEnabled && "true",
+            "aria-keyshortcuts": tool.key && `${isApple() ? "Meta" : "Control"}+${tool.key}`,
+            "title": keys ? `${label} (${keys})` : label,
+            "hidden": !isOffered,
+        });
+        if (tool.icon) {
+            setAttributes(element.querySelector("path")!, { d: chosen?.icon ?? tool.icon });
+        } else {
+            setText(element.firstElementChild!, labelOf(chosen ?? tool, texts));
+        }
+        // Another user has deleted the picture that the dialog is about.
+        if (!isEnabled && this.#popup.opener === element) {
+            this.#popup.close();
+            editor.view.focus();
+        }
+    }
+
+    close(): void {
+        this.#popup.close();
+    }
+}
