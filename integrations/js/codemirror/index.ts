@@ -163,7 +163,7 @@ class Connection implements PluginValue {
             dom: view.contentDOM,
             followsDrags: true,
             policy,
-            changed: (...changes) => this.#changed(changes),
+            changed: (changes) => this.#changed(changes),
             selection: () => (this.#outdated ? undefined : view.state.selection.main),
             draftRange: () => {
                 const { from, to } = view.state.doc.lineAt(view.state.selection.main.head);

@@ -49,7 +49,7 @@ export class TextControl {
     constructor(private readonly control: TextElement, readonly text: SharedString, private readonly edit: (edit: () => void) => boolean) {
         this.#binding = new TextBinding({ text }, {
             dom: control,
-            changed: (edits) => changeValues([control], () => this.#show(edits)),
+            changed: (changes) => changeValues([control], () => changes.forEach((edits) => this.#show(edits))),
             selection: () => ({ anchor: control.selectionStart ?? 0, head: control.selectionEnd ?? 0 }),
             // Any change of the value ends a composition.
             draftRange: () => [0, Infinity],

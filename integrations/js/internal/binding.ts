@@ -61,7 +61,7 @@ export interface BoundEditor {
     /** Whether a drop within the editor moves the text as others have changed it during the drag. Otherwise it is cancelled then. */
     readonly followsDrags?: boolean;
     /** Shows in one update consecutive changes that did not come from {@link Binding.apply}: those of other users, the program, or undo. */
-    changed(...changes: (readonly Edit[])[]): void;
+    changed(changes: readonly (readonly Edit[])[]): void;
     /** Is called first for every change of the text, also for the editor's own. */
     follow?(edits: readonly Edit[]): void;
     selection(): TextSelection | undefined;
@@ -258,7 +258,7 @@ export class TextBinding {
         const batch = this.#batching ? this.#delayed.splice(0) : [];
         this.#batching = false;
         if (batch.length > 0) {
-            this.editor.changed(...batch);
+            this.editor.changed(batch);
         }
     }
 
@@ -273,7 +273,7 @@ export class TextBinding {
             this.#delayed.push(edits);
             this.showBatch();
         } else {
-            this.editor.changed(edits);
+            this.editor.changed([edits]);
         }
     }
 
@@ -285,7 +285,7 @@ export class TextBinding {
     #showDelayed(): void {
         this.#batching = false;
         for (let edits = this.#delayed.shift(); edits; edits = this.#delayed.shift()) {
-            this.editor.changed(edits);
+            this.editor.changed([edits]);
         }
         this.#striking = false;
     }
@@ -426,7 +426,7 @@ export class TextBinding {
 
     /** Runs a command while the editor lacks some struck text. No changes may be delayed. */
     without(removal: readonly Edit[], back: readonly Edit[], command: () => void): void {
-        this.editor.changed(removal);
+        this.editor.changed([removal]);
         this.#delayed.push(back);
         this.#striking = this.#hiding = true;
         try {

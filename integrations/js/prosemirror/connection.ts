@@ -71,7 +71,7 @@ export class Connection {
             dom: view.dom,
             followsDrags: true,
             policy: suggester ? undefined : policy,
-            changed: (...changes) => this.#receive(changes),
+            changed: (changes) => this.#receive(changes),
             follow: (edits) => this.#cells.follow(edits),
             selection: () => {
                 const { anchor, head } = view.state.selection;

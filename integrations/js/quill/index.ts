@@ -92,7 +92,7 @@ class Connection implements Collaboration {
         this.#binding = new Binding(options, {
             dom: quill.root,
             policy: this.#registry.policy,
-            changed: (...changes) => {
+            changed: (changes) => {
                 this.#missing = changes.reduce((missing, edits) => missing.compose(new this.#Delta([...edits])), this.#missing);
                 this.#catchUp();
             },

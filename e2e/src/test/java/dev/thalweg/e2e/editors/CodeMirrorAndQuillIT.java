@@ -68,6 +68,13 @@ class CodeMirrorAndQuillIT {
     }
 
     @ParameterizedTest
+    @CsvSource({"input", "textarea"})
+    void theControlsOfFormsCatchUpLikeEditors(String control) throws IOException {
+        open("controls");
+        Assertions.assertThat(call("examples", control)).isEqualTo(List.of());
+    }
+
+    @ParameterizedTest
     @CsvSource({"codemirror,local", "codemirror,string", "quill,local", "quill,string"})
     void usersTypeComposeAndPaste(String editor, String kind) throws IOException {
         open(editor);
