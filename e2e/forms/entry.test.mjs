@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { INITIAL, next } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
 
 const ENTRIES = {
     stored: { kind: "stored" },
@@ -16,6 +16,7 @@ const ENTRIES = {
 };
 const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.kind);
 const rights = (enabled) => ({ type: "rights", enabled });
+const rejected = (problem, sent) => ({ type: "rejected", problem, sent: { text: "mine", chosen: false, seen: ["old"], ...sent } });
 const refresh = (value, { pinned = true, missing = false } = {}) => [
     { type: "read", value, missing, isList: false, text: "mine" },
     { type: "compared", result: value === "mine" ? "equal" : "different", changed: value !== "old", pinned, text: "mine" },
@@ -41,7 +42,12 @@ const TABLE = {
     "a failed write": [[{ type: "written", problem: INVALID }], "invalid"],
     "a failed choice": [[{ type: "chosen", problem: INVALID }], "stored"],
     "a choice in an incomplete object": [[{ type: "chosen", problem: INCOMPLETE }], "incomplete"],
-    "a rejected text": [[{ type: "restore", problem: INVALID, seen: [] }], "invalid"],
+    "a choice": [[{ type: "choose", browsing: true }], "stored,writeChoice"],
+    "a rejected text": [[rejected(INVALID)], "invalid,showText invalid,showText = = = = invalid invalid"],
+    "a rejected choice": [[rejected(INVALID, { chosen: true })], "= = = = = = invalid invalid"],
+    "a choice in an invalid row": [["escape", rejected(OTHER_INVALID, { chosen: true })], "row-invalid,showText"],
+    "Enter in an invalid row": [["escape", rejected(OTHER_INVALID), "enter"], "editing,write"],
+    "a held text of the previous binding": [[{ type: "restore", problem: INVALID, seen: [] }], "invalid"],
     "a text of the previous binding": [[{ type: "restore", seen: [] }], "editing"],
     "another rejection": [[{ type: "notice", problem: INVALID }], "= = = = = = invalid invalid"],
     "an outdated rejection": [[{ type: "notice" }], "="],
@@ -84,7 +90,11 @@ const CAREFUL_TABLE = {
     "a second new value": [[refresh("new"), "type", refresh("newer"), finish("leave")], "changed"],
     "a text that replaces nothing": [[refresh("new"), "leave"], "=,write =,write = = = ="],
     "a text that can be merged": [[refresh("new"), finish("leave", { merged: "both" })], "=,showText,write =,showText,write = = = ="],
-    "the user's own edit is taken back": [["type", refresh("older"), { type: "takenBack", seen: ["older"] }, finish("leave")], "editing,write"],
+    "the user's own edit is taken back": [["type", refresh("older"), rejected(INVALID, { seen: ["older"] }), finish("leave")], "editing,write"],
+    "an arrow key in a select": [[{ type: "choose", browsing: true }], "editing"],
+    "a choice": [[{ type: "choose" }], "stored,writeChoice"],
+    "a suggestion after a new value": [[refresh("new"), finish("choose")], `changed changed${" stored,writeChoice".repeat(4)}`],
+    "typing into an outdated page": [[{ type: "type", rendered: "older" }, finish("leave")], "changed"],
     "a rejection": [[{ type: "notice", problem: INVALID }], "="],
 };
 

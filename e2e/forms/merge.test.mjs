@@ -19,3 +19,10 @@ const CASES = {
 for (const [name, [base, one, other, merged]] of Object.entries(CASES)) {
     test(name, () => assert.deepEqual([mergeWords(base, one, other), mergeWords(base, other, one)], [merged, merged]));
 }
+
+test("only insertions at one place can be joined", () => {
+    const joined = (...texts) => mergeWords(...texts, true);
+    assert.equal(joined("Call.", "Call. Today.", "Call. Ask for Kim."), "Call. Ask for Kim. Today.");
+    assert.equal(joined("", "mine", "theirs"), "theirs mine");
+    assert.equal(joined("a red door", "a blue door", "a green door"), undefined);
+});

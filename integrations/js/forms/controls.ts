@@ -91,7 +91,7 @@ export class ControlField extends Field {
         const isEdit = (wasSeen || stored === "") && !isRevisited();
         if (!this.#text) {
             this.element ??= control;
-            this.beginTyping(this.form.careful && !wasSeen ? [rendered] : undefined);
+            this.beginTyping(wasSeen ? undefined : rendered);
             if (!this.focused) {
                 return isEdit ? this.commit() : this.hold([]);
             }
@@ -154,7 +154,7 @@ export class ControlField extends Field {
             // Browsers also send this event when the control is moved or the window loses the focus. The visit tells these apart.
             const blurred = isTrusted && isTyping(control) && this.focused && (!isActive(control) || !isDate(control) && !control.ownerDocument.hasFocus());
             // The year 2030 would otherwise be sent as 0002, 0020 and 0203 first.
-            return blurred || this.#byKey || this.form.careful && this.focused && isBrowsing(false) || this.leave();
+            return blurred || this.#byKey || this.countsAsTyping(this.focused && isBrowsing(false)) || this.leave();
         });
         on("pointerdown", () => (this.#byKey = false));
         on("keydown", (event) => {

@@ -2,7 +2,9 @@
 
 import { sameJson } from "../internal/json.js";
 import type { Problem } from "./options.js";
-import { BLOCKED, CHANGED, INCOMPLETE, isDoubt, UNFINISHED } from "./problems.js";
+import { BLOCKED, CHANGED, INCOMPLETE, INVALID_ROW, isDoubt, UNFINISHED } from "./problems.js";
+import type { Sent } from "./sent.js";
+import type { Parsed } from "./values.js";
 
 /** What the controls of a field show. A notice is an error that is not about this text, such as the rejection of a choice. */
 export type Entry =
@@ -69,12 +71,31 @@ export interface Finished extends Findings {
     readonly type: "leave" | "submit" | "enter";
 }
 
+/** A control has reported a choice. The findings are those of a text that the user was typing before. */
+interface Choose extends Findings {
+    readonly type: "choose";
+    readonly parsed: Parsed;
+    /** Whether a key is taking the user through the values of the control. */
+    readonly browsing: boolean;
+}
+
+/** The service has rejected an edit. `sent` is the field's latest value, if that was taken back. */
+interface Rejected {
+    readonly type: "rejected";
+    readonly problem: Problem;
+    readonly sent: Sent | undefined;
+}
+
 export type EntryEvent =
     | Read
     | Compared
     | Finished
+    | Choose
+    | Rejected
+    /** `rendered` is the outdated value that the control had if the user has begun before the binding. */
+    | { readonly type: "type"; readonly rendered?: string | undefined }
     /** `blur` is the window's loss of the focus, and `hide` a hidden or ending page. */
-    | { readonly type: "type" | "escape" | "blur" | "hide" }
+    | { readonly type: "escape" | "blur" | "hide" }
     /** The user is back at the text that the controls showed before. */
     | { readonly type: "revert" }
     /** An edit has put the value into the document. It can be that of another field, which has created their object. */
@@ -84,15 +105,14 @@ export type EntryEvent =
     /** The result of writing a choice. */
     | { readonly type: "chosen"; readonly problem: Problem | undefined }
     | { readonly type: "rights"; readonly enabled: boolean }
-    /** The controls have got a rejected value, or one from before this binding. */
+    /** The controls have got a value from before this binding. */
     | { readonly type: "restore"; readonly problem: Problem | undefined; readonly seen: readonly unknown[] }
-    /** An earlier edit of this user was rejected during the typing. `seen` has the values before that edit. */
-    | { readonly type: "takenBack"; readonly seen: readonly unknown[] }
     /** An error has occurred that returns no text, or such an error is outdated. */
     | { readonly type: "notice"; readonly problem: Problem | undefined };
 
 export type Effect =
     | { readonly type: "write"; readonly verbatim: boolean }
+    | { readonly type: "writeChoice"; readonly parsed: Parsed }
     | { readonly type: "showStored"; readonly changed: boolean }
     | { readonly type: "showText" | "giveBack"; readonly text: string }
     | { readonly type: "refocus" };
@@ -122,13 +142,32 @@ export function questionOf({ entry, careful }: EntryState): Problem | undefined 
     return problem === CHANGED || isDoubt(problem) || careful && problem === UNFINISHED ? problem : undefined;
 }
 
+/** Returns why the value is not in the document. */
+export function problemIn({ entry, enabled }: EntryState): Problem | undefined {
+    return entry.kind !== "stored" && !enabled ? BLOCKED : entry.kind === "held" ? entry.problem : entry.notice;
+}
+
+/** Whether the value was rejected for another field of its node, so that the next edit of such a field must include it. */
+export const waitsForRow = (state: EntryState): boolean => problemIn(state)?.code === INVALID_ROW;
+
+/** Whether a key that goes through the values of a control, or to the next radio button, leaves the value unfinished. */
+export const countsAsTyping = ({ careful }: EntryState, browsing: boolean): boolean => careful && browsing;
+
+/** Whether a valid value is written when its binding ends and no other one takes it over. */
+export function writesWhenUnbound({ entry, enabled, careful }: EntryState, { doubt }: Findings): boolean {
+    return enabled && !careful && !doubt && (entry.kind !== "held" || entry.problem === BLOCKED);
+}
+
 /** Returns the state after an event, and what the field has to do. */
 export function next(state: EntryState, event: EntryEvent): Transition {
     const { entry } = state;
     switch (event.type) {
         case "type":
-            // That question has shown the stored value, but the text is not based on it, and cannot be merged any more.
-            return to({ ...state, own: undefined, seen: questionOf(state) === CHANGED ? [...state.seen, state.stored] : state.seen }, EDITING);
+            return [state.careful && event.rendered !== undefined ? { ...typing(state), seen: [event.rendered] } : typing(state), []];
+        case "choose":
+            return choose(state, event);
+        case "rejected":
+            return reject(state, event);
         case "revert":
             return to({ ...state, own: undefined }, { kind: "stored", verbatim: !isOutdated(state) });
         case "escape":
@@ -150,8 +189,6 @@ export function next(state: EntryState, event: EntryEvent): Transition {
             return to({ ...state, own: undefined }, event.problem === INCOMPLETE ? held(INCOMPLETE) : { kind: "stored", notice: event.problem });
         case "restore":
             return to({ ...state, seen: event.seen }, event.problem ? held(event.problem) : EDITING);
-        case "takenBack":
-            return [state.careful ? { ...state, seen: [...state.seen, ...event.seen] } : state, []];
         case "notice":
             return to(state, entry.kind === "held" ? held(questionOf(state) ?? event.problem ?? entry.problem) : { ...entry, notice: event.problem });
         case "rights":
@@ -161,6 +198,38 @@ export function next(state: EntryState, event: EntryEvent): Transition {
         case "compared":
             return compare(state, event);
     }
+}
+
+/* A question has shown the other value, which stays visible. The text is not based on it, and cannot be merged any more. */
+function typing(state: EntryState): EntryState {
+    const seen = questionOf(state) === CHANGED ? [...state.seen, state.stored] : state.seen;
+    return { ...state, own: undefined, seen, entry: problemIn(state) === CHANGED ? { kind: "editing", notice: CHANGED } : EDITING };
+}
+
+function choose(state: EntryState, event: Choose): Transition {
+    if (countsAsTyping(state, event.browsing)) {
+        return [typing(state), []];
+    }
+    if (state.careful && state.enabled && state.entry.kind === "editing" && competes(state)) {
+        // The user has finished their typing by choosing a suggestion.
+        return finish(state, { ...event, type: "submit" });
+    }
+    // The choice replaces a value that was held.
+    return to({ ...state, own: undefined }, STORED, { type: "writeChoice", parsed: event.parsed });
+}
+
+/*
+ * A typed value that was taken back returns to its control, where the user can correct it. So does a choice whose object was taken
+ * back, perhaps because of another field, or whose row is invalid.
+ */
+function reject(state: EntryState, { problem, sent }: Rejected): Transition {
+    const isTyping = state.entry.kind !== "stored";
+    if (sent?.text !== undefined && !isTyping && (!sent.chosen || state.missing || problem.code === INVALID_ROW)) {
+        return to({ ...state, seen: sent.seen }, held(problem), { type: "showText", text: sent.text });
+    }
+    // The value that has come back is not the work of another user.
+    const seen = state.careful && isTyping && sent ? [...state.seen, ...sent.seen] : state.seen;
+    return next({ ...state, seen }, { type: "notice", problem });
 }
 
 function finish(state: EntryState, event: Finished): Transition {
@@ -183,11 +252,14 @@ function askOrWrite(state: EntryState, { doubt, replaces, merged }: Findings): T
         return to(state, held(doubt.problem));
     }
     const reading = doubt?.readings.slice(0, 1).map(({ text }): Effect => ({ type: "showText", text })) ?? [];
+    // While it is held, its own edit would count as seen, and after a rejection the stored value as that of another user.
+    const writing = waitsForRow(state) ? typing(state) : state;
     const hasAddedUp = Array.isArray(stored) && state.own !== undefined;
     if (!state.careful || !replaces || !competes(state) || hasAddedUp || questionOf(state) === CHANGED) {
-        return [state, [...reading, write]];
+        return [writing, [...reading, write]];
     }
-    return merged === undefined ? to(state, held(CHANGED), ...reading) : [{ ...state, seen: [stored] }, [{ type: "showText", text: merged }, write]];
+    return merged === undefined ? to(state, held(CHANGED), ...reading)
+        : [{ ...writing, seen: [stored] }, [{ type: "showText", text: merged }, write]];
 }
 
 function changeRights(before: EntryState, enabled: boolean): Transition {

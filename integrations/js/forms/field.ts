@@ -1,16 +1,20 @@
-import { isActive, refocus } from "../internal/focus.js";
+import { activeElement, isActive, refocus } from "../internal/focus.js";
 import { sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
 import { isBrowsing, isBrowsingTo } from "./browsing.js";
-import { competes, INITIAL, isOutdated, next, questionOf, type Effect, type EntryEvent, type EntryState, type Finished, type Findings } from "./entry.js";
-import { currentEvent, Visit } from "./focus.js";
+import {
+    competes, countsAsTyping, INITIAL, isOutdated, next, problemIn, questionOf, waitsForRow, writesWhenUnbound,
+    type Effect, type EntryEvent, type EntryState, type Finished, type Findings,
+} from "./entry.js";
+import { currentEvent, isUserEvent, Visit } from "./focus.js";
 import { undoOf } from "./guards.js";
 import type { Kept } from "./kept.js";
 import { originOf } from "./origin.js";
 import type { Answer, Problem } from "./options.js";
-import { BLOCKED, CHANGED, INVALID_ROW, isDoubt, UNFINISHED } from "./problems.js";
-import { answersTo, conflictOf, findingsOf } from "./questions.js";
+import { BLOCKED, CHANGED, isDoubt, UNFINISHED, withoutEnter } from "./problems.js";
+import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 import type { Scope } from "./scope.js";
+import { keepingSelection } from "./selection.js";
 import { SentValues } from "./sent.js";
 import { snapshot, type Slot } from "./sources.js";
 import type { Interrupted } from "./unsaved.js";
@@ -96,8 +100,7 @@ export abstract class Field {
 
     /** Why the value is not in the document. */
     get problem(): Problem | undefined {
-        const { entry, enabled } = this.#state;
-        return this.typed && !enabled ? BLOCKED : entry.kind === "held" ? entry.problem : entry.notice;
+        return problemIn(this.#state);
     }
 
     /** Identifies the field in all clients of the document. */
@@ -143,7 +146,7 @@ export abstract class Field {
         this.#visit?.end();
         this.element = element;
         this.#visit = new Visit(element, (following) => {
-            if (following && this.scope.careful && isBrowsingTo(following)) {
+            if (following && this.countsAsTyping(isBrowsingTo(following))) {
                 return void this.enter(following);
             }
             this.#visit = undefined;
@@ -151,7 +154,14 @@ export abstract class Field {
             this.leave();
         });
         this.scope.page.focus(this, true);
+        if (isDoubt(this.question)) {
+            this.#show();
+        }
         return this.#visit;
+    }
+
+    protected countsAsTyping(browsing: boolean): boolean {
+        return countsAsTyping(this.#state, browsing);
     }
 
     #advance(event: EntryEvent): readonly Effect[] {
@@ -166,15 +176,19 @@ export abstract class Field {
                 case "write":
                     this.#writeTyped(effect.verbatim);
                     break;
+                case "writeChoice":
+                    this.#advance({ type: "chosen", problem: this.#write(this.slot()!, effect.parsed, this.text) });
+                    this.refresh();
+                    break;
                 case "showStored": {
                     const slot = this.slot();
                     if (slot) {
-                        this.showStored(slot, effect.changed);
+                        keepingSelection(effect.changed ? this.#selecting() : undefined, () => this.showStored(slot, effect.changed));
                     }
                     break;
                 }
                 case "showText":
-                    this.text = effect.text;
+                    keepingSelection(this.#selecting(), () => (this.text = effect.text));
                     break;
                 case "giveBack":
                     this.giveBack(effect.text);
@@ -188,6 +202,11 @@ export abstract class Field {
         }
     }
 
+    /* Returns the control whose selection a change must keep, unless the user is causing it. A component need not report its focus. */
+    #selecting(): Element | undefined {
+        return isUserEvent() ? undefined : this.controls.length > 0 ? this.controls.find(isActive) : activeElement();
+    }
+
     #handle(event: EntryEvent): void {
         this.#perform(this.#advance(event));
         this.#show();
@@ -195,10 +214,15 @@ export abstract class Field {
 
     #show(): void {
         const { question, scope } = this;
-        const problem = question === CHANGED ? conflictOf(this.controls, this.slot()!) : this.problem;
+        const problem = this.problem === CHANGED ? conflictOf(this.controls, this.slot()!) : this.problem;
         const doubt = isDoubt(question) ? this.#findings().doubt : undefined;
-        const answers = question ? answersTo(doubt, scope, (text) => this.#confirm(text), () => this.#escape(this.element)) : [];
-        this.showState(this.#state.enabled, problem ? scope.describe(problem) : "", answers);
+        const both = () => {
+            const input = this.question === CHANGED ? this.#input() : undefined;
+            return input && merge(input, this.#state, true);
+        };
+        const answers = question ? answersTo(doubt, scope, (text) => this.#confirm(text), () => this.#escape(this.element), both) : [];
+        const hasEnter = this.focused && this.element?.localName !== "textarea";
+        this.showState(this.#state.enabled, problem ? scope.describe(hasEnter ? problem : withoutEnter(problem)) : "", answers);
         scope.page.unsaved.track(this);
         for (const [listener, { enabled, stored }] of this.#watchers) {
             if (enabled !== this.#state.enabled || !sameJson(stored, this.#state.stored)) {
@@ -214,10 +238,15 @@ export abstract class Field {
         return this.#state.enabled;
     }
 
-    #findings(): Findings {
+    #input(): Input | undefined {
         const slot = this.typed && this.#state.enabled ? this.slot() : undefined;
         const parsed = slot && this.parse(slot);
-        return parsed ? findingsOf({ slot, parsed, text: this.text, control: this.typedInto }, this.#state) : {};
+        return parsed && { slot, parsed, text: this.text, control: this.typedInto };
+    }
+
+    #findings(): Findings {
+        const input = this.#input();
+        return input ? findingsOf(input, this.#state) : {};
     }
 
     #finish(type: Finished["type"]): void {
@@ -281,9 +310,9 @@ export abstract class Field {
         this.discard();
     }
 
-    /** Call it when the user begins to change the text, with the values that they have seen if the stored one is not among them. */
-    protected beginTyping(seen?: readonly unknown[]): void {
-        this.#handle(seen ? { type: "restore", problem: undefined, seen } : { type: "type" });
+    /** Call it when the user begins to change the text, with the value of the HTML if they have not seen the stored one. */
+    protected beginTyping(rendered?: string): void {
+        this.#handle({ type: "type", rendered });
     }
 
     /** Call it when the user has changed the text. */
@@ -364,10 +393,6 @@ export abstract class Field {
             if (parsed && "value" in parsed) {
                 this.#redirectUndo();
             }
-            if (this.problem?.code === INVALID_ROW) {
-                // While it is held, its own edit would count as seen, and after a rejection the stored value as that of another user.
-                this.#advance({ type: "type" });
-            }
             const problem = parsed && this.#write(slot, parsed, this.text);
             const verbatim = keepsText && parsed !== undefined && !problem;
             if (verbatim) {
@@ -381,16 +406,8 @@ export abstract class Field {
     /** Writes a value that the user has chosen. If that fails, the controls show the stored one again. */
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
-        if (this.scope.careful && this.focused && isBrowsing(this.typed)) {
-            this.beginTyping();
-        } else if (this.scope.careful && this.#editing && competes(this.#state)) {
-            // The user has finished their typing by choosing a suggestion.
-            this.finish();
-        } else if (slot) {
-            // The choice replaces a value that was held.
-            this.#advance({ type: "escape" });
-            this.#advance({ type: "chosen", problem: this.#write(slot, parse(slot), this.text) });
-            this.refresh();
+        if (slot) {
+            this.#handle({ type: "choose", parsed: parse(slot), browsing: this.focused && isBrowsing(this.typed), ...this.#findings() });
         }
     }
 
@@ -423,7 +440,7 @@ export abstract class Field {
             }
             return entered;
         });
-        const waiting = page.unsaved.typedOf(source.value).filter((field) => !field.writing && field.problem?.code === INVALID_ROW);
+        const waiting = page.unsaved.typedOf(source.value).filter((field) => !field.writing && waitsForRow(field.#state));
         // A list takes several edits, also in a new object.
         if (Array.isArray(value) || slot.missing || waiting.length > 0) {
             container.edit(() => {
@@ -438,7 +455,7 @@ export abstract class Field {
 
     #retry(): void {
         const { problem } = this;
-        if (problem?.code === INVALID_ROW) {
+        if (waitsForRow(this.#state)) {
             this.finish();
             this.retriedAfter = problem;
         }
@@ -494,23 +511,14 @@ export abstract class Field {
         return this.#sent.hasCorrected(this.#operationsIn(rejected), this.name.split(".").at(-1)!);
     }
 
-    /**
-     * Shows a rejection. A typed value that was taken back returns to its control, where the user can correct it. So does a choice
-     * whose object was taken back, perhaps because of another field, or whose row is invalid.
-     */
+    /** Shows a rejection, and returns a value that was taken back to its control. */
     reject(problem: Problem, takenBack: boolean): void {
         this.refresh();
         const sent = takenBack ? this.#sent.latest : undefined;
         if (takenBack) {
             this.settle();
         }
-        if (sent?.text !== undefined && !this.typed && (!sent.chosen || this.slot()?.missing || problem.code === INVALID_ROW)) {
-            this.text = sent.text;
-            this.#handle({ type: "restore", problem, seen: sent.seen });
-        } else {
-            this.#advance({ type: "takenBack", seen: this.typed && sent ? sent.seen : [] });
-            this.complain(problem);
-        }
+        this.#handle({ type: "rejected", problem, sent });
     }
 
     /** Removes a rejection that is not about what the control shows, because a later edit may have resolved it. */
@@ -519,7 +527,7 @@ export abstract class Field {
     }
 
     /** Returns a text of this field as a value that does not go back into its control. */
-    protected detached(text: string): Kept {
+    detached(text: string): Kept {
         return { name: this.name, text, ...originOf(this.controls) };
     }
 
@@ -558,13 +566,14 @@ export abstract class Field {
 
     close(): void {
         const { scope } = this;
+        scope.page.checkRow(this);
         const { entry, enabled, seen } = this.#state;
         const slot = this.slot();
         const parsed = this.typed && slot ? this.parse(slot) : undefined;
         if (this.typed && (parsed || !slot)) {
             const element = this.focused || !enabled || isActive(this.element) ? this.element : undefined;
             const problem = entry.kind === "held" && entry.problem !== BLOCKED ? entry.problem : undefined;
-            const valid = slot && parsed && "value" in parsed && !problem && enabled && !scope.careful && !this.#findings().doubt;
+            const valid = slot && parsed && "value" in parsed && writesWhenUnbound(this.#state, this.#findings());
             scope.page.unsaved.interrupt({ ...this.kept(), problem, element, seen }, () => {
                 this.#clearUnreadable();
                 return valid === true && !scope.attempt(this.name, () => this.#store(slot, parsed.value));

@@ -8,6 +8,12 @@ const SEGMENT = '[role="spinbutton"]:not(input)';
 /** Returns the event whose listeners are running. */
 export const currentEvent = (): Event | undefined => globalThis.document?.defaultView?.event;
 
+/** Whether the running code handles a key, a click or a submission of this user. */
+export function isUserEvent(): boolean {
+    const event = currentEvent();
+    return event !== undefined && ("view" in event || event.type === "submit");
+}
+
 /** Returns the group of segments, such as day, month and year, if an element is one of them or selects them all. */
 export function segmentsOf(element: HTMLElement | null | undefined): HTMLElement | undefined {
     const isSegment = element?.matches?.(SEGMENT) || element?.isContentEditable && element.querySelector(SEGMENT);

@@ -49,7 +49,7 @@ export function setAttribute(element: Element, name: string, value: string): voi
     }
 }
 
-function button(label: string, action: (pressed: HTMLElement) => void): HTMLElement {
+export function button(label: string, action: (pressed: HTMLElement) => void): HTMLElement {
     const element = Object.assign(document.createElement("button"), { type: "button", textContent: label });
     element.addEventListener("click", (event) => acceptClick(event, element) && action(element));
     return element;

@@ -1,4 +1,4 @@
-// Merges two changed versions of a text by words.
+// Compares and merges versions of a text by words.
 
 import { commonUnits } from "../internal/diff.js";
 
@@ -31,17 +31,39 @@ function changesOf(before: readonly string[], after: readonly string[]): Change[
     return changes;
 }
 
-/** Returns a text with the changes of both versions, or undefined if two different changes overlap or touch. */
-export function mergeWords(base: string, mine: string, theirs: string): string | undefined {
+/** Returns the changes between two texts without carriage returns. Their positions count characters. */
+export function changedWords(before: string, after: string): Change[] {
+    const units = unitsOf(before);
+    const offsets = [0];
+    units.forEach((unit, index) => offsets.push(offsets[index]! + unit.length));
+    return changesOf(units, unitsOf(after)).map(({ from, to, text }) => ({ from: offsets[from]!, to: offsets[to]!, text }));
+}
+
+/** Returns the range of the word that a position is in or beside. */
+export function wordAround(text: string, position: number): [number, number] {
+    const word = [...text.matchAll(UNIT)].find(({ index, 0: unit }) =>
+        index <= position && position <= index + unit.length && /[\p{L}\p{N}]/u.test(unit));
+    return word ? [word.index, word.index + word[0].length] : [position, position];
+}
+
+/**
+ * Returns a text with the changes of both versions, or undefined if two different changes overlap or touch.
+ *
+ * @param joins whether two insertions at one place follow each other, first theirs
+ */
+export function mergeWords(base: string, mine: string, theirs: string, joins = false): string | undefined {
     const units = unitsOf(base);
-    const changes = [mine, theirs].flatMap((each) => changesOf(units, unitsOf(each))).sort((one, other) => one.from - other.from);
+    const changes = [theirs, mine].flatMap((each) => changesOf(units, unitsOf(each))).sort((one, other) => one.from - other.from);
     let merged = "";
     let last: Change | undefined;
     for (const change of changes) {
         if (!last || change.from > last.to) {
             merged += units.slice(last?.to, change.from).join("") + change.text;
         } else if (change.from !== last.from || change.to !== last.to || change.text !== last.text) {
-            return undefined;
+            if (!joins || change.from !== change.to || last.from !== last.to) {
+                return undefined;
+            }
+            merged += (/\S$/.test(last.text) && /^\S/.test(change.text) ? " " : "") + change.text;
         }
         last = change;
     }

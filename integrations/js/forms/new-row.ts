@@ -1,5 +1,6 @@
 // Collects the values of a row before it is added, for backends that reject an empty row.
 
+import { isActive } from "../internal/focus.js";
 import { isObject } from "../internal/json.js";
 import { markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
@@ -10,7 +11,8 @@ import type { Kept } from "./kept.js";
 import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./marks.js";
 import type { Answer, Problem } from "./options.js";
 import { originOf } from "./origin.js";
-import { problemOf, REQUIRED } from "./problems.js";
+import { afterPress } from "./press.js";
+import { problemOf, REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
 import { asRendered, reset } from "./rendered.js";
 import { mentions } from "./sent.js";
@@ -34,8 +36,8 @@ export class NewRow {
     #inputs: Input[] = [];
     /* The row that was added last, while the service may still reject it. */
     #sent: { readonly row: Form; readonly values: readonly unknown[]; readonly texts: ReadonlyMap<string, string> } | undefined;
-    /* By controls: what Enter answers to an open question, and the texts that the user has confirmed. */
-    readonly #asked = new Map<unknown, Answer | undefined>();
+    /* By controls: an open question with what Enter answers, and the texts that the user has confirmed. */
+    readonly #asked = new Map<unknown, { readonly problem: Problem; readonly answer: Answer } | undefined>();
     readonly #confirmed = new Map<Control, string>();
     #stopWaiting: Unsubscribe | undefined;
 
@@ -50,10 +52,16 @@ export class NewRow {
             if (event.key === "Enter" && !event.isComposing && !event.defaultPrevented && (event.target as Element).localName === "input") {
                 event.preventDefault();
                 if (!event.repeat) {
-                    (this.#asked.get(event.target)?.choose ?? submit)();
+                    (this.#asked.get(event.target)?.answer.choose ?? submit)();
                 }
             }
         }, this.#closed);
+        for (const type of ["focusin", "focusout"]) {
+            element.addEventListener(type, () => afterPress(() => this.#inputs.forEach((input) => {
+                const question = this.#asked.get(input.controls[0]);
+                return question && this.#setError(input, question.problem);
+            })), this.#closed);
+        }
         form.page.newRows.add(this);
     }
 
@@ -100,10 +108,16 @@ export class NewRow {
         stop?.();
     }
 
-    #showProblem({ controls, error }: Input, problem?: Problem, answers: readonly Answer[] = []): void {
-        error.set(problem ? this.form.describe(problem) : "");
+    #setError({ controls: [control], error }: Input, problem: Problem | undefined): void {
+        const hasEnter = isActive(control) && control!.localName === "input";
+        error.set(problem ? this.form.describe(hasEnter ? problem : withoutEnter(problem)) : "");
+    }
+
+    #showProblem(input: Input, problem?: Problem, answers: readonly Answer[] = []): void {
+        const { controls, error } = input;
+        this.#setError(input, problem);
         error.offer(answers);
-        this.#asked.set(controls[0], answers[0]);
+        this.#asked.set(controls[0], problem && answers[0] && { problem, answer: answers[0] });
         controls.forEach((control) => setAttribute(control, "aria-invalid", problem ? "true" : ""));
     }
 

@@ -20,7 +20,8 @@ export interface Problem {
      * That of a rejection, or one of the form's: `required`, `number`, `integer`, `date`, `invalid` for the constraints of the
      * control, `not-saved` if the edit is impossible, `unfinished` for a value that the user has yet to confirm, and `incomplete`
      * while its object lacks other values. `returned` introduces a value that has lost its control, and `dismiss` is its button.
-     * `year`, `ambiguous`, `changed` and `confirm` are questions, and `save` and `discard` their answers.
+     * `year`, `ambiguous`, `changed` and `confirm` are questions, and `save`, `discard` and `both` their answers. `removed` says that
+     * the row in which the user was is gone.
      */
     readonly code?: string | undefined;
 }

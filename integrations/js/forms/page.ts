@@ -7,6 +7,7 @@ import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
 import { watchBrowsing } from "./browsing.js";
+import { watchDoubleClicks } from "./double-click.js";
 import type { Field } from "./field.js";
 import type { Form } from "./form.js";
 import { FieldLookup } from "./lookup.js";
@@ -16,6 +17,7 @@ import type { Problem } from "./options.js";
 import { watchPresses } from "./press.js";
 import { originOf, wordsOf } from "./origin.js";
 import { BLOCKED, INVALID_ROW, OTHER_INVALID, problemOf } from "./problems.js";
+import { RemovedRows } from "./removed-row.js";
 import type { Scope } from "./scope.js";
 import { mentions, stores } from "./sent.js";
 import { snapshot } from "./sources.js";
@@ -47,6 +49,7 @@ export class Page {
     readonly newRows = new Set<NewRow>();
     /** The nodes that buttons have added, while the service may lack them. */
     readonly addedRows = new Set<unknown>();
+    readonly #removedRows = new RemovedRows();
     readonly #scopes = new Set<Scope>();
     /* The scopes with the option `editable`, whose result any change of the document can affect. */
     readonly #guarded = new Set<Scope>();
@@ -130,6 +133,8 @@ export class Page {
             onColorsChanged(() => this.#showEditorsSoon()),
             watchBrowsing(),
             watchPresses(),
+            watchDoubleClicks(),
+            this.#removedRows.watch(),
             afterGestures(() => this.#forms().forEach((form) => form.warnOfSilentChanges())),
         );
     }
@@ -156,8 +161,17 @@ export class Page {
         this.focus(field, false);
     }
 
+    /** Catches the user's keys if their row was removed. Call it before the binding of a field ends. */
+    checkRow(ending?: Field): void {
+        const field = this.#focused ?? ending;
+        if (field) {
+            this.#removedRows.check(field);
+        }
+    }
+
     #changed(): void {
         this.#guarded.forEach((scope) => scope.checkEditable());
+        this.checkRow();
         // The key of a row without an identifier changes when the row moves.
         this.#publish();
         if ([...this.#occupied].some(([field, key]) => field.key() !== key)) {

@@ -18,12 +18,16 @@ export const TEXTS = {
     formDismiss: "Dismiss",
     formMeanings: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}. Enter confirms ${one}.`,
     formYear: (year: string) => `Do you mean the year ${year}? Type all four digits, or confirm it with Enter.`,
+    formWhichMeaning: (typed: string, one: string, other: string) => `${typed} can mean ${one} or ${other}.`,
+    formWhichYear: (year: string) => `Do you mean the year ${year}? If not, type all four digits.`,
     formChanged: (value: string) => `While you were typing, this was changed to “${value}”.`,
     formEmptied: "While you were typing, this was emptied.",
     formOtherInvalid: "This is saved when the marked fields are corrected.",
     formSave: "Save my value",
     formDiscard: "Discard my value",
+    formKeepBoth: "Keep both",
     formConfirm: "Are you sure?",
+    formRowRemoved: "This row was removed. What you type here is not saved. Press Escape to go on.",
 };
 
 /** Identifies a text in every language. */
@@ -61,12 +65,24 @@ export const INVALID_ROW = "row-invalid";
 export const OTHER_INVALID = formProblem(INVALID_ROW, "formOtherInvalid");
 export const SAVE = formProblem("save", "formSave");
 export const DISCARD = formProblem("discard", "formDiscard");
+export const KEEP_BOTH = formProblem("both", "formKeepBoth");
+export const ROW_REMOVED = formProblem("removed", "formRowRemoved");
 export const CONFIRM = formProblem("confirm", "formConfirm");
 /** The field shows this problem with the value that is stored at that moment. */
 export const CHANGED = formProblem("changed", "formEmptied");
 
+/* The questions about the meaning of a text, each with its wording that does not name Enter. */
+const DOUBTS = new Map<unknown, Message["key"]>([["formMeanings", "formWhichMeaning"], ["formYear", "formWhichYear"]]);
+
 /** Whether a problem asks what the user means by a text. */
-export const isDoubt = (problem: Problem | undefined): boolean => ["formMeanings", "formYear"].includes((problem && messageOf(problem))?.key ?? "");
+export const isDoubt = (problem: Problem | undefined): boolean => DOUBTS.has(problem && messageOf(problem)?.key);
+
+/** Returns a problem as it is worded while Enter would not answer it. That key may press the next button instead. */
+export function withoutEnter(problem: Problem): Problem {
+    const message = messageOf(problem);
+    const key = DOUBTS.get(message?.key);
+    return key ? formProblem(problem.code, key, ...message!.values) : problem;
+}
 
 /** Importing `thalweg/elements` sets `translate`, so that forms use its messages. */
 export const wording: { translate?: (problem: Problem, element: Element | undefined) => string } = {};

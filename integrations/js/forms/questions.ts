@@ -5,7 +5,7 @@ import { competes, type Doubt, type EntryState, type Findings } from "./entry.js
 import { mergeWords } from "./merge.js";
 import type { Answer, Problem } from "./options.js";
 import { wordsOf } from "./origin.js";
-import { DISCARD, formProblem, SAVE } from "./problems.js";
+import { DISCARD, formProblem, KEEP_BOTH, SAVE } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { isSecret } from "./secrets.js";
 import type { Slot } from "./sources.js";
@@ -48,12 +48,17 @@ function numberDoubt({ slot, text, control }: Input): Doubt | undefined {
 /** Returns why a typed value may not be what the user means. */
 export const doubtOf = (input: Input, careful: boolean): Doubt | undefined => yearDoubt(input) ?? (careful ? numberDoubt(input) : undefined);
 
-function merge({ text, control }: Input, { seen, stored }: EntryState): string | undefined {
+/**
+ * Returns the text of a `textarea` with both the user's changes and those that have arrived, if there is one.
+ *
+ * @param joins whether it may have two insertions at one place
+ */
+export function merge({ text, control }: Input, { seen, stored }: EntryState, joins = false): string | undefined {
     const [base] = seen;
     if (control?.localName !== "textarea" || seen.length !== 1 || typeof base !== "string" || typeof stored !== "string") {
         return undefined;
     }
-    const merged = mergeWords(base, text, stored);
+    const merged = mergeWords(base, text, stored, joins);
     // Browsers check the length only of what a user has typed.
     const { maxLength } = control as HTMLTextAreaElement;
     return merged && maxLength > 0 && merged.length > maxLength ? undefined : merged;
@@ -75,9 +80,15 @@ export function conflictOf(controls: readonly Element[], slot: Slot): Problem {
 /**
  * Returns the readings of a doubt, or else the choice between saving and discarding.
  *
- * @param save receives the text of a reading
+ * @param save receives the text of a reading, or that with both changes
+ * @param both returns the latter if there is one. It is asked again, because components keep answers whose labels stay
  */
-export function answersTo(doubt: Doubt | undefined, scope: Scope, save: (text?: string) => void, discard: () => void): Answer[] {
-    return doubt?.readings.length ? doubt.readings.map(({ label, text }) => ({ label, choose: () => save(text) }))
-        : [{ label: scope.describe(SAVE), choose: () => save() }, { label: scope.describe(DISCARD), choose: discard }];
+export function answersTo(
+    doubt: Doubt | undefined, scope: Scope, save: (text?: string) => void, discard: () => void, both?: () => string | undefined,
+): Answer[] {
+    if (doubt?.readings.length) {
+        return doubt.readings.map(({ label, text }) => ({ label, choose: () => save(text) }));
+    }
+    const answers = [{ label: scope.describe(SAVE), choose: () => save() }, { label: scope.describe(DISCARD), choose: discard }];
+    return both?.() ? [...answers, { label: scope.describe(KEEP_BOTH), choose: () => void (both() && save(both())) }] : answers;
 }

@@ -21,6 +21,8 @@ export abstract class Scope {
     readonly container: Container;
     readonly part: string | undefined;
     readonly page: Page;
+    /** Whether the value is an element of an array, or inside one. A removed node cannot tell that any more. */
+    readonly isInRow: boolean;
     /* The latest answers of the option `editable`, and whether one has changed since `checkEditable`. */
     readonly #answers = new Map<string, boolean>();
     #answerChanged = false;
@@ -33,6 +35,7 @@ export abstract class Scope {
         this.container = outer?.container ?? options.container;
         this.part = outer ? outer.part : options.part ?? partOf(this.container.initialObjects, source.value);
         this.page = pageOf(this.container);
+        this.isInRow = outer !== undefined || source.path(false).some((key) => /^\d+$/.test(key));
     }
 
     get careful(): boolean {

@@ -64,7 +64,7 @@ class ValueField extends Field {
         return this.element ? [segmentsOf(this.element) ?? this.element] : [];
     }
 
-    protected override detached(text: string): Kept {
+    override detached(text: string): Kept {
         const value = super.detached(text);
         return { ...value, label: value.label ?? this.#resumed?.label, secret: value.secret || this.#resumed?.secret };
     }
@@ -227,7 +227,7 @@ class ValueField extends Field {
             this.commit();
         } else {
             this.chosen = true;
-            if (this.scope.careful && isBrowsing(this.typed)) {
+            if (this.countsAsTyping(isBrowsing(this.typed))) {
                 this.focus();
             }
             this.choose((slot) => parseValue(value, undefined, slot));

@@ -86,10 +86,40 @@ class CarefulFormsIT extends OrderForms {
 
     @ParameterizedTest
     @ValueSource(strings = {"bindForm", "useField"})
+    void twoAdditionsAtOnePlaceCanBothBeKept(String binding) throws IOException {
+        show(binding);
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        type(control(ada, "title"), "Tools for Ulm");
+        store(bob, "title", "Tools to hire");
+        press("Tab");
+        assertThat(button("Keep both")).isVisible();
+        store(bob, "title", "Tools to buy");
+        button("Keep both").click();
+        awaitStored(Order::title, "Tools to buy for Ulm");
+
+        type(control(ada, "title"), "Tools to buy for Bern");
+        store(bob, "title", "Tools to buy for Rome");
+        press("Tab");
+        assertThat(button("Save my value")).isVisible();
+        assertThat(button("Keep both")).hasCount(0);
+        control(ada, "title").press("End");
+        ada.keyboard().type(" and Rome");
+        assertThat(error()).containsText("“Tools to buy for Rome”");
+        press("Tab");
+        awaitStored(Order::title, "Tools to buy for Bern and Rome");
+        assertThat(error()).hasCount(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"bindForm", "useField"})
     void doubtfulNumbersAndYearsAreQuestioned(String binding) throws IOException {
         show(binding);
         enter(control(ada, "budget"), "2.000");
         assertThat(error()).hasText("2.000 can mean 2 or 2000. Enter confirms 2.");
+        control(ada, "title").click();
+        assertThat(error()).hasText("2.000 can mean 2 or 2000.");
+        control(ada, "budget").click();
+        assertThat(error()).containsText("Enter confirms 2.");
         button("2000").click();
         for (String text : List.of("1.125", "3,500", "26.000", "1.250")) {
             enter(control(ada, "budget"), text);
@@ -100,12 +130,15 @@ class CarefulFormsIT extends OrderForms {
 
         control(ada, "due").pressSequentially("060631");
         control(ada, "title").click();
-        assertThat(error()).containsText("Do you mean the year 31?");
+        assertThat(error()).hasText("Do you mean the year 31? If not, type all four digits.");
         assertSent("[2000, 1.125, 3500, 26, 1.25, 1234.5]");
         control(ada, "due").press("Enter");
         awaitStored(order -> order.due().toString(), "Optional[0031-06-06]");
 
         enter(control(ada, "count"), "4.000");
+        assertThat(error()).containsText("Enter confirms 4.");
+        press("Tab");
+        assertThat(error()).hasText("4.000 can mean 4 or 4000.");
         button("4000").click();
         enter(control(ada, "count"), "5.000");
         press("Enter");

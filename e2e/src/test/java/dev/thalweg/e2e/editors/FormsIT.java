@@ -510,7 +510,7 @@ class FormsIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned"})
+    @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned", "selection"})
     void statesAndReturnedWorkInNode(String name) throws IOException {
         ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }

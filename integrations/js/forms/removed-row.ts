@@ -1,0 +1,127 @@
+// Takes the keys of a user whose row was removed. Users type without looking, so their next Tab would select a value of another row.
+
+import { activeElement, isActive } from "../internal/focus.js";
+import { randomId } from "../internal/hash.js";
+import type { Unsubscribe } from "../stores/store.js";
+import { typedValuesOf } from "../stores/typed.js";
+import type { Field } from "./field.js";
+import { isUserEvent } from "./focus.js";
+import type { Kept } from "./kept.js";
+import { button } from "./marks.js";
+import { afterPress } from "./press.js";
+import { DISMISS, ROW_REMOVED } from "./problems.js";
+import type { Scope } from "./scope.js";
+
+/** An element and its ancestors, each with the element that followed it. */
+type Path = readonly { readonly element: Element; readonly next: Element | null }[];
+
+const pathOf = (element: Element | null | undefined): Path =>
+    (element ? [{ element, next: element.nextElementSibling }, ...pathOf(element.parentElement)] : []);
+
+/* The following row gets the focus as a whole, so that no key changes it before the user has chosen a control. */
+function focusAfter(path: Path): void {
+    for (const each of [...path.map(({ next }) => next), ...path.map(({ element }) => element)] as (HTMLElement | null)[]) {
+        if (each?.isConnected && each.tabIndex < 0 && !each.hasAttribute("tabindex")) {
+            each.tabIndex = -1;
+            each.addEventListener("blur", () => each.removeAttribute("tabindex"), { once: true });
+        }
+        each?.focus();
+        if (each && isActive(each)) {
+            return;
+        }
+    }
+}
+
+/** Shows the notice, whose box begins with what the user had typed into the row. When they leave it, its text is a returned value. */
+function showNotice(scope: Scope, typed: Kept, path: Path): void {
+    const { unsaved } = scope.page;
+    const notice = Object.assign(document.createElement("dialog"), { className: "thalweg-removed", open: true, tabIndex: -1 });
+    const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}`, textContent: scope.describe(ROW_REMOVED) });
+    const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret });
+    const hasNews = () => box.value.trim() !== typed.text.trim();
+    let stopWaiting: Unsubscribe | undefined;
+    const closed = new AbortController();
+    const close = () => {
+        closed.abort();
+        notice.remove();
+        afterPress(() => {
+            if (hasNews() && box.value.trim() !== "") {
+                typedValuesOf(scope.container).returned.findLast(({ name, text }) => name === typed.name && text === typed.text)?.dismiss();
+                unsaved.giveBack({ ...typed, text: box.value.trim() });
+            }
+            stopWaiting?.();
+        });
+    };
+    const goOn = () => {
+        close();
+        focusAfter(path);
+    };
+    box.addEventListener("input", () => {
+        const previous = stopWaiting;
+        stopWaiting = hasNews() ? unsaved.wait({ ...typed, text: box.value }) : undefined;
+        previous?.();
+    });
+    notice.addEventListener("keydown", (event) => {
+        if (!event.isComposing && (event.key === "Escape" || event.key === "Tab")) {
+            // A dialog around the form must not act on these.
+            event.preventDefault();
+            event.stopPropagation();
+            if (event.key === "Escape") {
+                goOn();
+            } else if (/.$/.test(box.value)) {
+                box.value += "\n";
+            }
+        }
+    });
+    notice.addEventListener("focusout", ({ relatedTarget }) => {
+        // The box stays active while the user is in another window.
+        if (!notice.contains(relatedTarget as Node | null) && !isActive(box)) {
+            close();
+        }
+    }, closed);
+    notice.setAttribute("role", "alertdialog");
+    [notice, box].forEach((each) => each.setAttribute("aria-labelledby", message.id));
+    notice.style.cssText = "position: fixed; inset: 1em 1em auto; margin: auto; max-width: 30em; z-index: 2147483647";
+    box.style.cssText = "display: block; box-sizing: border-box; width: 100%; margin-bottom: 1em";
+    notice.append(message, box, button(scope.describe(DISMISS), goOn));
+    // Outside a modal dialog, nothing can have the focus.
+    (path.find(({ element }) => element.isConnected && element.matches("dialog, [role=dialog]"))?.element ?? document.body).append(notice);
+    box.focus();
+    box.setSelectionRange(box.value.length, box.value.length);
+}
+
+/** Notices that the row with the focus was removed, whichever code renders it. */
+export class RemovedRows {
+    /* Of the element that has had the focus last. It is empty after a click on a button, which may itself remove the row. */
+    #path: Path = [];
+
+    /** Follows the focus until the returned function is called. */
+    watch(): Unsubscribe {
+        const page = globalThis.document as Document | undefined;
+        const types = ["focusin", "click"];
+        const record = (event?: Event) => {
+            const active = activeElement();
+            this.#path = event?.type === "click" && !active?.matches("input, textarea, select") ? [] : pathOf(active);
+        };
+        record();
+        types.forEach((type) => page?.addEventListener(type, record, true));
+        return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+    }
+
+    /** Call it for the field with the focus, or for any field if there is none. The user may be on a button of its row. */
+    check(field: Field): void {
+        const { scope, focused, element } = field;
+        const path = this.#path;
+        if (!scope.isInRow || !scope.source.removed() || isUserEvent()) {
+            return;
+        }
+        const typed = focused ? field.detached(field.typed ? field.kept().text : "") : { name: field.name, text: "" };
+        // By then the page has rendered. It may have given the focus to another element, or this control to another row.
+        queueMicrotask(() => {
+            const active = activeElement();
+            if (focused ? !active || active === element : !active && path[0]?.element.isConnected === false) {
+                showNotice(scope, typed, path);
+            }
+        });
+    }
+}
