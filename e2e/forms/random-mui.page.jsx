@@ -7,10 +7,10 @@ import { StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
 import { useField, useStatus, useValue } from "thalweg/react";
-import { move, newRow, start, statusText } from "./random.js";
+import { careful, move, newRow, start, statusText } from "./random.js";
 
 function Text(options) {
-    const field = useField(options);
+    const field = useField({ ...options, careful });
     return <TextField size="small" slotProps={{ htmlInput: { "data-field": options.name } }} value={field.text} onFocus={field.onFocus}
         onChange={(event) => field.setValue(event.target.value)} error={!!field.error} helperText={field.error} disabled={field.disabled} />;
 }

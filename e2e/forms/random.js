@@ -1,7 +1,9 @@
 // What the pages of FormsRandomIT share: the document, drafts, and the description of the page that the test reads.
+import { bindInput } from "thalweg/forms";
 import { client, id } from "./client.ts";
 import { configurations, schema } from "./target/random-schema.ts";
 
+export const careful = new URLSearchParams(location.search).has("careful");
 export const newRow = () => ({ article: "", count: 0 });
 export const statusText = ({ unsaved }, container) => ("merge" in container ? "Draft" : unsaved ? "Not saved" : "Saved");
 
@@ -11,25 +13,51 @@ export function move(lines, line) {
     lines.moveToIndex(index === 0 ? lines.length : index - 1, index);
 }
 
-// Messages must not move the controls while the test aims at them. Painting would only cost time.
+// Messages move the controls below them by a row. Painting would only cost time.
 document.head.insertAdjacentHTML("beforeend", `<style>
-    .thalweg-error, .thalweg-editor, .MuiFormHelperText-root { position: absolute; pointer-events: none; }
+    .thalweg-error { display: block; }
     output { display: none; }
     body { opacity: 0; }
     *, ::before, ::after { caret-animation: manual; transition: none !important; animation: none !important; }
 </style>`);
 document.body.insertAdjacentHTML("afterbegin", `<nav>
     <button data-action="draft">Draft</button> <button data-action="save">Save</button> <button data-action="cancel">Cancel</button>
-    <a data-action="link" href="${location.search}&amp;next">Next</a>
+    <a data-action="link" href="${location.search}&amp;next">Next</a> <textarea data-action="notes"></textarea>
 </nav>`);
 
 const all = (selector) => [...document.querySelectorAll(selector)];
 const rowOf = (element) => element.closest("li")?.querySelector("output").textContent ?? "";
 const keyOf = (element) => `${rowOf(element)}/${element.dataset.field}`;
 
-function place(element) {
+function centreOf(element) {
     const { x, y, width, height } = element.getBoundingClientRect();
-    return { x: x + width / 2, y: y + height / 2, enabled: !element.disabled && element.ariaDisabled !== "true" };
+    return { x: Math.round(x + width / 2), y: Math.round(y + height / 2) };
+}
+
+/* By their places when the test has last looked at the page. */
+const targets = new Map();
+
+function place(element) {
+    const { x, y } = centreOf(element);
+    targets.set(`${x} ${y}`, element);
+    return { x, y, enabled: !element.disabled && element.ariaDisabled !== "true" };
+}
+
+/* A first click whose target has moved since then does nothing. This is the only slip that the test excuses. */
+let missed = false;
+for (const type of ["mousedown", "mouseup", "click"]) {
+    addEventListener(type, (event) => {
+        const { clientX, clientY, detail, target } = event;
+        if (type === "mousedown") {
+            const aimed = detail === 1 && targets.get(`${clientX} ${clientY}`);
+            const { x, y } = aimed ? centreOf(aimed) : {};
+            missed = !!aimed && !aimed.contains(target) && (x !== clientX || y !== clientY || !!target.closest(".thalweg-removed"));
+        }
+        if (missed && detail > 0) {
+            event.preventDefault();
+            event.stopImmediatePropagation();
+        }
+    }, true);
 }
 
 function takeReturned() {
@@ -48,7 +76,8 @@ function listen(container) {
 export async function start(render) {
     const container = await client.openExisting(id, schema, { store: new URLSearchParams(location.search).get("store") ?? undefined });
     const show = (each) => render(each, each.initialObjects.order.viewWith(configurations.order).root);
-    const [typed, removed] = [[], []];
+    const notes = document.querySelector("nav textarea");
+    const removed = [];
     let draft;
     let busy = 0;
     let merges = 0;
@@ -81,16 +110,20 @@ export async function start(render) {
         run(actions[target.dataset.action]);
     }, true);
     addEventListener("keydown", ({ key }) => key === "F2" && run(actions.save));
-    addEventListener("input", ({ target }) => target.type === "text" && target.dataset.field && typed.push({ key: keyOf(target), value: target.value }), true);
+    bindInput(notes, { container, text: container.initialObjects.notes });
     listen(container);
     show(container);
 
     window.container = container;
     window.isBusy = () => busy > 0;
-    window.look = () => JSON.stringify({
+    window.look = () => (targets.clear(), JSON.stringify({
         status: document.querySelector("#status")?.textContent ?? "",
         settled: container.connectionState === "connected" && !container.dirty && !container.readOnly,
         merges,
+        missed,
+        inNotice: document.activeElement.matches(".thalweg-removed *"),
+        notes: notes.value,
+        sharedNotes: container.initialObjects.notes.getText(),
         active: document.activeElement.dataset.field ? keyOf(document.activeElement) : "",
         controls: all("[data-field]").map((control) => ({
             key: keyOf(control),
@@ -98,10 +131,9 @@ export async function start(render) {
             invalid: control.ariaInvalid === "true",
             ...place(control),
         })),
-        buttons: all("[data-action]").map((button) => ({ key: button.dataset.action, value: "", invalid: false, ...place(button) })),
-        returnedValues: all(".thalweg-returned q").map((quote) => quote.textContent),
+        buttons: all("[data-action]").map((button) => ({ key: button.dataset.action, value: rowOf(button), invalid: false, ...place(button) })),
+        returnedValues: all(".thalweg-returned q").flatMap((quote) => quote.textContent.split("\n")),
         returnedWork: takeReturned(),
-        typed: typed.splice(0),
         removed: removed.splice(0),
-    });
+    }));
 }

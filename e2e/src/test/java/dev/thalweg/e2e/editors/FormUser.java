@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.Gson;
+import com.microsoft.playwright.Mouse;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.PlaywrightException;
 import dev.thalweg.e2e.support.ResettingProxy;
@@ -15,26 +16,25 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
-/** One user of {@link FormsRandomIT}: a page, its connection, and the typed values that must not get lost. */
+/** One user of {@link FormsRandomIT}: a page, its connection, and the intended values that must not get lost. */
 final class FormUser implements AutoCloseable {
     private static final Gson GSON = new Gson();
 
-    /** A control or a button. The key of a control is {@code ROW/FIELD}. */
+    /** A control or a button. The key of a control is {@code ROW/FIELD}, and the value of a button its row. */
     record Element(String key, String value, boolean invalid, double x, double y, boolean enabled) {}
 
-    record Value(String key, String value) {
-        /** Returns it as the document would have it. */
-        Value stored() {
-            return new Value(key, value.replaceFirst("^0+(?=\\d+$)", ""));
-        }
-    }
+    record Value(String key, String value) {}
 
-    /** What {@code look} in {@code random.js} returns. The last three lists have what has happened since its last call. */
-    record View(String status, boolean settled, int merges, String active, List<Element> controls,
-            List<Element> buttons,
-            List<String> returnedValues, List<String> returnedWork, List<Value> typed, List<String> removed) {
+    /** What {@code look} in {@code random.js} returns. The last two lists have what has happened since its last call. */
+    record View(String status, boolean settled, int merges, boolean missed, boolean inNotice, String notes,
+            String sharedNotes, String active, List<Element> controls, List<Element> buttons,
+            List<String> returnedValues, List<String> returnedWork, List<String> removed) {
         boolean inDraft() {
             return status.equals("Draft");
+        }
+
+        Element button(String key) {
+            return buttons.stream().filter(each -> each.key().equals(key)).findFirst().orElseThrow();
         }
 
         boolean showsAsNotSaved(Value typed) {
@@ -46,7 +46,7 @@ final class FormUser implements AutoCloseable {
     final String name;
     final Page page;
     final ResettingProxy proxy;
-    /** The latest typed value of each field, until something has accounted for it. */
+    /** The latest intended value of each field, until something has accounted for it. */
     private final Map<String, Value> owed = new HashMap<>();
     private final Map<String, Value> drafted = new HashMap<>();
     private Set<Value> accepted;
@@ -55,6 +55,8 @@ final class FormUser implements AutoCloseable {
     private boolean warned;
     private boolean hasStore;
     boolean online = true;
+    /** Whether the service may lack keys of the shared notes. A lock, or a reload without a store, would return or drop them. */
+    boolean hasUnsentNotes;
     View view;
 
     FormUser(String name, Page page, int port) throws IOException {
@@ -78,6 +80,7 @@ final class FormUser implements AutoCloseable {
         unfinished = null;
         view = null;
         online = true;
+        hasUnsentNotes = false;
         owed.clear();
         drafted.clear();
         proxy.refuse(false);
@@ -106,10 +109,8 @@ final class FormUser implements AutoCloseable {
     View look() {
         View before = view;
         view = GSON.fromJson((String) page.evaluate("look()"), View.class);
-        for (Value typed : view.typed()) {
-            (view.inDraft() ? drafted : owed).put(typed.key(), typed);
-            unfinished = typed;
-        }
+        assertThat(view.notes()).as("the notes that %s sees", name).isEqualTo(view.sharedNotes());
+        hasUnsentNotes &= !view.settled();
         view.removed()
                 .forEach(row -> (view.inDraft() ? drafted : owed).keySet().removeIf(key -> key.startsWith(row + "/")));
         if (!view.inDraft()) {
@@ -119,7 +120,7 @@ final class FormUser implements AutoCloseable {
             drafted.clear();
         }
         view.returnedWork().forEach(work -> owed.values().removeIf(typed -> work.matches(
-                "(?s).*[:\"]" + typed.stored().value() + "[\",}].*")));
+                "(?s).*[:\"]" + typed.value() + "[\",}].*")));
         // The user has seen the error, and the value of another user may replace this one.
         owed.values()
                 .removeIf(typed -> !FormsRandomIT.isValid(typed) && !view.inDraft() && view.showsAsNotSaved(typed));
@@ -133,14 +134,16 @@ final class FormUser implements AutoCloseable {
         return view.controls().stream().map(control -> new Value(control.key(), control.value())).toList();
     }
 
-    boolean isTyping() {
-        return unfinished != null && unfinished.key().equals(view.active());
+    /** Call it when the user has pressed the last key of a value. What the control contains does not count. */
+    void intend(Value value) {
+        (view.inDraft() ? drafted : owed).put(value.key(), value);
+        unfinished = value;
     }
 
     /** Call it before the user does something after which the typed value may be sent. */
     void finish() {
         if (unfinished != null) {
-            finished.add(unfinished.stored());
+            finished.add(unfinished);
         }
     }
 
@@ -150,10 +153,45 @@ final class FormUser implements AutoCloseable {
         unfinished = null;
     }
 
+    /** Ends the notice of a removed row, which covers other elements, and returns the page. */
+    View lookPastNotice() {
+        if (look().inNotice()) {
+            page.keyboard().press("Escape");
+            assertThat(look().inNotice()).as("the notice of %s after Escape", name).isFalse();
+        }
+        return view;
+    }
+
     void click(Element element) {
         finish();
-        unfinished = null;
         page.mouse().click(element.x(), element.y());
+    }
+
+    /** Clicks, and returns false if the element has moved just before. */
+    boolean hits(Element element) {
+        click(element);
+        return !look().missed();
+    }
+
+    /** Makes the latest click a double click. */
+    void clickAgain() {
+        page.mouse().down(new Mouse.DownOptions().setClickCount(2));
+        page.mouse().up(new Mouse.UpOptions().setClickCount(2));
+    }
+
+    /** Waits until the page has what the service has accepted of another user. */
+    void receiveFrom(FormUser other) {
+        if (online && other.online) {
+            other.until("!container.dirty");
+            until("container.sequenceNumber >= " + other.page.evaluate("container.sequenceNumber"));
+        }
+    }
+
+    /** Waits until the page knows whether the document is locked, unless it is offline. A user would see that before typing. */
+    void awaitRights(boolean locked) {
+        if (online) {
+            until("container.connectionState === 'connected' && container.readOnly === " + locked);
+        }
     }
 
     void awaitDraft() {
@@ -162,7 +200,7 @@ final class FormUser implements AutoCloseable {
     }
 
     boolean canOpen() {
-        return online || hasStore;
+        return hasStore || online && !hasUnsentNotes;
     }
 
     /** Runs something that loads the page again. A user who ignores a warning loses a draft, and what no store has. */
@@ -172,7 +210,7 @@ final class FormUser implements AutoCloseable {
         page.evaluate("() => delete window.look");
         navigation.run();
         until("window.look");
-        assertThat(warned || drafted.values().stream().allMatch(typed -> accepted.contains(typed.stored())))
+        assertThat(warned || drafted.values().stream().allMatch(accepted::contains))
                 .as("a warning about the draft of %s", name).isTrue();
         if (warned && !hasStore) {
             owed.clear();
@@ -200,9 +238,9 @@ final class FormUser implements AutoCloseable {
         page.navigate("about:blank");
     }
 
-    /** Returns the typed values that the document has never had, and that the page does not show as not saved. */
+    /** Returns the intended values that the document has never had, and that the page does not show as not saved. */
     List<Value> lost() {
-        return owed.values().stream().filter(typed -> !accepted.contains(typed.stored()))
+        return owed.values().stream().filter(typed -> !accepted.contains(typed))
                 .filter(Predicate.not(view::showsAsNotSaved)).toList();
     }
 

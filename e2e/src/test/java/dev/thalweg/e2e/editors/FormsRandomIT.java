@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.PlaywrightException;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.editors.FormUser.Element;
 import dev.thalweg.e2e.editors.FormUser.Value;
 import dev.thalweg.e2e.support.EditorPages;
@@ -32,12 +33,15 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Tag;
@@ -45,9 +49,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * Two users fill in a form with real keys and clicks, in plain HTML, React with MUI, and Vue. Whenever a page says
- * "Saved", the service has accepted all that it shows. No unfinished value is sent. In the end, each typed value has
- * been in the document, or its author has replaced it or was told that it is not saved.
+ * Two users perform intentions, such as to replace the count of a row by 1015, with real keys and clicks in plain HTML,
+ * React with MUI, and Vue. Between two keys, the other user edits and removes rows. Whenever a page says "Saved", the
+ * service has accepted all that it shows. No field gets a value that its user has not intended and finished. In the end,
+ * each intended value has been in the document, or its author has replaced it or sees that it is not saved.
  *
  * <p>{@code -Dthalweg.forms.first} and {@code -Dthalweg.forms.cases} choose the seeds. A seed does not fix the timing.
  */
@@ -57,7 +62,8 @@ class FormsRandomIT {
     private static final String TENANT = "tinylicious";
     private static final String KEY = "a key for tests, with at least 32 bytes";
     private static final List<String> PAGES = List.of("random-plain", "random-mui", "random-vue");
-    private static final int STEPS = 40;
+    private static final int STEPS = 30;
+    private static final String NOTES = "Notes";
 
     enum Priority { LOW, HIGH }
 
@@ -75,17 +81,22 @@ class FormsRandomIT {
         }
     }
 
-    private static final DocumentType<TypedTree<Order>> TYPE = DocumentType.of(
-            parts -> parts.tree("order", TreeTypes.of("shop", Order.class)));
+    record Parts(TypedTree<Order> order, SharedString notes) {}
+
+    private static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
+            parts.tree("order", TreeTypes.of("shop", Order.class)), parts.object("notes", SharedString.TYPE)));
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
     private final Set<Value> accepted = ConcurrentHashMap.newKeySet();
     private final Set<Value> finished = ConcurrentHashMap.newKeySet();
-    private final List<Value> sentUnfinished = new CopyOnWriteArrayList<>();
+    private final List<Value> unintended = new CopyOnWriteArrayList<>();
+    /** The lines that the users mean the shared notes to have. */
+    private final List<String> notes = new ArrayList<>();
     private final List<String> steps = new ArrayList<>();
     private String id = "";
+    private List<FormUser> users;
     private ThalwegClient backend;
     private Random random;
     private boolean locked;
@@ -108,11 +119,15 @@ class FormsRandomIT {
         return !isForbidden(value) && (!isNumber(value.key()) || value.value().matches("\\d{1,9}"));
     }
 
-    private void check(Edit<TypedTree<Order>> edit) {
-        List<Value> changed = new ArrayList<>(edit.after().root().value().values());
+    private boolean isOfNewRow(Value value) {
+        return value.value().matches("0?") && accepted.stream().noneMatch(each -> each.key().equals(value.key()));
+    }
+
+    private void check(Edit<Parts> edit) {
+        List<Value> changed = new ArrayList<>(edit.after().order().root().value().values());
         changed.removeIf(accepted::contains);
-        changed.stream().filter(value -> value.value().matches(".*[1-9].*") && !finished.contains(value))
-                .forEach(sentUnfinished::add);
+        changed.stream().filter(value -> isText(value.key()) && !finished.contains(value) && !isOfNewRow(value))
+                .forEach(unintended::add);
         changed.stream().filter(FormsRandomIT::isForbidden).findFirst().ifPresentOrElse(value -> {
             if (value.key().startsWith("/")) {
                 edit.reject(value.key().substring(1), "Not this one");
@@ -139,10 +154,11 @@ class FormsRandomIT {
                 FormUser ada = user("Ada", service);
                 FormUser bob = user("Bob", service)) {
             backend = service.client("backend");
+            users = List.of(ada, bob);
             int first = Integer.getInteger("thalweg.forms.first", 0);
             for (int seed = first; seed < first + Integer.getInteger("thalweg.forms.cases", Seeds.scaled(1)); seed++) {
                 try {
-                    play(seed, pages, List.of(ada, bob));
+                    play(seed, pages);
                     System.out.println("seed " + seed + " passed");
                 } catch (AssertionError | PlaywrightException | ConditionTimeoutException e) {
                     failures.add("seed " + seed + ": " + e.getMessage() + "\n" + String.join("\n", steps) + "\n"
@@ -166,57 +182,66 @@ class FormsRandomIT {
                 URI.create(service.address().toString()).getPort());
     }
 
-    private void play(int seed, StaticServer pages, List<FormUser> users) throws IOException {
+    private void play(int seed, StaticServer pages) throws IOException {
         random = new Random(new Random(seed).nextLong());
         id = "order-" + seed;
         locked = false;
         typed = 100;
-        Stream.of(accepted, finished, sentUnfinished, steps).forEach(each -> each.clear());
-        List<Line> lines = Stream.of("saw", "axe", "file").map(article -> new Line(null, article, 0)).toList();
-        try (SharedDocument<TypedTree<Order>> order = backend
-                .open(id, TYPE, tree -> tree.initialize(new Order("Tools", 0, false, Priority.LOW, lines))).join()) {
-            accepted.addAll(order.read(tree -> tree.root().value().values()));
+        Stream.of(accepted, finished, unintended, notes, steps).forEach(each -> each.clear());
+        notes.add(NOTES);
+        List<Line> lines = Stream.of("saw", "axe", "file", "awl", "rake").map(article -> new Line(null, article, 0))
+                .toList();
+        try (SharedDocument<Parts> order = backend.open(id, TYPE, parts -> {
+            parts.order().initialize(new Order("Tools", 0, false, Priority.LOW, lines));
+            parts.notes().insertText(0, NOTES);
+        }).join()) {
+            accepted.addAll(order.read(parts -> parts.order().root().value().values()));
+            unintended.clear();
             for (FormUser user : users) {
                 String page = PAGES.get((seed + users.indexOf(user) * (1 + seed / 3)) % PAGES.size());
                 boolean withStore = random.nextInt(3) > 0;
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
-                steps.add(user.name + " opens " + page + (withStore ? " with a store" : ""));
-                user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token), withStore, accepted,
-                        finished);
+                String options = random.nextBoolean() ? "&careful" : "";
+                steps.add(user.name + " opens " + page + options + (withStore ? " with a store" : ""));
+                user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token + options), withStore,
+                        accepted, finished);
+                user.awaitRights(false);
             }
             for (int i = 0; i < STEPS; i++) {
                 FormUser user = users.get(random.nextInt(2));
-                user.look();
+                user.lookPastNotice();
                 step(user);
                 user.look();
-                assertThat(sentUnfinished).as("unfinished values that were sent").isEmpty();
+                assertThat(unintended).as("values that no user has intended and finished").isEmpty();
             }
-            end(users, order);
+            end(order);
         }
     }
 
     private void step(FormUser user) throws IOException {
         int choice = random.nextInt(100);
-        if (locked && choice < 30 || choice < 4) {
+        if (locked ? choice < 40 : choice < 4 && mayLock()) {
             setLocked(!locked);
-        } else if (!user.online && choice < 20 || choice < 11) {
-            log(user, user.online ? "goes offline" : "goes online");
-            user.setOnline(!user.online);
-        } else if (choice < 19 && user.online) {
+        } else if (!user.online && choice < 30 || choice < 9) {
+            setOnline(user, !user.online);
+        } else if ((choice < 14 || choice < 30 && user.view.inDraft()) && user.online) {
             draft(user);
-        } else if (choice < 42 && user.isTyping()) {
-            goOnTyping(user);
-        } else if (choice < 64) {
-            type(user);
-        } else if (choice < 88) {
-            click(user, List.of("move", "move", "move", "remove", "remove", "add").get(random.nextInt(6)));
-        } else if (choice < 93) {
+        } else if (choice < 68) {
+            replace(user, FormsRandomIT::isText, true);
+        } else if (choice < 70 && !locked) {
+            stayAway(user);
+        } else if (choice < 76) {
+            write(user, 1, true);
+        } else if (choice < 90) {
+            click(user, List.of("move", "move", "remove", "add", "add", "add").get(random.nextInt(6)), "");
+        } else if (choice < 94) {
             choose(user);
         } else if (user.canOpen()) {
             boolean reload = random.nextBoolean();
             log(user, reload ? "reloads" : "follows a link");
-            user.leave(reload ? user.page::reload : () -> click(user, "link"));
+            user.leave(reload ? user.page::reload : () -> user.click(user.view.button("link")));
+            user.awaitRights(locked);
         }
     }
 
@@ -228,6 +253,23 @@ class FormsRandomIT {
         locked = value;
         steps.add(value ? "lock" : "unlock");
         (value ? backend.lock(id) : backend.unlock(id)).join();
+        users.forEach(user -> user.awaitRights(value));
+    }
+
+    private boolean mayLock() {
+        return !locked && users.stream().noneMatch(user -> user.hasUnsentNotes);
+    }
+
+    private void setOnline(FormUser user, boolean online) throws IOException {
+        if (user.online != online) {
+            log(user, online ? "goes online" : "goes offline");
+            user.setOnline(online);
+            user.awaitRights(locked);
+        }
+    }
+
+    private FormUser otherThan(FormUser user) {
+        return users.get(1 - users.indexOf(user));
     }
 
     private <T> Stream<T> pick(Stream<T> candidates) {
@@ -236,49 +278,149 @@ class FormsRandomIT {
         return list.isEmpty() ? Stream.empty() : Stream.of(list.get(index % list.size()));
     }
 
-    private void click(FormUser user, String action) {
-        pick(user.view.buttons().stream().filter(button -> button.key().equals(action))).forEach(button -> {
-            log(user, "clicks " + action + " at " + (int) button.y());
-            user.click(button);
-        });
-    }
-
-    /** Replaces the text of a control by the beginning of a new value, and stays there. */
-    private void type(FormUser user) {
-        pick(user.view.controls().stream().filter(control -> isText(control.key()) && control.enabled()))
-                .forEach(control -> {
-                    user.click(control);
-                    String key = user.look().active();
-                    if (isText(key)) {
-                        String text = (isNumber(key) ? "" : "t") + ++typed;
-                        log(user, "types " + text + " into " + key);
-                        user.page.keyboard().press("Control+a");
-                        user.page.keyboard().type(text);
-                    }
+    /** Clicks a button, in a given row unless that is empty. */
+    private void click(FormUser user, String action, String row) {
+        pick(user.lookPastNotice().buttons().stream()
+                .filter(button -> button.key().equals(action) && (row.isEmpty() || button.value().equals(row))))
+                .forEach(button -> {
+                    log(user, "clicks " + action + " " + button.value());
+                    user.click(button);
                 });
     }
 
-    private void goOnTyping(FormUser user) {
-        // The rule rejects the ending 3, and the form a letter in a number.
-        String ending = List.of("5", "5", "7", "3", "3", "x").get(random.nextInt(6));
-        String key = List.of("Enter", "Enter", "Tab", "Escape", "", "").get(random.nextInt(6));
-        log(user, "goes on with " + ending + " " + key);
-        user.page.keyboard().type(ending);
-        user.look();
-        if (key.equals("Escape") && user.isTyping()) {
-            user.escape();
-        } else if (!key.isEmpty() && user.isTyping()) {
-            user.finish();
-            user.page.keyboard().press(key);
+    /** Performs the acts of an intention. Mostly, the other user acts between two of them, and often before the first key. */
+    private void perform(List<Runnable> acts, int firstKey, IntConsumer disturbance) {
+        int gap = random.nextInt(3) == 0 ? firstKey : random.nextInt(acts.size() * 3 / 2);
+        for (int i = 0; i < acts.size(); i++) {
+            if (i == gap) {
+                disturbance.accept(i);
+            }
+            acts.get(i).run();
         }
+    }
+
+    private static void addKeys(List<Runnable> acts, FormUser user, String text) {
+        text.chars().forEach(key -> acts.add(() -> user.page.keyboard().type(Character.toString(key))));
+    }
+
+    private Value newValue(String key) {
+        // The rule rejects the ending 3, and the form a letter in a number.
+        return new Value(key, (isNumber(key) ? "" : "t") + ++typed + List.of("5", "5", "5", "7", "3", "x").get(random.nextInt(6)));
+    }
+
+    /** Replaces a value, and perhaps that of the next control. After the first click, the user does not look at the page. */
+    private void replace(FormUser user, Predicate<String> keys, boolean isDisturbed) {
+        Element control = pick(user.lookPastNotice().controls().stream()
+                .filter(each -> keys.test(each.key()) && each.enabled())).findAny().orElse(null);
+        if (control == null || !user.hits(control)) {
+            return;
+        }
+        String key = control.key();
+        if (!user.view.active().equals(key)) {
+            assertThat(user.shown()).as("the click of %s on %s has reached it", user.name, key)
+                    .noneMatch(value -> value.key().equals(key));
+            return;
+        }
+        List<Value> values = new ArrayList<>(List.of(newValue(key)));
+        if (!isNumber(key) && random.nextBoolean()) {
+            values.add(newValue(key.replace("/title", "/amount").replace("/article", "/count")));
+        }
+        boolean doubleClicks = random.nextBoolean();
+        String end = List.of("Enter", "Tab", "Enter", "Escape", "", "").get(random.nextInt(isDisturbed ? 6 : 2));
+        log(user, (doubleClicks ? "double-clicks" : "selects") + " and types " + values + " " + end);
+        List<Runnable> acts = new ArrayList<>();
+        acts.add(doubleClicks ? user::clickAgain : () -> user.page.keyboard().press("Control+a"));
+        for (Value value : values) {
+            addKeys(acts, user, value.value());
+            String last = value.equals(values.getLast()) ? end : "Tab";
+            acts.add(() -> {
+                user.intend(value);
+                if (last.equals("Escape")) {
+                    user.escape();
+                } else if (!last.isEmpty()) {
+                    user.finish();
+                    user.page.keyboard().press(last);
+                }
+            });
+        }
+        // The act that begins each value.
+        List<Integer> starts = List.of(1, values.getFirst().value().length() + 2);
+        perform(acts, starts.get(random.nextInt(values.size())), gap -> {
+            if (isDisturbed) {
+                log(user, "is disturbed before act " + gap);
+                disturb(user, values.get(gap < starts.getLast() ? 0 : values.size() - 1).key(), gap > 0 && !starts.contains(gap));
+            }
+        });
+    }
+
+    /** Lets the other user change the field, or remove or move a row. A lock comes only once the user has begun to type. */
+    private void disturb(FormUser user, String key, boolean isTyping) {
+        FormUser other = otherThan(user);
+        int choice = random.nextInt(10);
+        if (choice == 0 && isTyping && user.online && mayLock() && user.look().active().equals(key)) {
+            setLocked(true);
+            setLocked(false);
+            user.until("document.activeElement.dataset.field");
+        } else if (choice < 5) {
+            replace(other, key::equals, false);
+        } else {
+            // A row can also come under the pointer, or leave it.
+            String row = choice < 8 ? key.substring(0, key.indexOf('/')) : "";
+            click(other, choice == 9 ? "move" : "remove", row);
+        }
+        if (!locked) {
+            user.receiveFrom(other);
+        }
+    }
+
+    /** Adds a line to the shared notes, or deletes the user's latest one. Ada writes at their start, and Bob at their end. */
+    private void write(FormUser user, int count, boolean isDisturbed) {
+        Element area = user.lookPastNotice().button("notes");
+        if (locked || !user.hits(area)) {
+            return;
+        }
+        boolean isFirst = user == users.getFirst();
+        List<Runnable> acts = new ArrayList<>();
+        acts.add(() -> user.page.keyboard().press(isFirst ? "Control+Home" : "Control+End"));
+        for (int i = 0; i < count; i++) {
+            String latest = isFirst ? notes.getFirst() : notes.getLast();
+            if (count == 1 && !latest.equals(NOTES) && random.nextBoolean()) {
+                log(user, "deletes the note " + latest);
+                notes.remove(latest);
+                acts.addAll(Collections.nCopies(latest.length() + 1,
+                        () -> user.page.keyboard().press(isFirst ? "Delete" : "Backspace")));
+            } else {
+                String line = "n" + ++typed;
+                log(user, "adds the note " + line);
+                notes.add(isFirst ? i : notes.size(), line);
+                addKeys(acts, user, isFirst ? line + "\n" : "\n" + line);
+            }
+        }
+        perform(acts, 1, gap -> {
+            if (isDisturbed) {
+                write(otherThan(user), 1, false);
+                user.receiveFrom(otherThan(user));
+            }
+        });
+        user.hasUnsentNotes = true;
+    }
+
+    /** The user misses more changes than a binding shows one by one. */
+    private void stayAway(FormUser user) throws IOException {
+        FormUser other = otherThan(user);
+        setOnline(user, false);
+        setOnline(other, true);
+        write(other, 16, false);
+        other.until("!container.dirty");
+        setOnline(user, true);
+        write(user, 1, true);
     }
 
     private void choose(FormUser user) {
         pick(user.view.controls().stream().filter(control -> !isText(control.key()) && control.enabled()))
                 .forEach(control -> {
                     log(user, "changes " + control.key());
-                    user.click(control);
-                    if (control.key().equals("/priority")) {
+                    if (user.hits(control) && control.key().equals("/priority")) {
                         user.page.keyboard().press(control.value().equals("LOW") ? "ArrowDown" : "ArrowUp");
                         user.page.keyboard().press("Enter");
                         user.until("!document.querySelector('[role=listbox]')");
@@ -293,35 +435,32 @@ class FormsRandomIT {
             user.finish();
             user.page.keyboard().press("F2");
         } else {
-            click(user, !user.view.inDraft() ? "draft" : choice == 0 ? "cancel" : "save");
+            click(user, !user.view.inDraft() ? "draft" : choice == 0 ? "cancel" : "save", "");
         }
         user.awaitDraft();
     }
 
-    private void end(List<FormUser> users, SharedDocument<TypedTree<Order>> order) throws IOException {
+    private void end(SharedDocument<Parts> order) throws IOException {
         if (locked) {
             setLocked(false);
         }
         for (FormUser user : users) {
-            if (!user.online) {
-                user.setOnline(true);
-            }
+            setOnline(user, true);
             for (String action : List.of("save", "cancel")) {
                 if (user.look().inDraft()) {
-                    click(user, action);
+                    click(user, action, "");
                     user.awaitDraft();
                 }
             }
-            user.until("container.connectionState === 'connected' && !container.readOnly");
         }
         await().atMost(Duration.ofSeconds(30)).pollInSameThread().pollDelay(Duration.ZERO).untilAsserted(() -> {
-            List<Value> stored = order.read(tree -> tree.root().value().values());
+            List<Value> stored = order.read(parts -> parts.order().root().value().values());
             for (FormUser user : users) {
-                user.look();
-                if (!user.view.active().isEmpty()) {
+                if (!user.lookPastNotice().active().isEmpty()) {
                     user.click(new Element("", "", false, 990, 890, true));
                 }
                 assertThat(user.look().settled()).as("%s has sent everything", user.name).isTrue();
+                assertThat(user.view.notes()).isEqualTo(String.join("\n", notes));
                 assertThat(user.lost()).as("the lost values of %s", user.name).isEmpty();
                 assertThat(user.shown().stream().map(Value::key)).isEqualTo(stored.stream().map(Value::key).toList());
                 assertThat(user.shown()).as("the page of %s", user.name)
@@ -331,6 +470,6 @@ class FormsRandomIT {
                         .as("the page of %s says \"Saved\", or has an error", user.name).isTrue();
             }
         });
-        assertThat(sentUnfinished).as("unfinished values that were sent").isEmpty();
+        assertThat(unintended).as("values that no user has intended and finished").isEmpty();
     }
 }
