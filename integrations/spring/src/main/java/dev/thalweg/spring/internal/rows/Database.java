@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.annotation.Isolation;
 import org.springframework.transaction.support.DefaultTransactionDefinition;
 
 /**
@@ -17,6 +18,9 @@ import org.springframework.transaction.support.DefaultTransactionDefinition;
 record Database(Product product, boolean isolatesBySql, int lockMillis) {
     /** MySQL counts as MariaDB. */
     enum Product { POSTGRESQL, MARIADB, H2, OTHER }
+
+    /** What a transaction does. */
+    enum Use { READ, WRITE_ENTITIES, WRITE_ROWS }
 
     private static final int MAX_LOCK_MILLIS = 200;
 
@@ -40,19 +44,22 @@ record Database(Product product, boolean isolatesBySql, int lockMillis) {
     }
 
     /*
-     * Hibernate's lock in PostgreSQL does not keep out new children, to which a deletion could cascade. With a snapshot,
-     * that fails. In other databases, a snapshot would hide what was committed before a lock.
+     * A snapshot hides what was committed before a lock, so a hook that locks and then checks would miss a conflict. Rows
+     * keep one in PostgreSQL, where it makes a deletion fail instead of cascading to a new child. EntityLocks needs none.
      */
-    private boolean needsSnapshot(boolean writes) {
-        return product == Product.POSTGRESQL || !writes;
+    private Isolation isolation(Use use) {
+        return switch (use) {
+            case READ -> Isolation.REPEATABLE_READ;
+            case WRITE_ENTITIES -> product == Product.POSTGRESQL ? Isolation.DEFAULT : Isolation.READ_COMMITTED;
+            case WRITE_ROWS -> product == Product.POSTGRESQL ? Isolation.REPEATABLE_READ : Isolation.READ_COMMITTED;
+        };
     }
 
     /** Returns the settings that Spring applies. */
-    TransactionDefinition definition(boolean writes, long millis) {
+    TransactionDefinition definition(Use use, long millis) {
         DefaultTransactionDefinition definition = new DefaultTransactionDefinition();
         if (!isolatesBySql) {
-            definition.setIsolationLevel(needsSnapshot(writes) ? TransactionDefinition.ISOLATION_REPEATABLE_READ
-                    : TransactionDefinition.ISOLATION_READ_COMMITTED);
+            definition.setIsolationLevel(isolation(use).value());
         }
         // H2 keeps the timeout of a statement for its connection.
         if (product != Product.H2) {
@@ -63,14 +70,13 @@ record Database(Product product, boolean isolatesBySql, int lockMillis) {
     }
 
     /** Returns the first statements of a transaction. */
-    List<String> statements(boolean writes) {
-        String isolation = "set transaction isolation level "
-                + (needsSnapshot(writes) ? "repeatable read" : "read committed");
+    List<String> statements(Use use) {
+        boolean isolates = isolatesBySql && isolation(use) != Isolation.DEFAULT;
+        String isolation = "set transaction isolation level " + isolation(use).name().replace('_', ' ');
         return switch (product) {
-            case POSTGRESQL ->
-                    List.of((isolatesBySql ? isolation + "; " : "") + "set local lock_timeout = " + lockMillis);
+            case POSTGRESQL -> List.of((isolates ? isolation + "; " : "") + "set local lock_timeout = " + lockMillis);
             // The level is that of the next transaction, which must be this one even if it reads no table.
-            case MARIADB -> isolatesBySql ? List.of(isolation, "start transaction") : List.of();
+            case MARIADB -> isolates ? List.of(isolation, "start transaction") : List.of();
             case H2, OTHER -> List.of();
         };
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import jakarta.persistence.ElementCollection;
+import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToMany;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.OrderBy;
@@ -40,6 +41,14 @@ final class EntityMapping {
             }
             throw new IllegalArgumentException("'" + path + "' needs a whole number, a UUID or a String as the key of "
                     + type.getName());
+        }
+
+        /** Returns whether Hibernate writes a change of a collection by deleting all its rows, and inserting them again. */
+        boolean rewrites(String collection) {
+            Attribute<?, ?> attribute = attribute(type, collection, collection);
+            MergedAnnotations annotations = annotations(attribute);
+            return !Set.class.isAssignableFrom(attribute.getJavaType()) && !annotations.isPresent(OrderColumn.class)
+                    && !annotations.isPresent(JoinColumn.class) && owningSide(annotations).isEmpty();
         }
     }
 
@@ -153,9 +162,7 @@ final class EntityMapping {
         boolean writable = !column.name.equals(mappedBy)
                 && !(link.tenantAttribute != null && Table.isWithin(link.tenantAttribute, column.name))
                 && annotations.stream().noneMatch(each -> MANAGED.contains(each.getType().getSimpleName()));
-        Optional<String> owningSide = annotations.stream()
-                .flatMap(each -> each.getValue("mappedBy", String.class).stream()).filter(name -> !name.isEmpty())
-                .findFirst();
+        Optional<String> owningSide = owningSide(annotations);
         Type<?> values;
         if (column.isSet) {
             values = elementType(attribute, path);
@@ -188,6 +195,11 @@ final class EntityMapping {
         column.insertable &= writable && permits(annotations, "insertable");
         column.updatable &= writable && permits(annotations, "updatable")
                 && !entity.type.getJavaType().isAnnotationPresent(org.hibernate.annotations.Immutable.class);
+    }
+
+    private static Optional<String> owningSide(MergedAnnotations annotations) {
+        return annotations.stream().flatMap(each -> each.getValue("mappedBy", String.class).stream())
+                .filter(name -> !name.isEmpty()).findFirst();
     }
 
     private static Type<?> elementType(Attribute<?, ?> set, String path) {

@@ -7,7 +7,6 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
-import jakarta.persistence.TypedQuery;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
 import java.util.Collection;
@@ -33,10 +32,7 @@ import org.springframework.transaction.PlatformTransactionManager;
 
 /** The rows of JPA entities. It reads columns, which no cache has, and writes entities, so that their listeners run. */
 final class JpaStore implements RowStore {
-    /* A locked root must not occupy one of the few connections for long. */
-    private static final Map<String, Object> SHORT_WAIT = Map.of("jakarta.persistence.query.timeout", 1000);
-    /* A job that has locked another row may need the root next, and the database could abort it to end the deadlock. */
-    private static final Map<String, Object> NO_WAIT = Map.of("jakarta.persistence.lock.timeout", 0);
+    private record Lock(Table table, String key, EntityLocks.Kind kind) {}
 
     private final LinkDefinition link;
     private final EntityManagerFactory factory;
@@ -153,21 +149,41 @@ final class JpaStore implements RowStore {
     public Merge lock(String tenantId, String key, Function<@Nullable Row, Merge> merge) {
         entities().setFlushMode(FlushModeType.COMMIT);
         entities().setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
-        entities().setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.REFRESH);
-        lock(root.entity, List.of(key), SHORT_WAIT);
-        Set<List<Object>> locked = new HashSet<>(Set.of(List.of(root.table, key)));
+        // What is read after a flush may still be rolled back. Hibernate evicts what it writes.
+        entities().setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.BYPASS);
+        EntityLocks.lock(entities(), root.entity, List.of(key), EntityLocks.Kind.ROOT);
+        Set<Lock> held = new HashSet<>(Set.of(new Lock(root.table, key, EntityLocks.Kind.CHANGE)));
         // Only the merge tells which rows are written, and it must be repeated once they are locked.
         while (true) {
             Merge result = merge.apply(load(tenantId, List.of(key)).get(key));
-            Set<Row> unlocked = result.touched();
-            unlocked.removeIf(row -> !locked.add(List.of(row.table, row.key())));
-            if (unlocked.isEmpty()) {
+            Set<Lock> missing = locks(result);
+            missing.removeAll(held);
+            if (missing.isEmpty()) {
                 lockOwningSides(result);
                 return result;
             }
-            mappings.forEach((table, mapping) -> lock(mapping.entity,
-                    unlocked.stream().filter(row -> row.table == table).map(Row::key).toList(), NO_WAIT));
+            mappings.forEach((table, mapping) -> missing.stream().filter(lock -> lock.table == table)
+                    .collect(Collectors.groupingBy(Lock::kind, Collectors.mapping(Lock::key, Collectors.toList())))
+                    .forEach((kind, keys) -> EntityLocks.lock(entities(), mapping.entity, keys, kind)));
+            held.addAll(missing);
         }
+    }
+
+    /*
+     * A child that is inserted after the comparison would be deleted with its parent, or with a collection that Hibernate
+     * rewrites. Other rows admit new children, which a hook may insert in a transaction of its own.
+     */
+    private Set<Lock> locks(Merge merge) {
+        Set<Row> exclusive = new HashSet<>(merge.deletes);
+        merge.sets.keySet().stream().filter(cell -> mapping(cell.row().table).entity.rewrites(cell.column().name))
+                .forEach(cell -> exclusive.add(cell.row()));
+        merge.resized().stream()
+                .filter(list -> mapping(list.owner().table).entity.rewrites(mapping(list.table()).collection))
+                .forEach(list -> exclusive.add(list.owner()));
+        return merge.touched().stream()
+                .map(row -> new Lock(row.table, row.key(),
+                        exclusive.contains(row) ? EntityLocks.Kind.EXCLUSIVE : EntityLocks.Kind.CHANGE))
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     /* Hibernate may write such a collection as a whole, and would revert what the form of another root has added. */
@@ -177,26 +193,14 @@ final class JpaStore implements RowStore {
         merge.deletes.forEach(row -> sets.putAll(emptiedSets(row)));
         sets.forEach((cell, change) -> {
             EntityMapping mapping = mapping(cell.row().table);
-            if (mapping.owningSides.containsKey(cell.column())) {
-                lock(Objects.requireNonNull(mapping.references.get(cell.column())), Stream
-                        .concat(change.added().stream(), change.removed().stream()).map(Object::toString).toList(),
-                        NO_WAIT);
+            String name = mapping.owningSides.get(cell.column());
+            if (name != null) {
+                EntityMapping.Keyed owner = Objects.requireNonNull(mapping.references.get(cell.column()));
+                EntityLocks.lock(entities(), owner, Stream.concat(change.added().stream(), change.removed().stream())
+                        .map(Object::toString).toList(),
+                        owner.rewrites(name) ? EntityLocks.Kind.EXCLUSIVE : EntityLocks.Kind.CHANGE);
             }
         });
-    }
-
-    /* An entity that was loaded before its lock, for example with its parent, would write its outdated columns back. */
-    private void lock(EntityMapping.Keyed entity, List<String> keys, Map<String, Object> hints) {
-        List<?> typed = keys.stream().flatMap(key -> Stream.ofNullable(RowStore.parse(entity.keyType(), key))).toList();
-        if (!typed.isEmpty()) {
-            entities().clear();
-            TypedQuery<?> query = entities()
-                    .createQuery("select e from " + entity.type().getName() + " e where e." + entity.id().getName()
-                            + " in :keys", entity.type().getJavaType())
-                    .setParameter("keys", typed).setLockMode(LockModeType.PESSIMISTIC_WRITE);
-            hints.forEach(query::setHint);
-            query.getResultList();
-        }
     }
 
     @Override

@@ -78,6 +78,15 @@ final class Merge {
         return rows;
     }
 
+    /** Returns the lists of existing rows that gain or lose a row. */
+    Set<Difference.RowList> resized() {
+        return Stream.concat(
+                Stream.of(inserts.stream(), deletes.stream(), moves.stream().map(Move::row)).flatMap(rows -> rows)
+                        .map(row -> new Difference.RowList(row.parent(), row.table)),
+                moves.stream().map(move -> new Difference.RowList(move.from, move.row.table)))
+                .filter(list -> list.owner().key != null).collect(Collectors.toSet());
+    }
+
     /** Returns the rows that no other transaction can change until the write is committed. */
     Set<Row> locked() {
         Set<Row> rows = touched();

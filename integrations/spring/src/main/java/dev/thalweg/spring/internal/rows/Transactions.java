@@ -47,6 +47,7 @@ final class Transactions {
     private final LinkThreads threads;
     private final long millis;
     private final boolean needsKeys;
+    private final Database.Use writes;
     /* The databases that are set up, by tenant. Tenants can have schemas of their own. */
     private final Map<String, Database> databases = new ConcurrentHashMap<>();
 
@@ -59,6 +60,7 @@ final class Transactions {
         this.threads = threads;
         this.millis = millis;
         this.needsKeys = needsKeys;
+        writes = link.source instanceof LinkDefinition.Entity ? Database.Use.WRITE_ENTITIES : Database.Use.WRITE_ROWS;
         jdbc = new JdbcTemplate(source);
         sql = JdbcClient.create(jdbc);
     }
@@ -158,11 +160,12 @@ final class Transactions {
         }
 
         private T attempts() {
+            Database.Use use = author == null ? Database.Use.READ : writes;
             for (int attempt = 1;; attempt++) {
                 Database database = database();
                 try {
-                    return transaction(database.definition(author != null, millis), () -> {
-                        database.statements(author != null).forEach(jdbc::execute);
+                    return transaction(database.definition(use, millis), () -> {
+                        database.statements(use).forEach(jdbc::execute);
                         return work.get();
                     });
                 } catch (RuntimeException e) {

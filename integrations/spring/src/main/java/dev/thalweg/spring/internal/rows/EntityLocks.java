@@ -1,0 +1,117 @@
+package dev.thalweg.spring.internal.rows;
+
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.LockModeType;
+import jakarta.persistence.TypedQuery;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+import org.hibernate.dialect.Dialect;
+import org.hibernate.dialect.H2Dialect;
+import org.hibernate.dialect.MySQLDialect;
+import org.hibernate.dialect.PostgreSQLDialect;
+import org.hibernate.engine.jdbc.spi.JdbcCoordinator;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.metamodel.mapping.JdbcMapping;
+import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.persister.entity.UnionSubclassEntityPersister;
+import org.hibernate.type.descriptor.ValueBinder;
+import org.springframework.jdbc.UncategorizedSQLException;
+
+/** Locks the rows of JPA entities until the end of the transaction. */
+/*
+ * Hibernate's own lock is not enough in two cases, for which this class writes SQL. In PostgreSQL, it is FOR NO KEY UPDATE,
+ * which admits new children. For an entity with several tables, it fails on an outer join or a union, or skips tables.
+ */
+final class EntityLocks {
+    /** Only a root is waited for: a job that has locked another row may need the root next, which would be a deadlock. */
+    enum Kind {
+        ROOT,
+        CHANGE,
+        /** Also keeps other transactions from inserting rows that refer to the entity. */
+        EXCLUSIVE
+    }
+
+    private record KeyColumn(String table, String column, JdbcMapping type) {}
+
+    /* A locked root must not occupy one of the few connections for long. */
+    private static final int WAIT_SECONDS = 1;
+
+    private EntityLocks() {}
+
+    /** Locks those of some entities that exist, and empties the persistence context. */
+    static void lock(EntityManager entities, EntityMapping.Keyed entity, List<String> keys, Kind kind) {
+        List<?> typed = keys.stream().flatMap(key -> Stream.ofNullable(RowStore.parse(entity.keyType(), key))).toList();
+        if (typed.isEmpty()) {
+            return;
+        }
+        // An entity that was loaded before its lock, for example with its parent, would write its outdated columns back.
+        entities.clear();
+        SessionImplementor session = entities.unwrap(SessionImplementor.class);
+        EntityPersister persister = session.getFactory().getMappingMetamodel()
+                .getEntityDescriptor(entity.type().getJavaType());
+        List<KeyColumn> tables = tables(persister);
+        boolean spansTables = tables.size() > 1 || persister instanceof UnionSubclassEntityPersister;
+        Dialect dialect = session.getJdbcServices().getDialect();
+        if (dialect instanceof PostgreSQLDialect && (spansTables || kind == Kind.EXCLUSIVE)) {
+            String clause = kind == Kind.EXCLUSIVE ? "for update" : "for no key update";
+            tables.forEach(table -> lockWithSql(session, table, typed, clause, kind));
+        } else if (spansTables && (dialect instanceof MySQLDialect || dialect instanceof H2Dialect)) {
+            tables.forEach(table -> lockWithSql(session, table, typed, "for update", kind));
+        } else {
+            lockWithHibernate(entities, entity, typed, kind);
+        }
+    }
+
+    /* Includes those of subclasses. The main table comes first, as in Hibernate's updates. */
+    private static List<KeyColumn> tables(EntityPersister persister) {
+        List<KeyColumn> tables = new ArrayList<>();
+        JdbcMapping type = persister.getIdentifierMapping().getSingleJdbcMapping();
+        persister.visitConstraintOrderedTables((table, keyColumns) -> keyColumns.get()
+                .accept((index, column) -> tables.addFirst(new KeyColumn(table, column.getSelectionExpression(), type))));
+        return tables;
+    }
+
+    private static void lockWithHibernate(EntityManager entities, EntityMapping.Keyed entity, List<?> keys, Kind kind) {
+        TypedQuery<?> query = entities
+                .createQuery("select e from " + entity.type().getName() + " e where e." + entity.id().getName()
+                        + " in :keys", entity.type().getJavaType())
+                .setParameter("keys", keys).setLockMode(LockModeType.PESSIMISTIC_WRITE);
+        if (kind == Kind.ROOT) {
+            query.setHint("jakarta.persistence.query.timeout", 1000 * WAIT_SECONDS);
+        } else {
+            query.setHint("jakarta.persistence.lock.timeout", 0);
+        }
+        query.getResultList();
+    }
+
+    /* Hibernate prepares the statement and binds the keys, so that its StatementInspector and its types apply. */
+    private static void lockWithSql(SessionImplementor session, KeyColumn key, List<?> keys, String clause, Kind kind) {
+        String sql = "select 1 from " + key.table + " t where t." + key.column + " in ("
+                + String.join(", ", Collections.nCopies(keys.size(), "?")) + ") " + clause
+                + (kind == Kind.ROOT ? "" : " nowait");
+        @SuppressWarnings("unchecked") // The keys have the class of the attribute.
+        ValueBinder<Object> binder = key.type.getJdbcValueBinder();
+        JdbcCoordinator jdbc = session.getJdbcCoordinator();
+        PreparedStatement statement = jdbc.getStatementPreparer().prepareStatement(sql);
+        try {
+            for (int i = 0; i < keys.size(); i++) {
+                binder.bind(statement, keys.get(i), i + 1, session);
+            }
+            if (kind == Kind.ROOT) {
+                statement.setQueryTimeout(WAIT_SECONDS);
+            }
+            // With a fetch size, PostgreSQL would lock only the first rows.
+            statement.setFetchSize(0);
+            statement.execute();
+        } catch (SQLException e) {
+            throw new UncategorizedSQLException("lock", sql, e);
+        } finally {
+            jdbc.getLogicalConnection().getResourceRegistry().release(statement);
+            jdbc.afterStatementExecution();
+        }
+    }
+}
