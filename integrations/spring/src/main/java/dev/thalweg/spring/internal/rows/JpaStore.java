@@ -9,6 +9,8 @@ import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
+import jakarta.transaction.Status;
+import jakarta.transaction.Synchronization;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
+import org.hibernate.Session;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
@@ -71,11 +74,31 @@ final class JpaStore implements RowStore {
         return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
     }
 
+    /** Runs an action when the current transaction is committed, before Hibernate's listeners, which precede Spring's. */
+    static void afterCommit(PlatformTransactionManager manager, Runnable action) {
+        entities(Objects.requireNonNull(((JpaTransactionManager) manager).getEntityManagerFactory()))
+                .unwrap(Session.class).getTransaction().registerSynchronization(new Synchronization() {
+                    @Override
+                    public void beforeCompletion() {}
+
+                    @Override
+                    public void afterCompletion(int status) {
+                        if (status == Status.STATUS_COMMITTED) {
+                            action.run();
+                        }
+                    }
+                });
+    }
+
     private EntityMapping mapping(Table table) {
         return Objects.requireNonNull(mappings.get(table));
     }
 
     private EntityManager entities() {
+        return entities(factory);
+    }
+
+    private static EntityManager entities(EntityManagerFactory factory) {
         return Objects.requireNonNull(EntityManagerFactoryUtils.getTransactionalEntityManager(factory));
     }
 

@@ -24,6 +24,8 @@ final class LinkThreads {
     final ExecutorService requests = pool(1);
     /** Limits how many of the {@link #calls} are in a transaction. */
     final ConnectionLimits connections;
+    /** Watches the {@link #calls} that have committed, and still have their connection. */
+    final CommitListeners listeners = new CommitListeners();
 
     /** @param maxConnections of each pool; null for half of it */
     LinkThreads(@Nullable Integer maxConnections) {

@@ -20,6 +20,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.DisposableBean;
@@ -177,16 +178,19 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         return permitted;
     }
 
-    /** Describes the documents that could not be refreshed. */
+    /** Describes the documents that could not be refreshed, and the listeners that hold connections. */
     public List<String> problems() {
-        return links.stream().flatMap(link -> link.problems.list().stream()).toList();
+        return Stream.concat(links.stream().flatMap(link -> link.problems.list().stream()),
+                threads.listeners.problems().stream()).toList();
     }
 
     @Override
     public void start() {
         if (!links.isEmpty()) {
-            polling = threads.timer.scheduleWithFixedDelay(() -> links.forEach(link -> link.polls.start()), POLL_MILLIS,
-                    POLL_MILLIS, TimeUnit.MILLISECONDS);
+            polling = threads.timer.scheduleWithFixedDelay(() -> {
+                links.forEach(link -> link.polls.start());
+                threads.listeners.check();
+            }, POLL_MILLIS, POLL_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

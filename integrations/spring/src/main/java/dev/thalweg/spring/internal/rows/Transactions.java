@@ -1,5 +1,8 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.spring.RowLink;
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.Map;
 import java.util.Objects;
@@ -26,6 +29,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /** Runs transactions of the application for a tenant and an author, within a time limit. Thread-safe. */
@@ -35,10 +40,12 @@ import org.springframework.transaction.support.TransactionTemplate;
  * lacks the latest edit.
  */
 final class Transactions {
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final int MAX_ATTEMPTS = 4;
     private static final String ACTIVE_TRANSACTION = "25001";
 
     final JdbcClient sql;
+    private final String prefix;
     private final JdbcTemplate jdbc;
     private final PlatformTransactionManager manager;
     private final BiConsumer<String, Runnable> scope;
@@ -53,6 +60,7 @@ final class Transactions {
 
     Transactions(PlatformTransactionManager manager, DataSource source, LinkDefinition link, LinkThreads threads,
             long millis, boolean needsKeys) {
+        prefix = link.prefix;
         this.manager = manager;
         this.source = source;
         scope = link.tenantScope == null ? (tenant, work) -> work.run() : link.tenantScope;
@@ -70,7 +78,10 @@ final class Transactions {
         return new Call<>(tenantId, null, work).await();
     }
 
-    /** Runs work that locks what it writes. It is repeated if a concurrent transaction wins. */
+    /**
+     * Runs work that locks what it writes. It is repeated if a concurrent transaction wins. This returns at the commit,
+     * without waiting for what the application runs afterwards.
+     */
     <T> T write(String tenantId, Authentication author, Supplier<T> work) {
         return new Call<>(tenantId, author, work).await();
     }
@@ -83,6 +94,8 @@ final class Transactions {
         /* Set while it waits for a connection. A later interrupt would close the file of an embedded database. */
         private @Nullable Thread waiting;
         private boolean abandoned;
+        /* The result of a write whose commit has begun. */
+        private volatile @Nullable T committing;
 
         Call(String tenantId, @Nullable Authentication author, Supplier<T> work) {
             this.tenantId = tenantId;
@@ -93,7 +106,7 @@ final class Transactions {
         T await() {
             try {
                 threads.calls.execute(this::run);
-                return result.get(millis, TimeUnit.MILLISECONDS);
+                return awaitResult();
             } catch (ExecutionException e) {
                 throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
             } catch (InterruptedException e) {
@@ -101,6 +114,16 @@ final class Transactions {
                 throw abandon();
             } catch (TimeoutException | RejectedExecutionException e) {
                 throw abandon();
+            }
+        }
+
+        private T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
+            try {
+                return result.get(millis, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException e) {
+                var unused = abandon();
+                // A commit cannot be stopped. If its edit were deferred, the client would send the same words again.
+                return result.get(committing == null ? 0 : millis / 8, TimeUnit.MILLISECONDS);
             }
         }
 
@@ -130,7 +153,9 @@ final class Transactions {
                     throw new IllegalStateException("the tenantScope has not run the transaction");
                 }
             } catch (Throwable e) {
-                result.completeExceptionally(e);
+                if (!result.completeExceptionally(e)) {
+                    LOG.log(Level.WARNING, "Code that runs after a commit of the link '" + prefix + "' has failed", e);
+                }
             } finally {
                 SecurityContextHolder.clearContext();
                 synchronized (this) {
@@ -145,6 +170,7 @@ final class Transactions {
             try {
                 permits.acquire();
             } catch (InterruptedException e) {
+                threads.listeners.connectionsExhausted();
                 throw new QueryTimeoutException("all connections of the links are in use", e);
             }
             try {
@@ -155,6 +181,7 @@ final class Transactions {
                 }
                 return attempts();
             } finally {
+                threads.listeners.end();
                 permits.release();
             }
         }
@@ -166,10 +193,12 @@ final class Transactions {
                 try {
                     return transaction(database.definition(use, millis), () -> {
                         database.statements(use).forEach(jdbc::execute);
-                        return work.get();
+                        return author == null ? work.get() : write();
                     });
                 } catch (RuntimeException e) {
-                    if (database.isolatesBySql() && Failures.cause(e, SQLException.class)
+                    if (result.isDone()) {
+                        throw e;
+                    } else if (database.isolatesBySql() && Failures.cause(e, SQLException.class)
                             .filter(cause -> ACTIVE_TRANSACTION.equals(cause.getSQLState())).isPresent()) {
                         // The application begins its transactions with a query, after which the level is fixed.
                         databases.put(tenantId, database.isolatingByJdbc());
@@ -177,6 +206,51 @@ final class Transactions {
                         throw e;
                     }
                 }
+            }
+        }
+
+        /* Among callbacks of the same order, the earlier one runs first. So these two enclose the application's. */
+        private T write() {
+            committing = null;
+            if (writes == Database.Use.WRITE_ENTITIES) {
+                JpaStore.afterCommit(manager, this::committed);
+            }
+            register(new TransactionSynchronization() {
+                @Override
+                public int getOrder() {
+                    return HIGHEST_PRECEDENCE;
+                }
+
+                @Override
+                public void afterCommit() {
+                    committed();
+                }
+            });
+            T value = work.get();
+            register(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    beginCommit(value);
+                }
+            });
+            return value;
+        }
+
+        private static void register(TransactionSynchronization callback) {
+            if (TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.registerSynchronization(callback);
+            }
+        }
+
+        private synchronized void beginCommit(T value) {
+            proceed(null);
+            committing = value;
+        }
+
+        private void committed() {
+            T value = committing;
+            if (value != null && result.complete(value)) {
+                threads.listeners.begin(prefix);
             }
         }
 

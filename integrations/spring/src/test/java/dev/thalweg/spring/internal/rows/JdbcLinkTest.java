@@ -62,7 +62,6 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.support.GeneratedKeyHolder;
 import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** A link with the application's own queries, its failures, and its setup. */
@@ -224,13 +223,9 @@ class JdbcLinkTest {
             context.getBean(RowLinks.class).stop();
             var form = open(context, 1);
             var deferred = deferral(form);
-            afterWrites.add(write -> TransactionSynchronizationManager
-                    .registerSynchronization(new TransactionSynchronization() {
-                        @Override
-                        public void afterCommit() {
-                            throw new QueryTimeoutException("the answer to the commit is lost");
-                        }
-                    }));
+            afterWrites.add(write -> Commits.beforeTheLinkLearns(() -> {
+                throw new QueryTimeoutException("the answer to the commit is lost");
+            }));
             save(form, tree -> tree.root().array("notes", Note.class).add(new Note("n", "Call")));
             assertThat(deferred).isDone();
             assertThat(sql.queryForList("select text from notes", String.class)).containsExactly("Call");

@@ -44,8 +44,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.CannotGetJdbcConnectionException;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.FileSystemUtils;
 
 /** Shared texts in columns that other code also writes. {@link RandomTextTest} has crashes and several instances. */
@@ -318,12 +316,9 @@ class LinkedTextTest {
     @Test
     void anEditIsNotLostWithTheAnswerToItsCommit() {
         var ada = create("A", "");
-        inWrite = () -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-            @Override
-            public void afterCommit() {
-                inWrite = () -> {};
-                throw new CannotGetJdbcConnectionException("lost");
-            }
+        inWrite = () -> Commits.beforeTheLinkLearns(() -> {
+            inWrite = () -> {};
+            throw new CannotGetJdbcConnectionException("lost");
         });
         save(ada, page -> append(page.notes(), " pump"));
         assertThat(column("notes")).isIn("A pump", "A pump pump");

@@ -56,11 +56,6 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
-import org.springframework.orm.jpa.JpaTransactionManager;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.transaction.PlatformTransactionManager;
-import org.springframework.transaction.TransactionExecution;
-import org.springframework.transaction.TransactionExecutionListener;
 
 /**
  * Two clients edit the forms of two owners while SQL changes, moves and deletes their rows, the database pauses, and the
@@ -92,21 +87,16 @@ class RandomLinkTest {
         private static volatile boolean armed;
 
         @Bean
-        RowLink owners(PlatformTransactionManager transactions, DataSource source) {
-            ((JpaTransactionManager) transactions).addListener(new TransactionExecutionListener() {
-                @Override
-                public void afterCommit(TransactionExecution transaction, Throwable failure) {
-                    if (armed && failure == null && SecurityContextHolder.getContext().getAuthentication() != null) {
-                        Runtime.getRuntime().halt(9);
-                    }
-                }
-            });
+        RowLink owners(DataSource source) {
             return RowLink.of("owner-", TYPE, OwnerForm.class, Owner.class).allowDeleting("pets.visits")
                     .readOnly("balance").allowReference("kinds", Kind.class, (kind, write) -> true)
                     .around(Owner.class, (owner, edit, write) -> {
                         new JdbcTemplate(source).update("insert into hooks values (?)", owner.id);
                         edit.run();
                         owner.balance = owner.balance == null ? BigDecimal.ONE : owner.balance.add(BigDecimal.ONE);
+                        if (armed) {
+                            Commits.beforeTheLinkLearns(() -> Runtime.getRuntime().halt(9));
+                        }
                     });
         }
 

@@ -41,8 +41,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.transaction.support.TransactionSynchronization;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Two clients type in a plain and a rich text, also offline, while SQL changes the same columns, a hook sanitizes or
@@ -62,14 +60,9 @@ class RandomTextTest {
         RowLink articles() {
             return Catalog.hooked("article-").around(Catalog.Article.class, (article, edit, write) -> {
                 edit.run();
-                TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-                    @Override
-                    public void afterCommit() {
-                        if (forked && (article.notes + article.body).contains(FATAL)) {
-                            Runtime.getRuntime().halt(9);
-                        }
-                    }
-                });
+                if (forked && (article.notes + article.body).contains(FATAL)) {
+                    Commits.beforeTheLinkLearns(() -> Runtime.getRuntime().halt(9));
+                }
             });
         }
 
