@@ -3,37 +3,65 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.jvm.tree.internal.RecordField;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
+import jakarta.validation.ValidationException;
 import jakarta.validation.Validator;
-import jakarta.validation.groups.Default;
-import jakarta.validation.metadata.ConstraintDescriptor;
-import jakarta.validation.metadata.PropertyDescriptor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.MessageSource;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.DirectFieldBindingResult;
 import org.springframework.validation.Errors;
+import org.springframework.validation.SmartValidator;
 import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
 /** Turns violated constraints of Bean Validation into rejections. Loaded only if the application has that library. */
 final class BeanValidation {
-    private final @Nullable Validator validator;
+    private static final String OF_CONTROLLERS = "mvcValidator";
+
+    /** Null if the application has no provider of Bean Validation. */
+    final @Nullable Validator validator;
+    /** Whether the application has one validator bean, or a primary one. */
+    final boolean isUnique;
     private final MessageSource messages;
 
     BeanValidation(ApplicationContext context) {
-        validator = context.getBeanProvider(Validator.class).getIfUnique();
+        ObjectProvider<Validator> beans = context.getBeanProvider(Validator.class);
+        Validator unique = beans.getIfUnique();
+        isUnique = unique != null;
+        validator = unique != null ? unique : ofControllers(context)
+                .or(() -> beans.orderedStream().filter(BeanValidation::hasProvider).findFirst()).orElse(null);
         messages = context;
     }
 
-    /** Checks the constraints on the components of the record. Hibernate checks those of an entity. */
+    private static Optional<Validator> ofControllers(ApplicationContext context) {
+        try {
+            return context.containsBean(OF_CONTROLLERS) && context.getBean(OF_CONTROLLERS) instanceof SmartValidator mvc
+                    ? Optional.ofNullable(mvc.unwrap(Validator.class)).filter(BeanValidation::hasProvider)
+                    : Optional.empty();
+        } catch (ValidationException | IllegalStateException noProvider) {
+            return Optional.empty();
+        }
+    }
+
+    /* Spring MVC also creates its validator if only the API is on the class path. */
+    private static boolean hasProvider(Validator candidate) {
+        try {
+            var unused = candidate.getConstraintsForClass(Object.class);
+            return true;
+        } catch (IllegalStateException e) {
+            return false;
+        }
+    }
+
+    /** Checks the constraints on the components of the record. {@link EntityConstraints} has those of an entity. */
     void check(Difference edit) {
         if (validator == null) {
             return;
@@ -49,36 +77,6 @@ final class BeanValidation {
                     .map(ConstraintViolation::getMessage).sorted().findFirst().ifPresent(message -> {
                         throw new Rejected(cell.field(), Rejected.INVALID, message);
                     });
-        }
-    }
-
-    /** Checks the constraints on a collection, which Hibernate skips unless it also updates the entity's own row. */
-    void check(Object entity, Difference.Cell set) {
-        if (validator != null) {
-            validator.validateProperty(entity, set.column().name).stream().map(this::message).sorted().findFirst()
-                    .ifPresent(message -> {
-                        throw new Rejected(set.field(), Rejected.INVALID, message);
-                    });
-        }
-    }
-
-    /** Throws an {@link IllegalArgumentException} if a constraint would reject the first keys of a text. */
-    void requireTypable(Class<?> entity, String text) {
-        PropertyDescriptor property = validator == null ? null
-                : validator.getConstraintsForClass(entity).getConstraintsForProperty(text);
-        if (property != null) {
-            requireTypable(property.findConstraints().unorderedAndMatchingGroups(Default.class)
-                    .getConstraintDescriptors(), text);
-        }
-    }
-
-    private static void requireTypable(Set<ConstraintDescriptor<?>> constraints, String text) {
-        for (ConstraintDescriptor<?> constraint : constraints) {
-            Map<String, Object> values = constraint.getAttributes();
-            Table.require(!values.containsKey("regexp") && !(values.get("min") instanceof Integer min && min > 1), text,
-                    "has @" + constraint.getAnnotation().annotationType().getSimpleName()
-                            + ", but a shared text can have neither a pattern nor a minimum length above 1");
-            requireTypable(constraint.getComposingConstraints(), text);
         }
     }
 
@@ -105,14 +103,15 @@ final class BeanValidation {
     }
 
     /* Hibernate's validator lacks the application's bundles, so the entity is validated again as Spring MVC does it. */
-    private String message(ConstraintViolation<?> violation) {
+    String message(ConstraintViolation<?> violation) {
         Object entity = violation.getRootBean();
         if (validator == null || entity == null) {
             return violation.getMessage();
         }
         try {
             Errors errors = new DirectFieldBindingResult(entity, ClassUtils.getShortNameAsProperty(entity.getClass()));
-            new SpringValidatorAdapter(validator).validate(entity, errors);
+            new SpringValidatorAdapter(validator).validate(entity, errors,
+                    violation.getConstraintDescriptor().getGroups().toArray());
             return errors.getAllErrors().stream().filter(error -> {
                 ConstraintViolation<?> again = error.unwrap(ConstraintViolation.class);
                 return again.getPropertyPath().toString().equals(violation.getPropertyPath().toString())

@@ -11,6 +11,7 @@ import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
 import jakarta.transaction.Status;
 import jakarta.transaction.Synchronization;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -42,12 +43,11 @@ final class JpaStore implements RowStore {
     /* Parents first. */
     private final Map<Table, EntityMapping> mappings = new LinkedHashMap<>();
     private final EntityMapping root;
-    private final @Nullable BeanValidation validation;
+    private final @Nullable EntityConstraints constraints;
 
     JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
             @Nullable BeanValidation validation) {
         this.link = link;
-        this.validation = validation;
         link.hooks.forEach(hook -> Table.require(hook.entity().isAssignableFrom(entity), "around",
                 "is for " + hook.entity().getName() + ", but the root is a " + entity.getName()));
         factory = Objects.requireNonNull(((JpaTransactionManager) manager).getEntityManagerFactory());
@@ -57,6 +57,12 @@ final class JpaStore implements RowStore {
         String tenant = link.tenantAttribute;
         if (tenant != null) {
             Table.require(root.has(tenant.split("\\.", -1)[0]), tenant, "is no attribute of " + entity.getName());
+        }
+        constraints = validation == null ? null : EntityConstraints.of(validation, factory);
+        for (Table.Column text : table.texts.values()) {
+            if (constraints != null && text.updatable) {
+                constraints.requireTypable(entity, text.name);
+            }
         }
     }
 
@@ -253,6 +259,7 @@ final class JpaStore implements RowStore {
 
     private void apply(Merge merge, Rows.Write<?> write) {
         Object version = version(merge.root);
+        Runnable check = constraints == null ? () -> {} : constraints.beforeEdit(merge, this::find);
         merge.updates.stream().collect(Collectors.groupingBy(Difference.Cell::row))
                 .forEach((row, cells) -> set(find(row), cells, write));
         merge.sets.forEach((cell, change) -> {
@@ -292,6 +299,7 @@ final class JpaStore implements RowStore {
             children.removeIf(child -> true);
             children.addAll(ordered);
         }
+        check.run();
         entities().flush();
         // Often only the root has a version. Code that saves it with outdated children must fail, or it reverts this edit.
         if (version != null && version.equals(version(merge.root))) {
@@ -326,6 +334,9 @@ final class JpaStore implements RowStore {
         if (!mapping.mappedBy.isEmpty()) {
             Attributes.set(entity, mapping.mappedBy, find(row.parent()));
         }
+        if (constraints != null) {
+            constraints.checkNew(entity, row, mapping);
+        }
         Collection<Object> siblings = children(row.parent(), row.table);
         if (siblings.stream().noneMatch(sibling -> sibling == entity)) {
             siblings.add(entity);
@@ -359,9 +370,13 @@ final class JpaStore implements RowStore {
         Collection<Object> elements = collection(entity, cell.column().name);
         Set<Object> removed = ValueSets.counts(change.removed()).keySet();
         elements.removeIf(element -> element != null && removed.contains(shown.apply(element)));
-        change.added().forEach(value -> elements.add(attributeValue(cell, value, write)));
-        if (validation != null) {
-            validation.check(entity, cell);
+        List<Object> added = new ArrayList<>();
+        change.added().forEach(value -> {
+            added.add(attributeValue(cell, value, write));
+            elements.add(added.getLast());
+        });
+        if (constraints != null) {
+            constraints.checkSet(entity, cell, added);
         }
     }
 

@@ -47,11 +47,6 @@ final class LinkedTables {
                 Table.require(HAS_JPA, entity.type().getName(), "needs spring-boot-starter-data-jpa");
                 manager = JpaStore.managerOf(context, entity.type());
                 store = new JpaStore(link, root, entity.type(), manager, validation);
-                for (Table.Column text : root.texts.values()) {
-                    if (validation != null && text.updatable) {
-                        validation.requireTypable(entity.type(), text.name);
-                    }
-                }
             }
             case LinkDefinition.Custom<?, ?> custom -> {
                 Table.require(link.tenantAttribute == null, "tenantAttribute", "needs JPA; use tenantScope");

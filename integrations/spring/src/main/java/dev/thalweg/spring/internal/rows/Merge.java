@@ -64,6 +64,10 @@ final class Merge {
                 && orders.isEmpty();
     }
 
+    boolean changesOnlyTexts() {
+        return sets.isEmpty() && !edit.changesLists() && updates.stream().allMatch(cell -> cell.column().text != null);
+    }
+
     /** Returns the existing rows that a write may change. */
     Set<Row> touched() {
         Set<Row> rows = new HashSet<>(deletes);
