@@ -60,7 +60,8 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 /**
  * Two clients edit the forms of two owners while SQL changes, moves and deletes their rows, the database pauses, and the
  * application is killed between its two writes. Each change writes a value of its own, and triggers record all writes.
- * Both sides also change two sets, and a hook counts the edits in a column of the form.
+ * Both sides also change two sets. A hook counts the edits in a column of the form. It also locks a row that the owners
+ * share, and then gives the edit the next number, which is unique only if its query sees all earlier edits.
  */
 @Tag("processes")
 class RandomLinkTest {
@@ -91,8 +92,11 @@ class RandomLinkTest {
             return RowLink.of("owner-", TYPE, OwnerForm.class, Owner.class).allowDeleting("pets.visits")
                     .readOnly("balance").allowReference("kinds", Kind.class, (kind, write) -> true)
                     .around(Owner.class, (owner, edit, write) -> {
-                        new JdbcTemplate(source).update("insert into hooks values (?)", owner.id);
                         edit.run();
+                        JdbcTemplate sql = new JdbcTemplate(source);
+                        sql.queryForList("select id from ledger for update");
+                        sql.update("insert into hooks values (?, ?)", owner.id,
+                                sql.queryForObject("select count(*) from hooks", Integer.class));
                         owner.balance = owner.balance == null ? BigDecimal.ONE : owner.balance.add(BigDecimal.ONE);
                         if (armed) {
                             Commits.beforeTheLinkLearns(() -> Runtime.getRuntime().halt(9));
@@ -204,7 +208,8 @@ class RandomLinkTest {
 
     private void recordWrites(boolean postgres) {
         sql.execute("create table writes (place text, earlier text, later text, source int, destination int)");
-        sql.execute("create table hooks (owner_id int)");
+        sql.execute("create table hooks (owner_id int, serial_number int)");
+        sql.execute("create table ledger as select 1 as id");
         // Each value can be a key. Edits are also made while the database pauses.
         sql.execute("insert into kind (id) values " + LongStream.range(nextValue, nextValue + 500)
                 .mapToObj(value -> "('" + value + "')").collect(Collectors.joining(", ")));
@@ -394,6 +399,7 @@ class RandomLinkTest {
                                     + " where owner_id = ? order by p.id, v.id", String.class, owner));
         }));
         assertThat(sql.queryForList("select code from visit", String.class)).doesNotHaveDuplicates();
+        assertThat(sql.queryForList("select serial_number from hooks", Integer.class)).doesNotHaveDuplicates();
         assertThat(returned).doesNotContain(Rejected.NOT_STORED, Rejected.INVALID);
 
         Set<String> written = new HashSet<>();

@@ -1,0 +1,371 @@
+package dev.thalweg.spring.internal.rows;
+
+import static dev.thalweg.spring.internal.rows.Edits.rejection;
+import static dev.thalweg.spring.internal.rows.Edits.result;
+import static dev.thalweg.spring.internal.rows.Edits.save;
+import static dev.thalweg.spring.internal.rows.Edits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.tree.Identifier;
+import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.TypedTree;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.hotel.Hotel;
+import dev.thalweg.spring.hotel.Hotel.Booking;
+import dev.thalweg.spring.hotel.Hotel.Room;
+import dev.thalweg.spring.test.TestClients;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.LockModeType;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
+import javax.sql.DataSource;
+import org.hibernate.Session;
+import org.hibernate.SessionEventListener;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.event.TransactionPhase;
+import org.springframework.transaction.event.TransactionalEventListener;
+import org.springframework.transaction.event.TransactionalEventListenerFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** The transaction in which a hook runs: its isolation, its locks, the cache, and what follows the commit. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ExtendWith(OutputCaptureExtension.class)
+abstract class HookTransactionsTest {
+    record BookingForm(long room, int night, List<String> wishes) {}
+
+    record Page(TypedTree<BookingForm> form, SharedString notes) {}
+
+    record Named(@Nullable String name) {}
+
+    record WingForm(@Nullable String name, List<FixtureRow> fixtures) {}
+
+    record FixtureRow(@Identifier String id, String name) {}
+
+    record BeforeCommit(Runnable action) {}
+
+    record AfterCommit(Runnable action) {}
+
+    private static final DocumentType<Page> BOOKING = DocumentType.of(parts -> new Page(
+            parts.tree("form", TreeTypes.of("hotel", BookingForm.class)), parts.object("notes", SharedString.TYPE)));
+    private static final DocumentType<TypedTree<Named>> NAMED = DocumentType
+            .of(parts -> parts.tree("form", TreeTypes.of("hotel", Named.class)));
+    private static final DocumentType<TypedTree<WingForm>> WING = DocumentType
+            .of(parts -> parts.tree("form", TreeTypes.of("hotel", WingForm.class)));
+
+    static class Links {
+        volatile RowLink.Around<Booking> hook;
+
+        @Bean
+        RowLink bookings() {
+            return RowLink.of("booking-", BOOKING, BookingForm.class, Booking.class).text("notes")
+                    .allowReference("room", Room.class, (room, write) -> true)
+                    .around(Booking.class, (booking, edit, write) -> hook.write(booking, edit, write));
+        }
+
+        @Bean
+        RowLink guests() {
+            return RowLink.of("guest-", NAMED, Named.class, Hotel.Guest.class);
+        }
+
+        @Bean
+        RowLink fixtures() {
+            return RowLink.of("fixture-", NAMED, Named.class, Hotel.Fixture.class);
+        }
+
+        @Bean
+        RowLink wings() {
+            return RowLink.of("wing-", WING, WingForm.class, Hotel.Wing.class).allowDeleting("fixtures");
+        }
+
+        @Bean
+        static TransactionalEventListenerFactory listeners() {
+            return new TransactionalEventListenerFactory();
+        }
+
+        @TransactionalEventListener(phase = TransactionPhase.BEFORE_COMMIT)
+        void before(BeforeCommit event) {
+            event.action.run();
+        }
+
+        @TransactionalEventListener
+        void after(AfterCommit event) {
+            event.action.run();
+        }
+    }
+
+    JdbcTemplate sql;
+    long key;
+    private DatabaseServer server;
+    private ConfigurableApplicationContext application;
+    private EntityManager entities;
+    private ThalwegClient client;
+    private CompletableFuture<Boolean> resume;
+
+    /** Returns null for H2. */
+    abstract DatabaseServer startServer(Path folder) throws IOException;
+
+    @BeforeAll
+    void start(@TempDir Path folder) throws IOException {
+        server = startServer(folder);
+        application = HotelApplication.start(Links.class, server == null ? "jdbc:h2:mem:hotel" : server.url());
+        sql = new JdbcTemplate(application.getBean(DataSource.class));
+        entities = SharedEntityManagerCreator.createSharedEntityManager(application.getBean(EntityManagerFactory.class));
+    }
+
+    @AfterAll
+    void stop() throws IOException {
+        try {
+            application.close();
+        } finally {
+            if (server != null) {
+                server.close();
+            }
+        }
+    }
+
+    /* Each test has two rooms, and a booking of each with the same key. */
+    @BeforeEach
+    void insertRows() {
+        key += 2;
+        for (long id : List.of(key, key + 1)) {
+            sql.update("insert into room (id) values (?)", id);
+            sql.update("insert into booking (id, room_id, night, notes) values (?, ?, 1, 'Late')", id, id);
+        }
+        client = application.getBean(TestClients.class).of("ada");
+        resume = new CompletableFuture<>();
+        around((booking, edit, write) -> edit.run());
+    }
+
+    @AfterEach
+    void closeForms() {
+        resume.complete(true);
+        client.close();
+    }
+
+    void around(RowLink.Around<Booking> hook) {
+        application.getBean(Links.class).hook = hook;
+    }
+
+    private void afterEdit(Runnable action) {
+        around((booking, edit, write) -> {
+            edit.run();
+            action.run();
+        });
+    }
+
+    SharedDocument<Page> open(long booking) {
+        return result(client.open("booking-" + booking, BOOKING));
+    }
+
+    static Consumer<Page> set(String field, Object value) {
+        return page -> page.form().root().set(field, value);
+    }
+
+    private String value(String query) {
+        return sql.queryForObject(query, String.class);
+    }
+
+    private String notes() {
+        return value("select notes from booking where id = " + key);
+    }
+
+    @Test
+    void aHookThatLocksAndChecksSeesWhatWasCommittedBeforeItsLock() {
+        CountDownLatch begun = new CountDownLatch(2);
+        around((booking, edit, write) -> {
+            begun.countDown();
+            soon().until(() -> begun.getCount() == 0);
+            edit.run();
+            entities.find(Room.class, key, LockModeType.PESSIMISTIC_WRITE);
+            if (entities.createQuery("select count(*) from Booking where night = ?1", Long.class)
+                    .setParameter(1, booking.night).getSingleResult() > 1) {
+                throw write.rejection("night", "This night is taken");
+            }
+        });
+        List<String> reasons = new CopyOnWriteArrayList<>();
+        var forms = List.of(open(key), open(key + 1));
+        forms.forEach(form -> form.onRejectedEdit(rejected -> reasons.add(rejected.reason())));
+        forms.forEach(form -> form.edit(set("night", 99)));
+        soon().until(() -> forms.stream().noneMatch(SharedDocument::isDirty));
+        assertThat(value("select count(*) from booking where night = 99")).isEqualTo("1");
+        soon().untilAsserted(() -> assertThat(reasons).containsExactly("This night is taken"));
+    }
+
+    @Test
+    void anElementThatIsCommittedWhileHibernateRewritesItsListStays() throws SQLException {
+        assumeTrue(server != null, "H2 does not lock the parent of a new row");
+        sql.update("insert into booking_wishes (booking_id, wishes) values (?, 'view')", key);
+        var form = open(key);
+        CompletableFuture<Boolean> loaded = new CompletableFuture<>();
+        around((booking, edit, write) -> {
+            loaded.complete(booking.wishes.isEmpty());
+            result(resume);
+            edit.run();
+        });
+        try (Connection job = sql.getDataSource().getConnection(); Statement statement = job.createStatement()) {
+            job.setAutoCommit(false);
+            statement.execute("insert into booking_wishes (booking_id, wishes) values (" + key + ", 'cot')");
+            var deferred = Edits.deferral(form);
+            form.edit(page -> page.form().root().array("wishes", String.class).add("quiet"));
+            soon().until(() -> loaded.isDone() || deferred.isDone());
+            job.commit();
+        }
+        resume.complete(true);
+        result(form.synced());
+        assertThat(sql.queryForList("select wishes from booking_wishes where booking_id = ?", String.class, key))
+                .containsExactlyInAnyOrder("view", "cot", "quiet");
+    }
+
+    @Test
+    void aSlowListenerDoesNotDelayItsEditAndIsReported(CapturedOutput log) {
+        var form = open(key);
+        var deferred = Edits.deferral(form);
+        afterEdit(() -> application.publishEvent(new AfterCommit(() -> result(resume))));
+        save(form, page -> Catalog.append(page.notes(), " arrival"));
+        save(form, page -> Catalog.append(page.notes(), ", dog"));
+        RowLinks links = application.getBean(RowLinks.class);
+        soon().untilAsserted(() -> {
+            assertThat(links.problems()).singleElement().asString().contains("Slow code", "'booking-'");
+            assertThat(log).contains("Slow code after a commit of the link 'booking-'", "Links.after(");
+        });
+        resume.complete(true);
+        soon().until(() -> links.problems().isEmpty());
+        assertThat(deferred).isNotDone();
+        assertThat(notes()).isEqualTo("Late arrival, dog").isEqualTo(form.read(page -> page.notes().getText()));
+    }
+
+    @Test
+    void aFailureAfterTheCommitIsLoggedAndNeitherRejectsNorRepeatsTheEdit(CapturedOutput log) {
+        var form = open(key);
+        afterEdit(() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+            @Override
+            public int getOrder() {
+                return HIGHEST_PRECEDENCE;
+            }
+
+            @Override
+            public void afterCommit() {
+                throw new ConcurrencyFailureException("no mail server");
+            }
+        }));
+        save(form, page -> Catalog.append(page.notes(), " arrival"));
+        afterEdit(() -> entities.unwrap(Session.class).addEventListeners(new SessionEventListener() {
+            private static final long serialVersionUID = 1L;
+
+            @Override
+            public void transactionCompletion(boolean successful) {
+                throw new IllegalStateException("no search index");
+            }
+        }));
+        save(form, page -> Catalog.append(page.notes(), ", dog"));
+        assertThat(notes()).isEqualTo("Late arrival, dog");
+        soon().untilAsserted(() -> assertThat(log).contains("after a commit of the link 'booking-' has failed",
+                "no mail server", "no search index"));
+    }
+
+    @Test
+    void anEditThatIsDeferredDuringAListenerBeforeTheCommitIsRolledBack() {
+        var form = open(key);
+        var deferred = Edits.deferral(form);
+        CompletableFuture<Integer> outcome = new CompletableFuture<>();
+        afterEdit(() -> {
+            around((booking, edit, write) -> edit.run());
+            application.publishEvent(new BeforeCommit(() -> result(deferred)));
+            TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+                @Override
+                public void afterCompletion(int status) {
+                    outcome.complete(status);
+                }
+            });
+        });
+        save(form, page -> Catalog.append(page.notes(), " arrival"));
+        assertThat(result(outcome)).isEqualTo(TransactionSynchronization.STATUS_ROLLED_BACK);
+        assertThat(notes()).isEqualTo("Late arrival");
+    }
+
+    @Test
+    void theCacheHasNothingOfARefusedEditAndNothingFromBeforeASavedOne() {
+        var form = open(key);
+        around((booking, edit, write) -> {
+            edit.run();
+            if (booking.room.bookings.size() > 1) {
+                throw write.rejection("room", "This room is taken");
+            }
+        });
+        assertThat(rejection(form, set("room", key + 1))).endsWith("This room is taken");
+        assertThat(nightsOfRoom(key + 1)).containsExactly(1);
+        assertThat(nightsOfRoom(key)).containsExactly(1);
+        save(form, set("night", 2));
+        assertThat(nightsOfRoom(key)).containsExactly(2);
+    }
+
+    private List<Integer> nightsOfRoom(long room) {
+        try (EntityManager page = application.getBean(EntityManagerFactory.class).createEntityManager()) {
+            return page.find(Room.class, room).bookings.stream().map(booking -> booking.night).toList();
+        }
+    }
+
+    @Test
+    void entitiesWithASecondaryTableOrATableForEachClassAreEdited() {
+        UUID wing = UUID.randomUUID();
+        sql.update("insert into wing (id, version) values (?, 0)", wing.toString());
+        sql.update("insert into lamp (id, version, wing_id, name) values (?, 0, ?, 'a')", key, wing.toString());
+        sql.update("insert into sauna (id, version, wing_id, name) values (?, 0, ?, 'b')", key + 1, wing.toString());
+        save(result(client.open("fixture-" + key, NAMED)), tree -> tree.root().set("name", "Desk"));
+        var form = result(client.open("wing-" + wing, WING));
+        save(form, tree -> tree.root().set("name", "East"));
+        save(form, tree -> tree.root().array("fixtures", FixtureRow.class).get(1).set("name", "Steam"));
+        assertThat(value("select concat(d.name, w.version, l.name, s.name) from wing w, wing_details d, lamp l, sauna s"))
+                .isEqualTo("East2DeskSteam");
+        save(form, tree -> tree.root().array("fixtures", FixtureRow.class).remove(1));
+        assertThat(sql.queryForList("select id from sauna")).isEmpty();
+    }
+
+    @Test
+    void anEditWaitsForTheLockOfAnyTableOfItsEntity() throws SQLException {
+        sql.update("insert into guest (id, version, name) values (?, 0, 'a')", key);
+        sql.update("insert into company (id) values (?)", key);
+        var form = result(client.open("guest-" + key, NAMED));
+        try (Connection job = sql.getDataSource().getConnection(); Statement statement = job.createStatement()) {
+            job.setAutoCommit(false);
+            statement.execute("update company set vat = 'job' where id = " + key);
+            var deferred = Edits.deferral(form);
+            form.edit(tree -> tree.root().set("name", "Inn"));
+            assertThat(result(deferred).reason()).isEqualTo(LinkedTables.UNAVAILABLE);
+            job.commit();
+        }
+        result(form.synced());
+        assertThat(value("select concat(name, vat) from guest, company")).isEqualTo("Innjob");
+    }
+}
