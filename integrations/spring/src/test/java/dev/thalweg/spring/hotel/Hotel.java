@@ -106,7 +106,8 @@ public final class Hotel {
     public interface Published {}
 
     @Embeddable
-    public record Beds(@Min(value = 1, message = "too few") int adults, @Max(value = 2, message = "too many") int cots) {}
+    public record Beds(@Min(value = 1, message = "too few") int adults,
+            @Max(value = 2, message = "too many") int cots) {}
 
     @Entity(name = "Offer")
     public static class Offer {

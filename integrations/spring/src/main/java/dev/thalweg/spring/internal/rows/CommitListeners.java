@@ -60,12 +60,14 @@ final class CommitListeners {
                 nextWarning = System.nanoTime() + BETWEEN_WARNINGS.toNanos();
                 Throwable place = new Throwable("It is running here");
                 place.setStackTrace(slowest.thread.getStackTrace());
-                LOG.log(Level.WARNING, describe(slowest) + ". Run it in the background, for example with @Async", place);
+                LOG.log(Level.WARNING, describe(slowest) + ". Run it in the background, for example with @Async",
+                        place);
             });
         }
     }
 
     private static String describe(Running listener) {
-        return "Slow code after a commit of the link '" + listener.prefix + "' holds a connection that other edits need";
+        return "Slow code after a commit of the link '" + listener.prefix
+                + "' holds a connection that other edits need";
     }
 }

@@ -121,7 +121,8 @@ final class EntityConstraints {
             merge.locked().stream().filter(row -> row.key != null && !merge.deletes.contains(row))
                     .forEach(row -> checks.add(beforeChange(entities.apply(row),
                             resized.stream().filter(list -> list.owner() == row)
-                                    .map(list -> StringUtils.unqualify(list.table().path)).collect(Collectors.toSet()))));
+                                    .map(list -> StringUtils.unqualify(list.table().path))
+                                    .collect(Collectors.toSet()))));
         }
         return () -> checks.forEach(Runnable::run);
     }

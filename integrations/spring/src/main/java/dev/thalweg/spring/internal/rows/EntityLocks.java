@@ -71,7 +71,8 @@ final class EntityLocks {
         List<KeyColumn> tables = new ArrayList<>();
         JdbcMapping type = persister.getIdentifierMapping().getSingleJdbcMapping();
         persister.visitConstraintOrderedTables((table, keyColumns) -> keyColumns.get()
-                .accept((index, column) -> tables.addFirst(new KeyColumn(table, column.getSelectionExpression(), type))));
+                .accept((index, column) -> tables
+                        .addFirst(new KeyColumn(table, column.getSelectionExpression(), type))));
         return tables;
     }
 

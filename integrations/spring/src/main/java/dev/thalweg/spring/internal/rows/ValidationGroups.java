@@ -39,7 +39,8 @@ record ValidationGroups(List<Class<?>> groups, boolean byHibernate) {
         AtomicBoolean listens = new AtomicBoolean();
         factory.unwrap(SessionFactoryImplementor.class).getEventEngine().getListenerRegistry()
                 .getEventListenerGroup(event).fireEventOnEachListener(listens,
-                        (listener, found) -> found.compareAndSet(false, listener instanceof BeanValidationEventListener));
+                        (listener, found) -> found.compareAndSet(false,
+                                listener instanceof BeanValidationEventListener));
         // An empty list is another way to switch the validation off.
         return groups.isEmpty() ? new ValidationGroups(List.of(Default.class), false)
                 : new ValidationGroups(groups, listens.get());

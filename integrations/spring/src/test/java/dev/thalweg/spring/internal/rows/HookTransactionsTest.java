@@ -140,7 +140,8 @@ abstract class HookTransactionsTest {
         server = startServer(folder);
         application = HotelApplication.start(Links.class, server == null ? "jdbc:h2:mem:hotel" : server.url());
         sql = new JdbcTemplate(application.getBean(DataSource.class));
-        entities = SharedEntityManagerCreator.createSharedEntityManager(application.getBean(EntityManagerFactory.class));
+        entities = SharedEntityManagerCreator
+                .createSharedEntityManager(application.getBean(EntityManagerFactory.class));
     }
 
     @AfterAll
@@ -346,7 +347,8 @@ abstract class HookTransactionsTest {
         var form = result(client.open("wing-" + wing, WING));
         save(form, tree -> tree.root().set("name", "East"));
         save(form, tree -> tree.root().array("fixtures", FixtureRow.class).get(1).set("name", "Steam"));
-        assertThat(value("select concat(d.name, w.version, l.name, s.name) from wing w, wing_details d, lamp l, sauna s"))
+        assertThat(
+                value("select concat(d.name, w.version, l.name, s.name) from wing w, wing_details d, lamp l, sauna s"))
                 .isEqualTo("East2DeskSteam");
         save(form, tree -> tree.root().array("fixtures", FixtureRow.class).remove(1));
         assertThat(sql.queryForList("select id from sauna")).isEmpty();
