@@ -24,10 +24,10 @@ export async function thalwegBackend(servicePort: number): Promise<Backend> {
 
 const TAGS: Record<string, string> = { heading: "h2", paragraph: "p", bulletlist: "ul", listitem: "li", bold: "strong", italic: "em" };
 
-/** Keeps both documents in memory, like a backend in the process of Hocuspocus. */
+/** Keeps all documents in memory, like a backend in the process of Hocuspocus. */
 export function yjsBackend(servicePort: number): Backend {
-  const [form, text] = ["form", "tiptap"].map((name) =>
+  const [form, tiptap, editor] = ["form", "tiptap", "editor"].map((name) =>
     new HocuspocusProvider({ url: `ws://127.0.0.1:${servicePort}`, name, token: token(name, "backend") }).document);
   return async (id) => id === "form" ? form.getMap("order").toJSON()
-    : { html: text.getXmlFragment("default").toString().replace(/(?<=<\/?)\w+/g, (name) => TAGS[name]) };
+    : { html: (id === "editor" ? editor : tiptap).getXmlFragment("default").toString().replace(/(?<=<\/?)\w+/g, (name) => TAGS[name]) };
 }

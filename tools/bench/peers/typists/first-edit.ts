@@ -22,6 +22,8 @@ const NETWORKS = [{ megabits: 1.6, roundTrip: 150, slowdown: 4 }, { megabits: 20
 const PAGES: { title: string; id: string; product: "yjs" | "thalweg"; webjar?: boolean; rendered?: boolean }[] = [
   { title: "Tiptap, Yjs", id: "tiptap", product: "yjs" },
   { title: "Tiptap, Thalweg", id: "tiptap", product: "thalweg" },
+  { title: "Tiptap with tables and styles, Yjs", id: "editor", product: "yjs" },
+  { title: "`thalweg-editor`, Thalweg's WebJar", id: "editor", product: "thalweg", webjar: true },
   { title: "form, Yjs", id: "form", product: "yjs" },
   { title: "form, Thalweg", id: "form", product: "thalweg" },
   { title: "form, Thalweg's WebJar", id: "form", product: "thalweg", webjar: true },
@@ -42,6 +44,7 @@ for (const file of readdirSync(WEBJAR, { recursive: true, encoding: "utf8" })) {
   if (file.endsWith(".br")) files.set(`/${file.slice(0, -".br".length)}`, readFileSync(join(WEBJAR, file)));
 }
 files.set("/importmap.js", brotliCompressSync(readFileSync(join(WEBJAR, "importmap.js"))));
+files.set("/elements.css", brotliCompressSync(readFileSync(join(WEBJAR, "elements.css"))));
 const scripts = PAGES.map(({ id, product, webjar }, index) => {
   const [{ text }] = buildSync({
     entryPoints: [join(import.meta.dirname, `pages/${id}-${product}.ts`)], format: "esm", minify: true, write: false,
@@ -60,9 +63,10 @@ async function render(index: number, entry: string | null): Promise<Buffer> {
   const { article = "", amount = "", html = "" }: Content = rendered ? await backends[product](id) : {};
   const routes = [...product === "yjs" ? [] : ["service"], `token?document=${id}`];
   const form = `<form autocomplete="off"><input name="article" value="${article}"><input name="amount" type="number" value="${amount}"></form>`;
+  const element = '<link rel="stylesheet" href="elements.css"><main><thalweg-editor text="text"></thalweg-editor></main>';
   return brotliCompressSync(`<!doctype html><link rel="icon" href="data:,">
     ${routes.map((route) => `<link rel="preload" as="fetch" crossorigin href="/thalweg/${route}">`).join("")}
-    ${id === "form" ? form : `<main>${html}</main>`}
+    ${id === "form" ? form : id === "editor" && product === "thalweg" ? element : `<main>${html}</main>`}
     <script>(${user})(${JSON.stringify(entry)})</script>${scripts[index]}`, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
 }
 
@@ -76,9 +80,9 @@ const origin = createServer({ keepAliveTimeout: 60_000 }, async (request, respon
       .end(await render(Number.parseInt(pathname.slice(1)), searchParams.get("entry")));
   } else if (files.has(pathname)) {
     response.writeHead(200, {
-      "Content-Type": "text/javascript",
+      "Content-Type": pathname.endsWith(".css") ? "text/css" : "text/javascript",
       "Content-Encoding": "br",
-      "Cache-Control": pathname === "/importmap.js" ? "no-cache" : "max-age=31536000, immutable",
+      "Cache-Control": ["/importmap.js", "/elements.css"].includes(pathname) ? "no-cache" : "max-age=31536000, immutable",
     }).end(files.get(pathname));
   } else if (pathname === "/thalweg/service") {
     json({ url: "/", tenant: TENANT });

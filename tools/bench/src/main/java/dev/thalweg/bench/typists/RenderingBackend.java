@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Supplier;
 
 /** The backend of {@code first-edit.ts}. For each request, it reads what a template would put into the page. */
@@ -37,8 +38,10 @@ final class RenderingBackend {
             Order order = client.read("form", FORM, tree -> tree.root().value()).join();
             return JsonObject.of("article", JsonValue.of(order.article()), "amount", JsonValue.of(order.amount()));
         });
-        serve(server, "tiptap", () -> JsonObject.of("html",
-                JsonValue.of(client.read("tiptap", TEXT, text -> RichTexts.toHtml(text.collaborative())).join())));
+        for (String id : List.of("tiptap", "editor")) {
+            serve(server, id, () -> JsonObject.of("html",
+                    JsonValue.of(client.read(id, TEXT, text -> RichTexts.toHtml(text.collaborative())).join())));
+        }
         server.start();
     }
 
