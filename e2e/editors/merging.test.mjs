@@ -374,7 +374,7 @@ test("initial content appears once if a release writes it, too", () => {
     assertDocument(current.readDocument(ada, schema), content);
 });
 
-for (const release of ["a47e5cbc", "58de32c2", "6f37161b"]) {
+for (const release of ["a47e5cbc", "58de32c2", "6f37161b", "44f21930"]) {
     test(`a text that release ${release} has stored is shown as it was`, () => {
         const { stored, shown } = JSON.parse(readFileSync(new URL(`../released/data/${release}/editors/tiptap.json`, import.meta.url), "utf8"));
         const text = new TextDocument("ada");

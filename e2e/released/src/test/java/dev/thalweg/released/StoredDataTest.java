@@ -93,6 +93,8 @@ class StoredDataTest {
             case "tenant export" -> StoredTenants.imported(file);
             case "Word file" -> StoredWordFile.review(file, entry);
             case "answer" -> StoredNegotiation.receive(file, entry);
+            case "sides" -> StoredNegotiation.sides(file, entry);
+            case "restart" -> StoredRestart.read(file, entry, directory);
             case "bucket" -> StoredBucket.read(release, entry, directory, server);
             case "threads" -> StoredThreads.read(Release.copy(file, directory), entry);
             default -> {

@@ -15,6 +15,7 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.released.StoredWordFile.Contract;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.Suggestion;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.richtext.word.WordFiles;
 import java.io.ByteArrayInputStream;
@@ -57,6 +58,24 @@ final class StoredNegotiation {
                     unchanged.decisions().size())).as("what the next redline adds if it returns unchanged")
                     .containsOnly(0);
             return read.put("next redline", paragraphs(redline)).build();
+        }
+    }
+
+    /** Returns the sides of the open changes, and what stays tracked after we have accepted all changes of an answer. */
+    static JsonValue sides(Path answer, JsonObject entry) throws Exception {
+        String id = entry.string("id");
+        try (EmbeddedService service = StoredTenants.builder().inMemory().start()) {
+            ThalwegClient client = StoredTenants.importInto(service, answer.resolveSibling(entry.string("documents")));
+            JsonArray sides = each(WORD.preview(client, id, ADA).get(LIMIT_SECONDS, SECONDS).changes(),
+                    change -> change.after().strip() + ": " + change.side());
+            WORD.receive(client, id, Files.readAllBytes(answer), SENDER).get(LIMIT_SECONDS, SECONDS);
+            try (SharedDocument<Contract> document = client.openExisting(id, TYPE).get(LIMIT_SECONDS, SECONDS)) {
+                document.edit(contract -> Suggestions.accept(contract.text(),
+                        Suggestions.list(contract.text()).stream().map(Suggestion::id).toList()));
+                document.synced().get(LIMIT_SECONDS, SECONDS);
+            }
+            return JsonObject.of("sides", sides, "next redline",
+                    paragraphs(WORD.redline(client, id, ADA).get(LIMIT_SECONDS, SECONDS).bytes()));
         }
     }
 

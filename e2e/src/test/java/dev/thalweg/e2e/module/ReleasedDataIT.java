@@ -243,6 +243,41 @@ class ReleasedDataIT {
         }
     }
 
+    @Tag("interop")
+    @Test
+    void aCarefulFormHasItsUnconfirmedValuesAndATextItsUnsentKeys(@TempDir Path directory) throws Exception {
+        Path release = DATA.resolveSibling("44f21930");
+        try (StaticServer host = StaticServer.of(ROOT);
+                ServiceProcess server = ServiceProcess.start(copy(release.resolve("service"), directory))) {
+            String show = """
+                    async (given) => {
+                        const container = await (await import("/e2e/released/invoice.mjs")).showInvoice(...given);
+                        window.store = (await import("/web/target/module/stores/index.js")).statusStore(container);
+                        store.subscribe(() => {});
+                    }""";
+            Page ada = browser.visit(host.address("/package.json"), new Browser.NewContextOptions());
+            ada.evaluate(show, List.of(server.address(""), "ada"));
+            assertThat(ada.locator("textarea")).hasValue("Sent in one batch.");
+            Page bob = visit(host.address("/package.json"), release.resolve("browser/invoice.json"));
+            bob.evaluate(show, List.of(server.address(""), "bob", "device"));
+
+            // Bob had not finished the town. He was asked what the amount means, and whether to replace Ada's payee.
+            assertThat(bob.locator("[name=town]")).hasValue("Bonn");
+            assertThat(bob.locator("[name=amount]")).hasValue("1,500");
+            bob.waitForFunction(
+                    "store.get().returnedValues.some(({ name, text }) => name === 'payee' && text === 'Lock')");
+            for (Page page : List.of(bob, ada)) {
+                assertThat(page.locator("textarea")).hasValue("Sent in one batch. Only on the device.");
+                assertThat(page.locator("[name=payee]")).hasValue("Weir");
+            }
+            assertThat(ada.locator("[name=town]")).hasValue("Ulm");
+
+            bob.locator("[name=town]").press("Enter");
+            assertThat(ada.locator("[name=town]")).hasValue("Bonn");
+            assertThat(ada.locator("[name=amount]")).hasValue("20");
+        }
+    }
+
     private static Path copy(Path from, Path directory) throws IOException {
         Path folder = directory.resolve("service");
         try (Stream<Path> files = Files.walk(from)) {

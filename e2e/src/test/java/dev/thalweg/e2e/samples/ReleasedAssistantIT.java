@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sample "assistant" of release e453ba6a, built with the current libraries, continues with the data of releases. */
+/** Releases of the sample "assistant", built with the current libraries, continue with the data of releases. */
 @Tag("interop")
 @Tag("gate")
 class ReleasedAssistantIT {
@@ -35,7 +35,7 @@ class ReleasedAssistantIT {
 
     @Test
     void continuesItsNegotiation() throws Exception {
-        try (ChildProcess sample = buildAndStart("e453ba6a")) {
+        try (ChildProcess sample = buildAndStart("e453ba6a", "e453ba6a")) {
             String address = sample.awaitLine("Open ");
             Page ada = openContract(address, "e453ba6a");
             checkText(ada);
@@ -56,7 +56,7 @@ class ReleasedAssistantIT {
 
     @Test
     void decidesGroupsAndKeepsACommentWithoutAnAudienceInternal() throws Exception {
-        try (ChildProcess sample = buildAndStart("6f37161b")) {
+        try (ChildProcess sample = buildAndStart("44f21930", "6f37161b")) {
             Page ada = openContract(sample.awaitLine("Open "), "6f37161b");
             assertThat(threadsOf(ada).input()).hasValue("Our limit is June");
             threadsOf(ada).element().getByText("Send ·").click();
@@ -70,6 +70,11 @@ class ReleasedAssistantIT {
             assertThat(ada.locator("input[name=annualFee]")).hasValue("9500");
             assertThat(ada.locator("input[name=start]")).hasValue("2027-05-03");
             assertThat(ada.locator("thalweg-status")).hasText("Saved");
+
+            Path redline = folder.resolve("redline.docx");
+            ada.locator("#prepare").click();
+            ada.waitForDownload(() -> ada.getByText("Download redline").click()).saveAs(redline);
+            assertThat(CustomerFile.read(redline)).contains("diesel").doesNotContain("Our limit");
             ada.navigate("about:blank");
         }
     }
@@ -137,9 +142,9 @@ class ReleasedAssistantIT {
     }
 
     /* The packages are those of the current sample, which saves an installation. */
-    private ChildProcess buildAndStart(String storedBy) throws IOException {
+    private ChildProcess buildAndStart(String release, String storedBy) throws IOException {
         Path current = Samples.install("samples/assistant");
-        ReleasedSample sample = ReleasedSample.copy("e453ba6a", "assistant",
+        ReleasedSample sample = ReleasedSample.copy(release, "assistant",
                 ReleasedSample.DATA.resolve(storedBy + "/assistant"), folder);
         Path packages = Files.createSymbolicLink(folder.resolve("node_modules"), current.resolve("node_modules"));
         ProcessCommand.of(packages.resolve(".bin/esbuild").toString(), "page/*.html", "page/list.ts",

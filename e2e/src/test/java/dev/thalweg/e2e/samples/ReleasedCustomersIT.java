@@ -11,13 +11,14 @@ import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
+import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The sample "customers" of release 6f37161b, built with the current libraries, continues with its tables and documents. */
+/** Releases of the sample "customers", built with the current libraries, continue with their tables and documents. */
 @Tag("gate")
 class ReleasedCustomersIT {
     private static final String PASSWORD = "only-for-this-test";
@@ -27,18 +28,9 @@ class ReleasedCustomersIT {
 
     @Test
     void findsTheRowsThatItsFormHasAdded(@TempDir Path folder) throws Exception {
-        // The WebJar is empty without these packages.
-        Samples.install("integrations/js");
-        // On a busy machine, the first query can exceed its time limit.
-        browser.expect("status of 503 ");
-        try (ChildProcess sample = ReleasedSample
-                .copy("6f37161b", "customers", ReleasedSample.DATA.resolve("6f37161b/customers"), folder)
-                .start("org.example.customers.CustomersApplication", PASSWORD)) {
+        try (ChildProcess sample = start("6f37161b", folder)) {
             String address = sample.awaitLine("Open ");
-            Page ada = browser.visit(address + "customers/1", new Browser.NewContextOptions());
-            control(ada, "Username").fill("ada");
-            enter(ada, "Password", PASSWORD);
-            awaitSaved(ada);
+            Page ada = logIn(address);
             assertThat(control(ada, "Email")).hasValue("office@aire.example");
 
             enter(ada, "Credit limit", "-1");
@@ -58,5 +50,46 @@ class ReleasedCustomersIT {
             assertThat(control(ada, "Email")).hasCount(0);
             ada.navigate("about:blank");
         }
+    }
+
+    @Test
+    void continuesItsLabelsAndNotes(@TempDir Path folder) throws Exception {
+        try (ChildProcess sample = start("44f21930", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            assertThat(control(ada, "Trade")).isChecked();
+            assertThat(control(ada, "Direct debit")).isChecked();
+            assertThat(control(ada, "Notes")).hasValue("Call Mina\nabout the <invoice>");
+
+            control(ada, "Trade").uncheck();
+            control(ada, "Charity").check();
+            // The hook adds up the labels that the table has.
+            assertThat(ada.locator("output[name=discount]")).hasText("12");
+            control(ada, "Notes").press("Control+End");
+            control(ada, "Notes").pressSequentially(" today");
+            awaitSaved(ada);
+            Page list = ada.context().newPage();
+            list.navigate(address);
+            button(list, "Run the nightly job").click();
+            assertThat(control(ada, "Notes")).hasValue("Late fee charged.\nCall Mina\nabout the <invoice> today");
+            ada.navigate("about:blank");
+        }
+    }
+
+    private ChildProcess start(String release, Path folder) throws IOException {
+        // The WebJar is empty without these packages.
+        Samples.install("integrations/js");
+        // On a busy machine, the first query can exceed its time limit.
+        browser.expect("status of 503 ");
+        return ReleasedSample.copy(release, "customers", ReleasedSample.DATA.resolve(release + "/customers"), folder)
+                .start("org.example.customers.CustomersApplication", PASSWORD);
+    }
+
+    private Page logIn(String address) {
+        Page page = browser.visit(address + "customers/1", new Browser.NewContextOptions());
+        control(page, "Username").fill("ada");
+        enter(page, "Password", PASSWORD);
+        awaitSaved(page);
+        return page;
     }
 }

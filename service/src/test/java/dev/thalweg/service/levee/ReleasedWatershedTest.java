@@ -7,23 +7,27 @@ import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.SqliteStore;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A document that release 6f37161b has stored for a client whose numbers begin at 41, with two summaries. */
+/** Documents that releases have stored for watershed's client. */
 @Tag("gate")
 class ReleasedWatershedTest {
+    private static final Path DATA = Path.of(System.getProperty("thalweg.root"), "e2e/released/data");
+    private static final ServerSettings SETTINGS = Levee
+            .addTo(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0))).withLeveeResponses();
+
+    /* The client's numbers begin at 41, and it has written two summaries. */
     @Test
     void servesTheLastSummaryAndTheLaterEdits(@TempDir Path folder) throws Exception {
-        Files.copy(Path.of(System.getProperty("thalweg.root"), "e2e/released/data/6f37161b/watershed/documents.sqlite"),
-                folder.resolve("documents.sqlite"));
-        ServerSettings settings = Levee.addTo(ServerSettings.of(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0)))
-                .withLeveeResponses();
+        Files.copy(DATA.resolve("6f37161b/watershed/documents.sqlite"), folder.resolve("documents.sqlite"));
         try (SqliteStore store = SqliteStore.open(folder);
-                ThalwegServer server = ThalwegServer.start(settings, store, outcomes -> new MemoryJournal());
+                ThalwegServer server = ThalwegServer.start(SETTINGS, store, outcomes -> new MemoryJournal());
                 WatershedClient client = new WatershedClient(server.address(), "weir")) {
             assertThat(client.load()).isEqualTo("high water");
             int summarized = (int) client.connected.object("summaryContext").number("sequenceNumber");
@@ -31,6 +35,21 @@ class ReleasedWatershedTest {
             assertThat(client.next("type", "op").number("clientSequenceNumber")).isEqualTo(44);
             client.edit(45);
             assertThat(client.stored()).isEqualTo(45);
+        }
+    }
+
+    @Test
+    void oneRequestBringsMoreThanAPageOfEdits(@TempDir Path folder) throws Exception {
+        try (FileSystem zip = FileSystems.newFileSystem(DATA.resolve("44f21930/watershed.zip"))) {
+            Files.copy(zip.getPath("documents.sqlite"), folder.resolve("documents.sqlite"));
+        }
+        try (SqliteStore store = SqliteStore.open(folder);
+                ThalwegServer server = ThalwegServer.start(SETTINGS, store, outcomes -> new MemoryJournal());
+                WatershedClient client = new WatershedClient(server.address(), "weir")) {
+            client.socket.push("requestOps", "{\"from\":0}");
+            for (int edit = 1; edit <= 2100; edit++) {
+                assertThat(client.next("type", "op").number("clientSequenceNumber")).isEqualTo(edit);
+            }
         }
     }
 }
