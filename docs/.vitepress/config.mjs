@@ -189,6 +189,8 @@ const sidebar = [
       page("File format", "specifications/event-file"),
       page("Storage formats", "specifications/storage"),
       page("Key-value journals", "specifications/key-value-journal"),
+      page("Journals and messages of entities", "specifications/entities"),
+      page("Linked documents", "specifications/linked-documents"),
       page("Schemas", "specifications/schemas"),
     ], true),
     section("Design decisions", [
