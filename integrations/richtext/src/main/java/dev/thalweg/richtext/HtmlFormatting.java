@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
  * The marks and the layout that one element gives to its content, by its name, its style and Quill's classes.
  *
  * @param block whether the element separates paragraphs
+ * @param exact see {@link Input#exact}
  */
-record HtmlFormatting(Element element, Map<String, String> style, boolean block) {
+record HtmlFormatting(Element element, Map<String, String> style, boolean block, boolean exact) {
     private static final Pattern WEIGHT = Pattern.compile("\\d{1,4}");
     private static final Set<String> NO_VALUE = Set.of("transparent", "initial", "unset", "none", "normal", "auto",
             "windowtext", "start");
@@ -52,11 +53,17 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block)
                 : layout;
     }
 
+    boolean preservesSpace(boolean outer) {
+        String space = style.get("white-space");
+        return space == null ? outer : space.startsWith("pre") || space.equals("break-spaces");
+    }
+
     /* Applies the first value that is given. */
-    private static JsonObject set(JsonObject attributes, String name, @Nullable String... values) {
+    private JsonObject set(JsonObject attributes, String name, @Nullable String... values) {
         for (String value : values) {
-            if (value != null && !value.isEmpty() && !value.equalsIgnoreCase("inherit")) {
-                return NO_VALUE.contains(value.toLowerCase(Locale.ROOT)) ? Attributes.without(attributes, name)
+            if (value != null && !value.isEmpty()
+                    && (!value.equalsIgnoreCase("inherit") || exact && !attributes.has(name))) {
+                return !exact && NO_VALUE.contains(value.toLowerCase(Locale.ROOT)) ? Attributes.without(attributes, name)
                         : attributes.with(name, JsonValue.of(InputLimits.wellFormed(value)));
             }
         }
@@ -87,9 +94,9 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block)
     private JsonObject link(JsonObject outer, Input input) {
         // A class in HTML belongs to the page that the link comes from.
         JsonObject link = input.schema.attributes("link", Attributes.merge(JsonObject.EMPTY,
-                Attributes.filter(HtmlObjects.values("link", element, "data-"),
+                Attributes.filter(HtmlObjects.values("link", element, "data-", exact),
                         Set.of("target", "rel", "class")::contains),
-                Attributes.without(HtmlObjects.values("link", element, ""), "class")), "");
+                Attributes.without(HtmlObjects.values("link", element, "", exact), "class")), "");
         if (element.hasAttr("href")
                 && (!link.has("href") || element.wholeText().chars().allMatch(character -> character == '\n')
                         && element.selectFirst("br, img, [data-type]") == null)) {

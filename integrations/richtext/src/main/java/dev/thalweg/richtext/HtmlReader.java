@@ -10,10 +10,10 @@ import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Repairs;
 import dev.thalweg.richtext.internal.Run;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.internal.markup.HtmlTrace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -39,10 +39,10 @@ final class HtmlReader {
     private static final Pattern CLIPBOARD_HEADER = Pattern.compile("\\AVersion:[\\d.]+\\nStartHTML:[^<]*");
     private static final Pattern WIDTH = Pattern.compile("\\d{1,9}(?:\\.\\d{1,20})?");
 
-    /** What an element passes on to its content. */
-    private record Context(JsonObject marker, JsonObject layout, JsonObject marks, boolean preserveSpace) {
+    /** What an element passes on to its content. The host is the innermost block element. */
+    private record Context(JsonObject marker, JsonObject layout, JsonObject marks, boolean preserveSpace, Element host) {
         Context in(JsonObject block) {
-            return new Context(block, layout, marks, preserveSpace);
+            return new Context(block, layout, marks, preserveSpace, host);
         }
     }
 
@@ -50,32 +50,39 @@ final class HtmlReader {
     private final Schema schema;
     private final Styles styles;
     private final HtmlOmissions omissions;
+    private final HtmlTrace trace;
     private final List<Container> path;
-    private InlineContent content = new InlineContent();
+    private InlineContent content;
     /* The lists and items that were open at the end of the last list. */
     private List<Container> lastLevels = List.of();
 
-    private HtmlReader(Input input, Styles styles, HtmlOmissions omissions) {
+    private HtmlReader(Input input, Styles styles, HtmlOmissions omissions, HtmlTrace trace) {
+        this.trace = trace;
         this.input = input;
         this.styles = styles;
         this.omissions = omissions;
         schema = input.schema;
         path = input.path;
+        content = new InlineContent(input.exact);
     }
 
     static List<Block> read(String html, Input input) {
-        Document document = Jsoup.parse(CLIPBOARD_HEADER.matcher(html).replaceFirst(""));
+        return read(html, Jsoup.parse(CLIPBOARD_HEADER.matcher(html).replaceFirst("")), input, HtmlTrace.NONE);
+    }
+
+    /** Reads the document that was parsed from some HTML, and changes it. */
+    static List<Block> read(String html, Document document, Input input, HtmlTrace trace) {
         document.outputSettings().prettyPrint(false);
         document.traverse((node, depth) -> InputLimits.checkElementDepth(node instanceof Element ? depth - 2 : 0));
-        Styles styles = new Styles(document);
+        Styles styles = new Styles(document, input.exact);
         // These searches take longer than reading a chunk of Markdown, and find nothing without attributes or prefixes.
         if (document.stream().anyMatch(element -> element.attributesSize() > 0 || element.normalName().contains(":"))) {
             OfficeHtml.convert(document, input);
             WordLists.convert(document, styles);
             ExportedLists.convert(document, styles, input);
         }
-        HtmlReader reader = new HtmlReader(input, styles, new HtmlOmissions(html, document, input));
-        Context context = new Context(Block.PARAGRAPH, JsonObject.EMPTY, JsonObject.EMPTY, false);
+        HtmlReader reader = new HtmlReader(input, styles, new HtmlOmissions(html, document, input), trace);
+        Context context = new Context(Block.PARAGRAPH, JsonObject.EMPTY, JsonObject.EMPTY, false, document.body());
         reader.children(document.body(), context);
         reader.endBlock(context);
         return Repairs.apply(input.schema, input.blocks, input.limits, true);
@@ -89,11 +96,12 @@ final class HtmlReader {
 
     private void node(Node node, Context context) {
         if (node instanceof TextNode text) {
+            trace.node(text, context.preserveSpace());
             content.text(text.getWholeText(), context.marks(), context.preserveSpace());
         } else if (node instanceof Element element) {
-            HtmlObjects.Found object = isHidden(element) ? null : HtmlObjects.find(element);
+            HtmlObjects.Found object = isHidden(element) ? null : HtmlObjects.find(element, input.exact);
             if (object != null) {
-                object(object, context);
+                object(object, element, context);
             } else if (isShown(element)) {
                 element(element, context);
             }
@@ -115,17 +123,15 @@ final class HtmlReader {
         return shown;
     }
 
-    private static boolean isBlock(Element element) {
+    static boolean isBlock(Element element) {
         return DIVISIONS.contains(element.normalName()) || BLOCKS.contains(element.normalName());
     }
 
     private Context enter(Element element, Context outer) {
-        Map<String, String> style = styles.of(element);
-        HtmlFormatting formatting = new HtmlFormatting(element, style, isBlock(element));
+        HtmlFormatting formatting = new HtmlFormatting(element, styles.of(element), isBlock(element), input.exact);
         omissions.tag(element, formatting.block());
-        String space = style.get("white-space");
         return new Context(outer.marker(), formatting.layout(outer.layout()), formatting.marks(outer.marks(), input),
-                space == null ? outer.preserveSpace() : space.startsWith("pre") || space.equals("break-spaces"));
+                formatting.preservesSpace(outer.preserveSpace()), formatting.block() ? element : outer.host());
     }
 
     private void element(Element element, Context outer) {
@@ -141,9 +147,12 @@ final class HtmlReader {
             case "h1", "h2", "h3", "h4", "h5", "h6" -> textBlock(element, context.in(
                     schema.marker(Schema.BLOCK, "heading",
                             JsonObject.of("level", JsonValue.of(name.charAt(1) - '0')))));
-            case "hr" -> add("horizontalRule", JsonObject.EMPTY, List.of(), context);
+            case "hr" -> {
+                trace.node(element, false);
+                add("horizontalRule", JsonObject.EMPTY, List.of(), outer);
+            }
             case "pre" -> code(element, context);
-            case "blockquote" -> fill(Container.of("blockquote", JsonObject.EMPTY), element, context);
+            case "blockquote" -> fill(container("blockquote", JsonObject.EMPTY, element), element, context);
             case "ul", "ol", "menu" -> list(element, context.in(Block.PARAGRAPH));
             case "table" -> table(element, context);
             case "details" -> details(element, context);
@@ -156,15 +165,17 @@ final class HtmlReader {
 
     private void inline(Element element, Context context) {
         if (element.nameIs("br")) {
+            trace.node(element, false);
             content.lineBreak(context.marks());
         } else if (element.hasClass("Apple-converted-space") || styles.of(element).containsKey("mso-spacerun")) {
+            element.nodeStream(TextNode.class).forEach(text -> trace.node(text, context.preserveSpace()));
             content.text(element.wholeText().replace('\u00A0', ' '), context.marks(), context.preserveSpace());
         } else {
             children(element, context);
         }
     }
 
-    private void object(HtmlObjects.Found object, Context context) {
+    private void object(HtmlObjects.Found object, Element element, Context context) {
         String type = object.type();
         JsonObject valid = schema.attributes(type, object.values(), "");
         String url = type.equals("video") ? "value" : "src";
@@ -172,10 +183,12 @@ final class HtmlReader {
             input.omitUrl(type.equals("image") ? "image" : "link", Attributes.string(object.values(), url, ""));
         }
         if (Schema.EMBEDS.contains(type)) {
+            trace.node(element, false);
             content.embed(
                     Attributes.merge(JsonObject.EMPTY, schema.marker(Schema.EMBED, type, valid), context.marks()));
         } else {
             endBlock(context);
+            trace.node(element, false);
             add(type, valid, List.of(), context);
         }
     }
@@ -195,13 +208,20 @@ final class HtmlReader {
             List<Run> runs = content.finish();
             Run only = runs.size() == 1 ? runs.getFirst() : null;
             if (only != null && only.embed().equals("image") && !only.attributes().has("link")
-                    && context.marker().equals(Block.PARAGRAPH)) {
+                    && context.marker().equals(Block.PARAGRAPH) && !(input.exact && hasOwnStyle(only, context))) {
                 add("image", only.embedAttributes(), List.of(), context);
             } else {
                 add(runs, context);
             }
         }
-        content = new InlineContent();
+        trace.noBlock();
+        content = new InlineContent(input.exact);
+    }
+
+    /* An image that is a block has no marks. */
+    private static boolean hasOwnStyle(Run image, Context context) {
+        return Stream.of("textStyle", "highlight")
+                .anyMatch(mark -> !Objects.equals(image.attributes().get(mark), context.marks().get(mark)));
     }
 
     private void add(List<Run> runs, Context context) {
@@ -212,6 +232,13 @@ final class HtmlReader {
     private void add(String type, JsonObject values, List<Run> runs, Context context) {
         input.add(schema.marker(Schema.BLOCK, type, Attributes.merge(JsonObject.EMPTY, values, context.layout())),
                 runs);
+        trace.block(input.blocks.getLast(), context.host());
+    }
+
+    private Container container(String type, JsonObject values, Element element) {
+        Container container = Container.of(type, values);
+        trace.container(container, element);
+        return container;
     }
 
     private void code(Element pre, Context context) {
@@ -220,7 +247,7 @@ final class HtmlReader {
                 InputLimits.wellFormed(named.attr("data-language")).replaceFirst("^plain$", ""));
         StringBuilder lines = new StringBuilder();
         codeLines(pre, lines);
-        InlineContent code = new InlineContent();
+        InlineContent code = new InlineContent(input.exact);
         code.text(lines.toString(), JsonObject.EMPTY, true);
         add("codeBlock", language.isEmpty() ? JsonObject.EMPTY : JsonObject.of("language", JsonValue.of(language)),
                 code.finish(), context);
@@ -230,10 +257,14 @@ final class HtmlReader {
     private void codeLines(Element parent, StringBuilder lines) {
         for (Node child : parent.childNodes()) {
             if (child instanceof TextNode text && (!text.isBlank() || !parent.hasClass("ql-code-block-container"))) {
+                trace.node(text, true);
                 lines.append(text.getWholeText());
             } else if (child instanceof Element element && isShown(element)) {
                 boolean line = isBlock(element) && !element.nameIs("td") && !element.nameIs("th");
-                if (element.nameIs("br") || line && endsInLine(lines)) {
+                if (element.nameIs("br")) {
+                    trace.node(element, true);
+                    lines.append('\n');
+                } else if (line && endsInLine(lines)) {
                     lines.append('\n');
                 } else if (element.nameIs("img") || element.hasAttr("href")) {
                     input.omitUrl(element.nameIs("img") ? "image" : "link",
@@ -261,9 +292,9 @@ final class HtmlReader {
     }
 
     private void details(Element details, Context context) {
-        path.add(Container.of("details", HtmlObjects.values("details", details, "")));
+        path.add(container("details", HtmlObjects.values("details", details, "", input.exact), details));
         Element summary = details.children().stream().filter(child -> child.nameIs("summary")).findFirst().orElse(null);
-        InlineContent title = new InlineContent();
+        InlineContent title = new InlineContent(input.exact);
         if (summary != null) {
             // A summary is one block, and has only text.
             int before = input.blocks.size();
@@ -276,10 +307,14 @@ final class HtmlReader {
             if (parts.stream().anyMatch(part -> part.isAtom() || part.runs.stream().anyMatch(Run::isMarker))) {
                 input.omit("element", summary.outerHtml());
             }
+            trace.merge(parts);
             parts.clear();
             summary.remove();
         }
         input.add(Block.SUMMARY, title.runs());
+        if (summary != null) {
+            trace.block(input.blocks.getLast(), summary);
+        }
         fill(Container.of("detailsContent", JsonObject.EMPTY), details, context);
         path.removeLast();
     }
@@ -326,10 +361,11 @@ final class HtmlReader {
         boolean continues = path.size() > depth && path.get(depth).type().equals(type);
         path.subList(Math.min(path.size(), continues ? depth + 1 : depth), path.size()).clear();
         while (path.size() < depth + 2) {
-            path.add((path.size() - outside) % 2 == 0 ? Container.of(type, HtmlObjects.values(type, list, ""))
+            path.add((path.size() - outside) % 2 == 0 ? container(type, HtmlObjects.values(type, list, "", input.exact), list)
                     : Container.of(Container.itemOf(type), JsonObject.of("checked",
                             JsonValue.of(path.size() > depth && Boolean.TRUE.equals(checked)))));
         }
+        trace.container(path.getLast(), item);
     }
 
     /* Returns null unless the item is a task. Removes its checkbox. */
@@ -373,13 +409,13 @@ final class HtmlReader {
                 rows.addAll(child.nameIs("tr") ? List.of(child) : child.children());
             }
         }
-        path.add(Container.of("table", JsonObject.EMPTY));
+        path.add(container("table", JsonObject.EMPTY, table));
         Grid grid = new Grid(input);
         for (Element row : rows) {
             grid.nextRow();
             if (isShown(row)) {
-                path.add(Container.of("tableRow", JsonObject.EMPTY));
-                Context inRow = enter(row, new Context(Block.PARAGRAPH, context.layout(), context.marks(), false));
+                path.add(container("tableRow", JsonObject.EMPTY, row));
+                Context inRow = enter(row, new Context(Block.PARAGRAPH, context.layout(), context.marks(), false, row));
                 for (Element element : row.children()) {
                     if (element.nameIs("td") || element.nameIs("th")) {
                         Container cell = cell(element);
@@ -395,12 +431,12 @@ final class HtmlReader {
 
     private Container cell(Element element) {
         String align = styles.of(element).getOrDefault("text-align", element.attr("align").toLowerCase(Locale.ROOT));
-        JsonObject values = HtmlObjects.values("tableCell", element, "").with("align", JsonValue.of(align));
+        JsonObject values = HtmlObjects.values("tableCell", element, "", input.exact).with("align", JsonValue.of(align));
         String[] widths = element.attr(element.hasAttr("colwidth") ? "colwidth" : "data-colwidth").split(",", -1);
         if (Stream.of(widths).allMatch(WIDTH.asMatchPredicate())) {
             values = values.with("colwidth",
                     new JsonArray(Stream.of(widths).map(width -> JsonValue.of(Double.parseDouble(width))).toList()));
         }
-        return Container.of(element.nameIs("th") ? "tableHeader" : "tableCell", values);
+        return container(element.nameIs("th") ? "tableHeader" : "tableCell", values, element);
     }
 }

@@ -17,6 +17,12 @@ final class InlineContent {
     private @Nullable JsonObject space;
     private boolean lineStart = true;
     private boolean preserved;
+    private final boolean exact;
+
+    /** @param exact whether to keep U+FEFF in code and in marks, whose elements would otherwise be lost with it */
+    InlineContent(boolean exact) {
+        this.exact = exact;
+    }
 
     void text(String characters, JsonObject attributes, boolean preserveSpace) {
         preserved |= preserveSpace;
@@ -25,7 +31,7 @@ final class InlineContent {
                 lineBreak(attributes);
             } else if (!preserveSpace && " \t\n\f\r".indexOf(character) >= 0) {
                 space = space == null && !lineStart ? attributes : space;
-            } else if (character != '\uFFFC' && character != '\uFEFF') {
+            } else if (character != '\uFFFC' && (character != '\uFEFF' || exact && (preserveSpace || attributes.size() > 0))) {
                 showSpace();
                 append(character, attributes);
             }

@@ -18,6 +18,8 @@ final class Input {
 
     final Schema schema;
     final InputLimits limits;
+    /** Whether to keep values without effect, such as an empty {@code alt}, so that an export is read back as it is. */
+    final boolean exact;
     final List<Block> blocks = new ArrayList<>();
     /** The containers of the next block. */
     final List<Container> path = new ArrayList<>();
@@ -28,6 +30,11 @@ final class Input {
     private long expandedLength;
 
     Input(Schema schema, InputLimits limits) {
+        this(schema, limits, false);
+    }
+
+    Input(Schema schema, InputLimits limits, boolean exact) {
+        this.exact = exact;
         this.schema = schema;
         this.limits = limits;
     }

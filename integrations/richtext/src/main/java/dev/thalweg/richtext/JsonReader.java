@@ -207,7 +207,7 @@ final class JsonReader {
     }
 
     private List<Run> runs(List<Node> nodes) {
-        InlineContent content = new InlineContent();
+        InlineContent content = new InlineContent(false);
         for (Node node : nodes) {
             JsonObject marks = marks(node);
             if (node.type().equals("text")) {

@@ -31,9 +31,13 @@ final class OfficeHtml {
             images(document, input);
         }
         acceptChanges(document, input);
-        document.select("a[href*=google.com/url]").forEach(OfficeHtml::removeRedirect);
+        if (!input.exact) {
+            document.select("a[href*=google.com/url]").forEach(OfficeHtml::removeRedirect);
+        }
         var comments = document.select(COMMENTS);
-        document.select(COMMENT_ANCHORS).remove();
+        if (!input.exact || !comments.isEmpty()) {
+            document.select(COMMENT_ANCHORS).remove();
+        }
         for (Element comment : comments) {
             // One inside another was removed with that.
             if (comment.ownerDocument() != null) {

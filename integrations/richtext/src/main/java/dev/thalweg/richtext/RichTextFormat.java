@@ -4,6 +4,7 @@ import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.BlockReader;
 import dev.thalweg.richtext.internal.InputLimits;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import java.util.HashMap;
@@ -52,12 +53,15 @@ public final class RichTextFormat {
     private final Schema schema;
     private final InputLimits limits;
     private final UnaryOperator<String> addresses;
+    private final boolean exact;
 
     private RichTextFormat(Format format, Schema schema, InputLimits limits) {
-        this(format, schema, limits, path -> path);
+        this(format, schema, limits, path -> path, false);
     }
 
-    private RichTextFormat(Format format, Schema schema, InputLimits limits, UnaryOperator<String> addresses) {
+    private RichTextFormat(Format format, Schema schema, InputLimits limits, UnaryOperator<String> addresses,
+            boolean exact) {
+        this.exact = exact;
         this.addresses = addresses;
         this.format = format;
         this.schema = schema;
@@ -81,12 +85,12 @@ public final class RichTextFormat {
             }
             allowed.add(name);
         }
-        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses);
+        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses, exact);
     }
 
     /** Returns this format without limits for the size of the input. Use it for your own exports and databases. */
     public RichTextFormat withoutSizeLimits() {
-        return new RichTextFormat(format, schema, InputLimits.NONE, addresses);
+        return new RichTextFormat(format, schema, InputLimits.NONE, addresses, exact);
     }
 
     /**
@@ -97,7 +101,7 @@ public final class RichTextFormat {
      *             of a mail. An unsafe one is left out like any other
      */
     public RichTextFormat withAttachmentUrls(UnaryOperator<String> urls) {
-        return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"));
+        return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"), exact);
     }
 
     /**
@@ -109,6 +113,11 @@ public final class RichTextFormat {
         Map<String, String> urls = new HashMap<>();
         bytes.forEach((path, image) -> urls.put(path, AttachedImages.embedded(path, image)));
         return withAttachmentUrls(path -> urls.getOrDefault(path, path));
+    }
+
+    /** For the starter only; not part of the API. */
+    public static ColumnFormat forColumns() {
+        return new HtmlColumns(new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.NONE, path -> path, true));
     }
 
     /** Returns a text in this format. */
@@ -178,7 +187,7 @@ public final class RichTextFormat {
     }
 
     private Version read(String source, Schema allowed, InputLimits bounds) {
-        Input input = new Input(allowed, bounds);
+        Input input = new Input(allowed, bounds, exact);
         return new Version(format.read(source, input), List.copyOf(input.omissions));
     }
 }

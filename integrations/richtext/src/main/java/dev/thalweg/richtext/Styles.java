@@ -22,8 +22,11 @@ final class Styles {
     private static final int MAX_DECLARATION = 1_000;
 
     private final Map<String, Map<String, String>> classes = new HashMap<>();
+    private final boolean exact;
 
-    Styles(Document document) {
+    /** @param exact see {@link Input#exact} */
+    Styles(Document document, boolean exact) {
+        this.exact = exact;
         for (Element sheet : document.getElementsByTag("style")) {
             for (String rule : sheet.data().split("}", -1)) {
                 int brace = rule.indexOf('{');
@@ -46,14 +49,17 @@ final class Styles {
         return style;
     }
 
-    private static void parse(String declarations, Map<String, String> style) {
+    private void parse(String declarations, Map<String, String> style) {
         for (String declaration : declarations.split(";", -1)) {
             int colon = declaration.indexOf(':');
             String name = declaration.substring(0, Math.max(colon, 0)).strip().toLowerCase(Locale.ROOT);
-            String value = declaration.substring(colon + 1).replace("!important", "").strip();
-            if (value.length() < MAX_DECLARATION && PROPERTIES.contains(name)) {
+            boolean verbatim = exact && (STORED.contains(name) || name.equals("text-align"));
+            String value = declaration.substring(colon + 1);
+            value = (verbatim ? value : value.replace("!important", "")).strip();
+            boolean fits = verbatim || value.length() < MAX_DECLARATION;
+            if (fits && PROPERTIES.contains(name)) {
                 style.put(name.replace("-line", ""), value.toLowerCase(Locale.ROOT));
-            } else if (value.length() < MAX_DECLARATION && STORED.contains(name)) {
+            } else if (fits && STORED.contains(name)) {
                 style.put(name.equals("background") ? "background-color" : name, InputLimits.wellFormed(value));
             }
         }

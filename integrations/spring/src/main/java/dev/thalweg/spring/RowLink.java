@@ -94,12 +94,33 @@ public final class RowLink {
 
     /**
      * Like {@link #text}, for rich text in a column with HTML. Edits write no scripts, event handlers or unsafe URLs. A
-     * value with {@linkplain #unsupportedHtml unsupported markup} is read-only.
+     * value with {@linkplain #unsupportedHtml unsupported markup} is read-only, unless you call {@link #keepMarkup}.
      *
      * @throws IllegalStateException without the dependency {@code thalweg-richtext}
      */
     public RowLink html(String name) {
-        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText()));
+        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"),
+                new HtmlText(copy.keptMarkup.contains(name))));
+    }
+
+    /**
+     * Makes an edit of some {@link #html} columns change only what the user has changed. Classes, ids, styles, figures,
+     * comments, frames and blank lines stay, although editors do not show them. So do scripts that other code has written.
+     *
+     * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Content that
+     * is moved, or deleted and brought back, has only the standard markup. Spaces that a browser would collapse are not
+     * written. A colour, font or alignment that a whole block inherits can be replaced, but not removed.
+     *
+     * <p>An edit that cannot be applied in this way is rejected, such as one inside a MathML formula. A value is read-only
+     * if it cannot be written back unchanged, or if browsers might parse it in another way. Only {@code canEdit} of the
+     * document tells that. With {@link #allowSimplifying}, both are written in the standard markup instead.
+     */
+    public RowLink keepMarkup(String... names) {
+        return with(copy -> {
+            copy.keptMarkup.addAll(List.of(names));
+            copy.texts.replaceAll((name, format) -> format instanceof HtmlText && copy.keptMarkup.contains(name)
+                    ? new HtmlText(true) : format);
+        });
     }
 
     /** Lets the first edit of some {@link #html} columns remove their {@linkplain #unsupportedHtml unsupported markup}. */
@@ -108,8 +129,8 @@ public final class RowLink {
     }
 
     /**
-     * Returns what an edit would remove from the value of an {@link #html} column, such as {@code <p class="lead">}. The
-     * descriptions quote the value, so escape them when you show them.
+     * Returns what an edit would remove from the value of an {@link #html} column without {@link #keepMarkup}, such as
+     * {@code <p class="lead">}. The descriptions quote the value, so escape them when you show them.
      *
      * @throws IllegalArgumentException if the HTML is nested too deeply to be read
      * @throws IllegalStateException    without the dependency {@code thalweg-richtext}

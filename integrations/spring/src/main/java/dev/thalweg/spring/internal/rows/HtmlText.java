@@ -3,9 +3,12 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.HtmlLosses;
+import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /** Rich text as HTML that a page can render. Only this class needs {@code thalweg-richtext}. */
@@ -17,15 +20,39 @@ public final class HtmlText implements TextFormat {
             + "|rel=\"(?: ?(?:noopener|noreferrer|nofollow|ugc|sponsored|external)){1,6}\")");
     private static final Pattern BLANK_LINE = Pattern.compile("(<p(?: [^>]*)?>)</p>\n");
     private static final Pattern EMPTY = Pattern.compile("(?:<p(?: [^>]*)?></p>\n?)*+");
+    private static final Pattern TEXT_BLOCK = Pattern.compile("<(?:p|h[1-6]|summary)(?: [^>]*)?>");
+    private static final String PRESERVE_SPACE = "style=\"white-space: pre-wrap";
+    private static final String EMPTY_END = "\n<p></p>";
+
+    private record Lossy(List<String> losses) implements Writer {}
+
+    private record Keeping(KeptMarkup markup, Boundaries boundaries) implements Writer {
+        @Override
+        public @Nullable Written write(String value, String before, String after) {
+            // An empty last paragraph may be one that the editor has added by itself.
+            boolean standard = value.equals(before);
+            KeptMarkup.Revised revised = standard && (!after.endsWith(EMPTY_END) || before.endsWith(EMPTY_END)) ? null
+                    : markup.apply(value, before, after, boundaries);
+            return revised != null ? new Written(revised.column(), new Keeping(markup, revised.boundaries()))
+                    : standard ? new Written(after, new Keeping(markup, Boundaries.NONE)) : null;
+        }
+    }
 
     private final RichTextFormat format;
+    private final @Nullable KeptMarkup markup;
+
+    /** Creates the format that writes the standard markup. */
+    public HtmlText() {
+        this(false);
+    }
 
     /** @throws IllegalStateException if the library is missing */
-    public HtmlText() {
+    public HtmlText(boolean keepsMarkup) {
         if (!ClassUtils.isPresent("dev.thalweg.richtext.RichTextFormat", HtmlText.class.getClassLoader())) {
             throw new IllegalStateException("a link with HTML needs the dependency dev.thalweg:thalweg-richtext");
         }
-        format = RichTextFormat.HTML.withoutSizeLimits();
+        format = RichTextFormat.forColumns().format();
+        markup = keepsMarkup ? new KeptMarkup(RichTextFormat.forColumns()) : null;
     }
 
     @Override
@@ -41,8 +68,12 @@ public final class HtmlText implements TextFormat {
 
     @Override
     public void set(SharedString text, String value) {
+        // Kept markup lacks the space that a user has just typed. It is no difference if the export lacks it, too.
+        String export = markup == null || value.contains("white-space") ? "" : format.export(text.collaborative());
         // The edits that would lose these are rejected.
-        var unusedOmissions = format.set(text.collaborative(), value);
+        var unusedOmissions = export.contains(PRESERVE_SPACE)
+                ? format.set(text.collaborative(), export.replace(PRESERVE_SPACE, "style=\""), value)
+                : format.set(text.collaborative(), value);
     }
 
     @Override
@@ -53,6 +84,32 @@ public final class HtmlText implements TextFormat {
     }
 
     @Override
+    public Writer writer(String export, String value) {
+        if (markup == null) {
+            return new Lossy(losses(value));
+        }
+        Boundaries boundaries = markup.check(value, export);
+        if (boundaries != null) {
+            return new Keeping(markup, boundaries);
+        }
+        // The text can have more than the value, such as a space at its end.
+        return markup.check(value, normalize(value)) == null ? new Lossy(List.of("markup that cannot be kept"))
+                : writer();
+    }
+
+    @Override
+    public Writer writer() {
+        return markup == null ? Writer.EXPORT : new Keeping(markup, Boundaries.NONE);
+    }
+
+    @Override
+    public @Nullable String withHookChanges(String export, String value) {
+        String changed = HookChanges.apply(export, normalize(value), true);
+        // The end of the block also ends this element, which keeps the spaces around removed words.
+        return changed == null ? null : TEXT_BLOCK.matcher(changed).replaceAll("$0<span " + PRESERVE_SPACE + "\">");
+    }
+
+    /** Returns what a value has and its {@linkplain #normalize export} lacks. */
     public List<String> losses(String value) {
         SharedString text = emptyText();
         List<RichTextFormat.Omission> omissions = format.set(text.collaborative(), value);

@@ -61,6 +61,7 @@ public final class LinkDefinition {
     public final Map<String, Reference<?>> references = new HashMap<>();
     public final Map<String, TextFormat> texts = new HashMap<>();
     public final Set<String> simplified = new HashSet<>();
+    public final Set<String> keptMarkup = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
     public @Nullable String tenantAttribute;
@@ -89,6 +90,7 @@ public final class LinkDefinition {
         copy.references.putAll(references);
         copy.texts.putAll(texts);
         copy.simplified.addAll(simplified);
+        copy.keptMarkup.addAll(keptMarkup);
         copy.hooks.addAll(hooks);
         copy.author = author;
         copy.tenantAttribute = tenantAttribute;

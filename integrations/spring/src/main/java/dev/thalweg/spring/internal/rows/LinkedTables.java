@@ -184,7 +184,7 @@ final class LinkedTables {
         if (written == null) {
             return normalized;
         }
-        texts.written(merge, written);
+        texts.written(edit, merge, written);
         return normalized.after(edit, merge, keys.identify(written));
     }
 

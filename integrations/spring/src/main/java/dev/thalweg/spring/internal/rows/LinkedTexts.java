@@ -27,6 +27,8 @@ final class LinkedTexts {
         names.forEach(name -> Table.require(
                 declared.stream().anyMatch(part -> part.key().equals(name) && part.type().equals(SharedString.TYPE)),
                 name, "must be a SharedString of the document's type"));
+        link.keptMarkup
+                .forEach(name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
     }
 
     /** Returns the names of the texts that some changes concern. */
@@ -65,16 +67,8 @@ final class LinkedTexts {
     Set<String> update(Container container, Row stored, TextColumns known) {
         Row values = new Row(table);
         table.texts.forEach((text, column) -> {
-            SharedString string = container.object(text.name(), SharedString.TYPE);
-            String value = stored.text(text);
-            String export = text.format().export(string);
-            if (!known.agree(text, export, value)) {
-                text.format().set(string, value);
-                export = text.format().export(string);
-                known.imported(text, export, value);
-            }
-            values.set(column, value);
-            stored.set(column, export);
+            values.set(column, stored.text(text));
+            stored.set(column, known.update(text, container.object(text.name(), SharedString.TYPE), stored.text(text)));
         });
         return known.uneditable(stored, values);
     }

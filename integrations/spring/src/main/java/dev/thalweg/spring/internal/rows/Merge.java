@@ -112,8 +112,9 @@ final class Merge {
             }
         } else if (column.text != null) {
             Table.Text text = column.text;
-            if (texts.needsWrite(text, before.text(text), cell.row().text(text), row.text(text))) {
-                row.set(column, cell.value());
+            String value = texts.edited(text, before.text(text), cell.row().text(text), row.text(text));
+            if (value != null) {
+                row.set(column, value);
                 updates.add(new Difference.Cell(row, column));
             }
         } else if (!Row.same(row.get(column), cell.value())) {

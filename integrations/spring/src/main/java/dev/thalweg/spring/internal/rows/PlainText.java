@@ -9,6 +9,7 @@ import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The characters of a string, without its markers and properties. */
 public final class PlainText implements TextFormat {
@@ -62,6 +63,11 @@ public final class PlainText implements TextFormat {
         if (!characters.isEmpty()) {
             edits.add(new StringEdit.Insert(position, new Segment.Text(characters, JsonObject.EMPTY)));
         }
+    }
+
+    @Override
+    public @Nullable String withHookChanges(String export, String value) {
+        return HookChanges.apply(export, normalize(value), false);
     }
 
     /* A textarea does the same. */

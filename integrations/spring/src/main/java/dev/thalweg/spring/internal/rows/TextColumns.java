@@ -1,25 +1,27 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether the texts of one document stand for the values of their columns. Thread-safe. */
+/** Tells whether the texts of one document stand for the values of their columns, and finds their new values. Thread-safe. */
 /*
- * A column can differ from the export of its text: it has another spelling of HTML, or a hook has trimmed it. Copying
- * that back at once would remove the space that a user has just typed. So this class remembers pairs of an export and a
- * value, by their hashes. A pair is true whenever both occur, so it does no harm if the commit or the refresh fails.
- * Polls and refreshes run beside the writes, and may still see the pairs before the latest.
+ * A column can differ from the export of its text: it has other markup, or a hook has trimmed it. Copying that back at
+ * once would remove the space that a user has just typed. So this class remembers pairs of an export and a value, by
+ * their hashes. A pair is true whenever both occur, so it does no harm if the commit or the refresh fails. Polls and
+ * refreshes run beside the writes, and may still see the pairs before the latest.
  */
 final class TextColumns {
     /** Other code has changed the column of an edited text. The edit is deferred until the document has that change. */
@@ -31,12 +33,16 @@ final class TextColumns {
         }
     }
 
+    /* A hook may change the beginning of a word that it accepts as a whole, so editors see its changes only after this. */
+    private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int MAX_PAIRS = 8;
     private static final int MAX_NAMED_LOSSES = 5;
     private static final int MAX_LOSS_LENGTH = 100;
 
-    /** For each pair, what a write of the export would lose of the value. */
-    private static final class Pairs extends LinkedHashMap<String, List<String>> {
+    /** @param hooked when a hook has made the value, in nanoseconds, unless the text is known to have those changes */
+    private record Pair(TextFormat.Writer writer, @Nullable Long hooked) {}
+
+    private static final class Pairs extends LinkedHashMap<String, Pair> {
         private static final long serialVersionUID = 1L;
 
         Pairs() {
@@ -44,85 +50,124 @@ final class TextColumns {
         }
 
         @Override
-        protected boolean removeEldestEntry(Map.Entry<String, List<String>> eldest) {
+        protected boolean removeEldestEntry(Map.Entry<String, Pair> eldest) {
             return size() > MAX_PAIRS;
         }
     }
 
-    private final Map<Table.Text, Map<String, List<String>>> pairs = new ConcurrentHashMap<>();
+    private final Map<Table.Text, Map<String, Pair>> pairs = new ConcurrentHashMap<>();
 
-    /** Returns whether an export is known to stand for a value. That parses nothing. */
+    /** Returns whether an export is known to stand for a value, and lacks no changes of a hook. */
     boolean knows(Table.Text text, String export, String value) {
-        return losses(text, export, value) != null;
+        Pair pair = known(text, export, value);
+        return pair != null && hookChanges(text, export, value, pair) == null;
     }
 
-    /** Returns whether a text needs no refresh. */
-    boolean agree(Table.Text text, String export, String value) {
-        if (knows(text, export, value)) {
-            return true;
+    /** Makes a text stand for a value, and returns its export then. */
+    String update(Table.Text text, SharedString string, String value) {
+        TextFormat format = text.format();
+        String export = format.export(string);
+        Pair pair = agreeing(text, export, value);
+        String wanted = pair == null ? value : hookChanges(text, export, value, pair);
+        if (wanted != null) {
+            format.set(string, wanted);
+            export = format.export(string);
+            note(text, export, value, pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
         }
-        boolean same = text.format().normalize(value).equals(export);
-        if (same) {
-            imported(text, export, value);
-        }
-        return same;
+        return export;
     }
 
-    /** Notes the export of a text that was set to a value. */
-    void imported(Table.Text text, String export, String value) {
-        if (!export.equals(value)) {
-            pairs(text).put(key(export, value), text.simplifies() ? List.of() : text.format().losses(value).stream()
-                    .limit(MAX_NAMED_LOSSES).map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH)).toList());
+    /* Returns null unless the typing has paused, and a hook has removed or replaced words. */
+    private @Nullable String hookChanges(Table.Text text, String export, String value, Pair pair) {
+        if (pair.hooked == null || System.nanoTime() - pair.hooked < PAUSE.toNanos()) {
+            return null;
         }
-    }
-
-    /** Notes what a write has made of the texts that it has changed. The next write does the same, and loses nothing. */
-    void written(Merge merge, Row readBack) {
-        for (Difference.Cell cell : merge.updates) {
-            Table.Text text = cell.column().text;
-            if (text != null && !cell.row().text(text).equals(readBack.text(text))) {
-                pairs(text).put(key(cell.row().text(text), readBack.text(text)), List.of());
-            }
+        String changed = text.format().withHookChanges(export, value);
+        if (changed == null) {
+            note(text, export, value, new Pair(pair.writer, null));
         }
+        return changed;
     }
 
     /**
-     * Returns whether an edited text must be written. The column already has an edit that a client repeats.
+     * Returns the value to write for an edited text, or null if the column has it, as for an edit that a client repeats.
      *
      * @throws Rejected if that would damage the column
      * @throws Outdated if it would revert a change of other code
      */
-    boolean needsWrite(Table.Text text, String before, String after, String value) {
-        if (!agree(text, before, value)) {
-            if (agree(text, after, value)) {
-                return false;
+    @Nullable
+    String edited(Table.Text text, String before, String after, String value) {
+        Pair pair = agreeing(text, before, value);
+        if (pair == null) {
+            if (agreeing(text, after, value) != null) {
+                return null;
             }
             throw new Outdated();
-        }
-        List<String> lost = losses(text, before, value);
-        if (lost != null && !lost.isEmpty()) {
-            throw new Rejected(text.name(), Rejected.READ_ONLY,
-                    "This text cannot be edited here, because it would lose " + String.join(", ", lost));
+        } else if (isDamaged(text, pair)) {
+            throw new Rejected(text.name(), Rejected.READ_ONLY, "This text cannot be edited here, because it would lose "
+                    + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
+                            .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH)).collect(Collectors.joining(", ")));
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
         }
-        return true;
+        TextFormat.Written written = pair.writer.write(value, before, after);
+        if (written == null && text.simplifies()) {
+            return after;
+        } else if (written == null) {
+            throw new Rejected(text.name(), Rejected.INVALID,
+                    "This change cannot be saved, because it would also change formatting that this editor does not show");
+        }
+        note(text, after, written.value(), new Pair(written.next(), null));
+        return written.value().equals(value) && !value.equals(after) ? null : written.value();
+    }
+
+    /** Notes what the hooks of a write have made of the texts that it has changed. */
+    void written(Difference edit, Merge merge, Row readBack) {
+        for (Difference.Cell cell : merge.updates) {
+            Table.Text text = cell.column().text;
+            if (text != null && !cell.row().text(text).equals(readBack.text(text))) {
+                note(text, Objects.requireNonNull(edit.after.get(cell.row().id)).text(text), readBack.text(text),
+                        new Pair(text.format().writer(), System.nanoTime()));
+            }
+        }
     }
 
     /** Returns the names of the texts that an edit is known to damage. */
     Set<String> uneditable(Row shown, Row stored) {
-        return shown.table.texts.keySet().stream().filter(text -> {
-            List<String> lost = losses(text, shown.text(text), stored.text(text));
-            return lost != null && !lost.isEmpty();
-        }).map(Table.Text::name).collect(Collectors.toUnmodifiableSet());
+        return shown.table.texts.keySet().stream()
+                .filter(text -> isDamaged(text, known(text, shown.text(text), stored.text(text)))).map(Table.Text::name)
+                .collect(Collectors.toUnmodifiableSet());
     }
 
-    /* Returns null for an unknown pair. */
-    private @Nullable List<String> losses(Table.Text text, String export, String value) {
-        return export.equals(value) ? List.of() : pairs(text).get(key(export, value));
+    private static boolean isDamaged(Table.Text text, @Nullable Pair pair) {
+        return pair != null && !text.simplifies() && !pair.writer.losses().isEmpty();
     }
 
-    private Map<String, List<String>> pairs(Table.Text text) {
+    /* Returns null if the text needs a refresh. */
+    private @Nullable Pair agreeing(Table.Text text, String export, String value) {
+        Pair pair = known(text, export, value);
+        if (pair == null && text.format().normalize(value).equals(export)) {
+            pair = imported(text, export, value);
+            note(text, export, value, pair);
+        }
+        return pair;
+    }
+
+    private static Pair imported(Table.Text text, String export, String value) {
+        return new Pair(export.equals(value) ? text.format().writer() : text.format().writer(export, value), null);
+    }
+
+    private @Nullable Pair known(Table.Text text, String export, String value) {
+        return export.equals(value) ? new Pair(text.format().writer(), null) : pairs(text).get(key(export, value));
+    }
+
+    private void note(Table.Text text, String export, String value, Pair pair) {
+        if (!export.equals(value)) {
+            pairs(text).put(key(export, value), pair);
+        }
+    }
+
+    private Map<String, Pair> pairs(Table.Text text) {
         return pairs.computeIfAbsent(text, absent -> Collections.synchronizedMap(new Pairs()));
     }
 

@@ -29,10 +29,29 @@ final class LinkedTextBenchmark {
     private static final long INTERVAL = Duration.ofMillis(500).toNanos();
     private static final String KEYS = "~ab";
 
+    private enum Kind {
+        PLAIN("plain text", "Part %d: %s.\n"),
+        HTML("HTML", "<p><strong>Part %d:</strong> %s.</p>"),
+        KEPT("HTML with classes", "<p class=\"part\"><strong class=\"number\">Part %d:</strong> %s.</p>");
+
+        final String title;
+        final String paragraph;
+
+        Kind(String title, String paragraph) {
+            this.title = title;
+            this.paragraph = paragraph;
+        }
+    }
+
     static class Links {
         @Bean
         RowLink articles() {
             return Catalog.link("article-");
+        }
+
+        @Bean
+        RowLink kept() {
+            return Catalog.link("kept-").keepMarkup("body");
         }
     }
 
@@ -54,19 +73,21 @@ final class LinkedTextBenchmark {
             user = client;
             report.add("\n| from the end of a burst until it is saved | median | 99th percentile | longest |"
                     + "\n| --- | --: | --: | --: |");
-            for (boolean html : List.of(false, true)) {
+            for (Kind kind : Kind.values()) {
                 for (int kilobytes : List.of(2, 20, 200)) {
-                    measure(1, html, kilobytes);
+                    measure(1, kind, kilobytes);
                 }
             }
-            measure(TYPISTS, true, 20);
+            measure(TYPISTS, Kind.HTML, 20);
+            measure(TYPISTS, Kind.KEPT, 20);
         }
     }
 
     /* Each typist has a text of its own. A single one does not pause between its bursts. */
-    private void measure(int typists, boolean html, int kilobytes) {
+    private void measure(int typists, Kind kind, int kilobytes) {
+        boolean html = kind != Kind.PLAIN;
         int before = key;
-        List<SharedDocument<Page>> pages = IntStream.range(0, typists).mapToObj(i -> open(html, kilobytes)).toList();
+        List<SharedDocument<Page>> pages = IntStream.range(0, typists).mapToObj(i -> open(kind, kilobytes)).toList();
         List<CompletableFuture<long[]>> results = new ArrayList<>();
         try (var threads = Executors.newCachedThreadPool()) {
             long start = System.nanoTime();
@@ -81,18 +102,21 @@ final class LinkedTextBenchmark {
                 .hasSize(typists).allMatch(text -> text.contains(KEYS.repeat(2 * BURSTS)));
         pages.forEach(SharedDocument::close);
         report.add(String.format(Locale.ROOT, "| %s%s of %d kB | %.1f ms | %.1f ms | %.1f ms |",
-                typists == 1 ? "" : typists + " typists, each in ", html ? "HTML" : "plain text", kilobytes,
+                typists == 1 ? "" : typists + " typists, each in ", kind.title, kilobytes,
                 nanos[nanos.length / 2] / 1e6, nanos[nanos.length * 99 / 100] / 1e6, nanos[nanos.length - 1] / 1e6));
     }
 
-    private SharedDocument<Page> open(boolean html, int kilobytes) {
+    private SharedDocument<Page> open(Kind kind, int kilobytes) {
+        boolean html = kind != Kind.PLAIN;
         StringBuilder value = new StringBuilder();
-        while (value.length() < 1000 * kilobytes) {
-            value.append((html ? "<p><strong>Part %d:</strong> %s.</p>" : "Part %d: %s.\n").formatted(value.length(),
-                    "valve, seal and ring ".repeat(10)));
+        // The size is that without the classes, so that both kinds of HTML have the same text.
+        for (int size = 0; size < 1000 * kilobytes;) {
+            String words = "valve, seal and ring ".repeat(10);
+            value.append(kind.paragraph.formatted(size, words));
+            size += (html ? Kind.HTML : kind).paragraph.formatted(size, words).length();
         }
         Catalog.insert(sql, ++key, html ? "" : value.toString(), html ? value.toString() : "");
-        return Edits.result(user.openExisting("article-" + key, Catalog.TYPE));
+        return Edits.result(user.openExisting((kind == Kind.KEPT ? "kept-" : "article-") + key, Catalog.TYPE));
     }
 
     /* The first half warms up. A late burst counts from when it was due, so an overload shows. */

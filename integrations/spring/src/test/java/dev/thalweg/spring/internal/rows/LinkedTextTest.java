@@ -71,6 +71,11 @@ class LinkedTextTest {
         }
 
         @Bean
+        RowLink kept() {
+            return Catalog.link("kept-").keepMarkup("body");
+        }
+
+        @Bean
         RowLink simplified() {
             return Catalog.link("simplified-").allowSimplifying("body").readOnly("notes");
         }
@@ -236,16 +241,47 @@ class LinkedTextTest {
     }
 
     @Test
-    void aSanitizedTextStaysAsTypedUntilAJobWritesIt() {
-        var ada = create("A", "");
-        save(ada, page -> append(page.notes(), " darn good "));
-        assertThat(column("notes")).isEqualTo("A **** good");
-        job("name = 'Valve'");
-        soon().until(() -> name(ada).equals("Valve"));
-        save(ada, page -> append(page.notes(), "pump"));
-        assertThat(texts(ada)).isEqualTo("A darn good pump|");
-        job("notes = notes || '.'");
-        awaitTexts(ada, "A **** good pump.|");
+    void editorsShowWhatAHookHasMadeOfTheirWordsAndKeepTheirSpaces() {
+        var ada = create("A", "<p>A</p>");
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, " darn good ")));
+        int typed = ada.sequenceNumber();
+        String version = column("version");
+        assertThat(column("notes || body")).isEqualTo("A **** good<p>A **** good </p>");
+        awaitTexts(ada, "A **** good |A **** good");
+        assertThat(column("version")).isEqualTo(version);
+        save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, "pump")));
+        assertThat(column("notes || body")).isEqualTo("A **** good pump<p>A **** good pump</p>");
+        try (var earlier = result(backend.openAt(ada.id(), typed, Catalog.TYPE))) {
+            assertThat(earlier.<String>read(page -> page.notes().getText())).isEqualTo("A darn good ");
+        }
+    }
+
+    @Test
+    void keptMarkupSurvivesTypingAJobAndASuggestion() {
+        String rest = "<!--more--><figure id=seal><img class='left' src=\"/a.png\"></figure>\r\n<ul><li>Ring</li></ul>";
+        Catalog.insert(sql, ++key, "", "<p class=lead>A pump</p>" + rest);
+        var ada = open(user, "kept-" + key);
+        assertThat(ada.canEdit("body")).isTrue();
+        save(ada, page -> page.body().insertText(7, "s "));
+        assertThat(column("body")).isEqualTo("<p class=lead>A pumps</p>" + rest);
+        job("body = replace(body, '>A ', '><b class=new>Two</b> ')");
+        soon().until(() -> texts(ada).contains("Two"));
+        save(ada, page -> Suggestions.by(ADA, page.body())
+                .apply(List.of(new TextEdit.Retain(11), new TextEdit.Insert("<here>", JsonObject.EMPTY))));
+        assertThat(column("body")).doesNotContain("here");
+        save(ada, page -> Suggestions.accept(page.body(), Suggestions.list(page.body()).getFirst().id()));
+        assertThat(column("body")).isEqualTo("<p class=lead><b class=new>Two</b> pumps &lt;here&gt;</p>" + rest);
+    }
+
+    @Test
+    void whatCannotBeKeptIsRefusedOrReadOnly() {
+        String formula = "<p>A <math><mi>xy</mi></math></p>";
+        Catalog.insert(sql, ++key, "", formula);
+        assertThat(rejection(open(user, "kept-" + key), page -> page.body().insertText(4, "z")))
+                .startsWith("body row-invalid-value: This change cannot be saved");
+        assertThat(column("body")).isEqualTo(formula);
+        Catalog.insert(sql, ++key, "", "<noscript><p title='</noscript><script>'></p></noscript><p>A</p>");
+        assertThat(open(user, "kept-" + key).canEdit("body")).isFalse();
     }
 
     @Test
@@ -404,7 +440,8 @@ class LinkedTextTest {
         Map.of(valid.text("summary"), "'summary' has @Size", valid.text("code"), "'code' has @Pattern",
                 valid.text("name"), "'name' cannot be both", valid.text("author"), "'author' must be a SharedString",
                 valid.text("missing"), "'missing' is no attribute", valid.text("version"), "'version' is a",
-                valid.allowSimplifying("notes"), "'notes' is not linked as HTML")
+                valid.allowSimplifying("notes"), "'notes' is not linked as HTML",
+                valid.keepMarkup("teaser"), "'teaser' is not linked as HTML")
                 .forEach((invalid, message) -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> new LinkedTree(invalid.definition(),
                                 new LinkedTables(invalid.definition(), application, threads, 1000).root))

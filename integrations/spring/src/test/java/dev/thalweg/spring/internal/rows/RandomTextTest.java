@@ -233,7 +233,7 @@ class RandomTextTest {
     }
 
     private void verify() {
-        // Editors keep what the hook has sanitized until a job writes.
+        // Editors keep what the hook has trimmed until a job writes.
         changeWithSql("notes");
         changeWithSql("body");
         HtmlText html = new HtmlText();

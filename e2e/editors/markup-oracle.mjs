@@ -1,0 +1,76 @@
+// Compares the columns before and after each edit of KeptMarkupIT with jsdom's parser, and prints each violation.
+// usage: node markup-oracle.mjs EDITS
+import { readFileSync } from "node:fs";
+import { JSDOM } from "jsdom";
+
+const { document, NodeFilter } = new JSDOM("<!doctype html>").window;
+const UNSHOWN = "script, style, template, noscript, iframe, xmp, svg, [hidden]";
+
+function parse(html) {
+    const root = Object.assign(document.createElement("div"), { innerHTML: html });
+    const nodes = [];
+    for (const walker = document.createTreeWalker(root, NodeFilter.SHOW_ALL); walker.nextNode();) {
+        nodes.push(walker.currentNode);
+    }
+    return { root, nodes, elements: nodes.filter((node) => node.tagName) };
+}
+
+const tag = (element) => `<${element.localName} ${[...element.attributes].map(({ name, value }) => `${name}=${value}`).join(" ")}>`;
+const words = (text) => text.match(/\p{L}{3,}/gu) ?? [];
+const isShown = (node) => node.nodeType === node.TEXT_NODE && !node.parentElement.closest(UNSHOWN);
+const letters = ({ nodes }) => nodes.filter(isShown).map((node) => node.data).join("").replace(/[\s\uFEFF]/g, "");
+
+/* Returns the tags around each word that occurs once. A wrapper that an edit has split keeps only its class. */
+function surroundings({ root, nodes }) {
+    const found = new Map();
+    for (const node of nodes.filter(isShown)) {
+        const tags = [];
+        for (let element = node.parentElement; element !== root; element = element.parentElement) {
+            tags.push(element.matches("div, section, ul, ol, dl, blockquote, figure, b, a.card") ? `${element.localName}.${element.className}` : tag(element));
+        }
+        words(node.data).forEach((word) => found.set(word, found.has(word) ? null : tags.join("")));
+    }
+    return found;
+}
+
+const unshown = ({ nodes }) => nodes.filter((node) => node.nodeType === node.COMMENT_NODE || node.matches?.(UNSHOWN))
+    .map((node) => node.outerHTML ?? node.data).sort().join("\n");
+
+/* Returns what can run code, and the ids. */
+const active = ({ elements }) => elements.flatMap((element) => [
+    ...element.matches("script, iframe, object, embed, svg, math, style, base, meta, link, form") ? [element.localName] : [],
+    ...[...element.attributes].filter(({ name, value }) => /^(on|x-on|data-hx|id$)/.test(name) || /^\W*javascript:/i.test(value))
+        .map(({ name, value }) => `${name}=${value}`)]);
+
+function* violations({ before, after, exported, untouched, inWords }) {
+    const [old, now] = [parse(before), parse(after)];
+    if (letters(now) !== letters(parse(exported))) {
+        yield "the text is not that of the editor";
+    }
+    if (unshown(old) !== unshown(now)) {
+        yield "something that editors do not show has changed";
+    }
+    const allowed = active(old);
+    for (const each of active(now)) {
+        if (allowed.includes(each)) {
+            allowed.splice(allowed.indexOf(each), 1);
+        } else {
+            yield `${each} was added`;
+        }
+    }
+    const [was, is] = [surroundings(old), surroundings(now)];
+    const moved = untouched.flatMap(words).find((word) => was.get(word) && is.get(word) && was.get(word) !== is.get(word));
+    if (moved) {
+        yield `"${moved}" was in ${was.get(moved)}, and is in ${is.get(moved)}`;
+    }
+    const blocks = ({ elements }) => elements.filter((element) => !element.matches("br, strong:not([class]), em:not([class])")).map(tag).join("");
+    if (inWords && blocks(old) !== blocks(now)) {
+        yield "typing has changed elements";
+    }
+}
+
+for (const edit of JSON.parse(readFileSync(process.argv[2], "utf8"))) {
+    for (const violation of violations(edit)) {
+        console.log(`${edit.name}: ${violation}`);
+    }
+}

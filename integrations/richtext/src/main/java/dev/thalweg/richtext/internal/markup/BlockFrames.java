@@ -1,0 +1,197 @@
+package dev.thalweg.richtext.internal.markup;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Container;
+import dev.thalweg.richtext.internal.Container.Kind;
+import dev.thalweg.richtext.internal.markup.ColumnFormat.Inherited;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import org.jsoup.nodes.Element;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Chooses the elements around each block of the export. They are those of the column as far as the edit has left them
+ * alone. A <i>wrapper</i> is an element around blocks that the schema lacks, such as a {@code div} or a {@code figure}.
+ */
+final class BlockFrames {
+    private static final Set<String> TEXT_ELEMENTS = Set.of("p", "h1", "h2", "h3", "h4", "h5", "h6");
+    private static final Set<String> SECTIONS = Set.of("thead", "tbody", "tfoot");
+
+    /**
+     * The inside of a container.
+     *
+     * @param inPlace whether it and all containers around it are nested as their models are
+     * @param changed the frames for the elements of these models
+     */
+    private record Inside(List<Frame> frames, boolean inPlace, Map<Element, Frame> changed) {
+        List<Frame> along(List<Element> path) {
+            return path.stream().map(element -> changed.getOrDefault(element, Frame.of(element))).toList();
+        }
+    }
+
+    private final ParsedHtml column;
+    private final ParsedHtml export;
+    private final Matching matching;
+    private final Models models;
+    private final Map<Container, List<Container>> ancestors = new HashMap<>();
+    private final Map<Container, Inside> insides = new HashMap<>();
+
+    BlockFrames(ParsedHtml column, ParsedHtml export, Models models, Matching matching) {
+        this.column = column;
+        this.export = export;
+        this.matching = matching;
+        this.models = models;
+        for (Part part : column.parts) {
+            for (int i = part.shared; i < part.block.path.size(); i++) {
+                ancestors.put(part.block.path.get(i), part.block.path.subList(0, i));
+            }
+        }
+    }
+
+    /**
+     * Returns the frames of a block, for the blocks in their order.
+     *
+     * @param previous the last block of the column that was written
+     * @param runsOn   tells for some frames whether text directly in them would continue the block before
+     */
+    List<Frame> of(Part part, @Nullable Part previous, Predicate<List<Frame>> runsOn) {
+        Part model = models.of(part);
+        model = model == null || model.isRepair() ? null : model;
+        Part near = model == null ? previous : model;
+        List<Container> path = part.block.path;
+        Inside inside = new Inside(List.of(), true, Map.of());
+        for (int depth = 0; depth < path.size(); depth++) {
+            Inside known = insides.get(path.get(depth));
+            inside = known == null ? enter(part, depth, inside, near) : known;
+            insides.put(path.get(depth), inside);
+        }
+        boolean sameContainer = model != null && follows(model.block.path, path);
+        boolean inPlace = inside.inPlace() && sameContainer;
+        List<Frame> frames = new ArrayList<>(inside.frames());
+        if (model != null && inPlace && matching.source(part) != null) {
+            frames = new ArrayList<>(inside.along(model.around()));
+        } else if (near != null) {
+            addWrappers(near.around(), part, near, frames);
+        }
+        if (!frames.isEmpty() && export.has(frames.getLast().origin())) {
+            frames.addAll(Frame.of(part.around().subList(part.around().indexOf(frames.getLast().origin()) + 1,
+                    part.around().size())));
+        }
+        boolean heir = matching.isHeir(part);
+        if (model != null && model.own != null) {
+            addOwn(part, model, model.own, inPlace, frames);
+        } else if (!part.isAtom()) {
+            boolean inContainer = model != null && !path.isEmpty() && !model.path.isEmpty()
+                    && Frame.indexOf(frames, model.path.getLast()) == frames.size() - 1;
+            boolean bare = model != null && model.kind().equals(part.kind()) && !model.isAtom()
+                    && (heir ? inPlace || inContainer : inContainer && part.shared < path.size()) && !runsOn.test(frames)
+                    && changedLayout(part, frames).stream().noneMatch(part.attributes::has);
+            if (!bare) {
+                frames.add(exported(part));
+            }
+        }
+        return frames;
+    }
+
+    /* Returns whether the innermost of some containers has the innermost of others as its model. */
+    private boolean follows(List<Container> old, List<Container> now) {
+        return old.size() == now.size() && (old.isEmpty() || old.getLast().equals(models.of(now.getLast())));
+    }
+
+    private Inside enter(Part part, int depth, Inside outside, @Nullable Part near) {
+        Container container = part.block.path.get(depth);
+        Container model = models.of(container);
+        Element element = column.containers.get(model);
+        boolean inPlace = outside.inPlace() && model != null && (element != null || container.kind != Kind.CELL)
+                && follows(Objects.requireNonNull(ancestors.get(model)), part.block.path.subList(0, depth));
+        Element exported = export.containers.get(container);
+        // The levels of a flat list share its element, and so its type.
+        Frame flat = element == null ? null : outside.changed().get(element);
+        inPlace &= flat == null || exported == null || flat.look().nameIs(exported.normalName())
+                || ContainerFrames.hasTypedItems(flat.origin());
+        if (element == null && (inPlace || exported == null)) {
+            return new Inside(outside.frames(), inPlace, outside.changed());
+        }
+        Frame frame = ContainerFrames.of(part.block.path.subList(0, depth + 1), Objects.requireNonNull(exported), model,
+                element, models.isHeir(container), inPlace, outside.frames());
+        if (inPlace) {
+            Map<Element, Frame> changed = new HashMap<>(outside.changed());
+            changed.putIfAbsent(frame.origin(), frame);
+            return new Inside(new Inside(List.of(), true, changed).along(column.path(frame.origin())), true, changed);
+        }
+        List<Frame> frames = new ArrayList<>(outside.frames());
+        if (container.kind == Kind.ROW) {
+            frames.add(Frame.of(Objects.requireNonNull(frame.origin().parent())));
+        } else if (container.kind != Kind.ITEM && container.kind != Kind.CELL && near != null) {
+            addWrappers(element == null ? near.around() : column.path(element), part, near, frames);
+        }
+        frames.add(frame);
+        return new Inside(frames, false, outside.changed());
+    }
+
+    /* Adds those wrappers of a path that are not inside a container which the block has left. */
+    private void addWrappers(List<Element> path, Part part, Part near, List<Frame> frames) {
+        for (Element element : path) {
+            if (Frame.indexOf(frames, element) < 0 && !SECTIONS.contains(element.normalName())) {
+                if (column.isContainer(element) || element.is("ul, ol, table")
+                        || matching.source(part) == null && !takesNewBlocks(element, near)) {
+                    return;
+                }
+                frames.add(Frame.of(element));
+            }
+        }
+    }
+
+    /* A block behind a figure or behind the wrapper of a table does not belong into it. */
+    private boolean takesNewBlocks(Element wrapper, Part near) {
+        boolean continues = near.index + 1 < column.parts.size() && column.parts.get(near.index + 1).path.contains(wrapper);
+        return continues || column.rules.isBlock(wrapper) && !wrapper.is("figure, dl") && (wrapper.childrenSize() > 1
+                || !near.block.isAtom() && near.around().getLast().equals(wrapper));
+    }
+
+    private void addOwn(Part part, Part model, Element own, boolean inPlace, List<Frame> frames) {
+        boolean isNew = matching.source(part) == null;
+        boolean sameKind = model.kind().equals(part.kind());
+        boolean renamed = !sameKind && TEXT_ELEMENTS.contains(own.normalName()) && part.own != null
+                && TEXT_ELEMENTS.contains(part.own.normalName());
+        Object copyFor = matching.isHeir(part) ? null : part;
+        if (part.isAtom()) {
+            frames.addAll(isNew ? List.of() : List.of(Frame.of(own)));
+        } else if (isNew ? !sameKind || part.block.isAtom() || !own.hasText() || own.is("figure, figcaption, caption, legend")
+                : !sameKind && !renamed) {
+            // A division with a class stays around the heading that its text has become.
+            if (!isNew && model.type.equals("paragraph") && !own.nameIs("p")) {
+                frames.add(Frame.of(own));
+            }
+            frames.add(exported(part));
+        } else if (inPlace && sameKind && model.attributes.equals(part.attributes) && !isNew) {
+            frames.add(new Frame(own, own, copyFor, ""));
+        } else {
+            Element look = Spellings.copy(own);
+            Element exported = Objects.requireNonNull(part.own);
+            if (renamed) {
+                look.tagName(exported.normalName());
+            }
+            frames.add(new Frame(own, look, copyFor, ""));
+            changedLayout(part, frames).forEach(name -> Spellings.take(look, name, exported));
+        }
+    }
+
+    private List<String> changedLayout(Part part, List<Frame> frames) {
+        JsonObject layout = Frame.inside(frames, Inherited.NOTHING, column.rules).layout();
+        return Spellings.differences(layout, part.attributes).stream().filter(Part.LAYOUT::contains).toList();
+    }
+
+    /* The style for a space at the end of a burst would otherwise stay forever. */
+    private static Frame exported(Part part) {
+        Element own = Objects.requireNonNull(part.own);
+        Element look = Spellings.copy(own);
+        Spellings.remove(look, "preservesSpace");
+        return new Frame(own, look, null, "");
+    }
+}

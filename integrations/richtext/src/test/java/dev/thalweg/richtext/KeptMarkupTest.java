@@ -1,0 +1,190 @@
+package dev.thalweg.richtext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
+import dev.thalweg.richtext.internal.markup.HtmlTrace;
+import dev.thalweg.richtext.internal.markup.KeptMarkup;
+import dev.thalweg.text.CollaborativeText;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import org.jsoup.nodes.Document;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What single edits make of a column with markup of its own. {@code KeptMarkupIT} has chains of Tiptap's edits. */
+class KeptMarkupTest {
+    private static final ColumnFormat FORMAT = RichTextFormat.forColumns();
+
+    private final KeptMarkup markup = new KeptMarkup(FORMAT);
+
+    private static String export(String html) {
+        CollaborativeText text = SharedString.TYPE.create("text", "test").collaborative();
+        var unusedOmissions = FORMAT.format().set(text, html);
+        return html.isEmpty() ? "" : FORMAT.format().export(text).stripTrailing();
+    }
+
+    private String edit(String column, String edited) {
+        Boundaries boundaries = markup.check(column, export(column));
+        assertThat(boundaries).as("is editable").isNotNull();
+        KeptMarkup.Revised revised = markup.apply(column, export(column), export(edited), boundaries);
+        return revised == null ? "refused" : revised.column();
+    }
+
+    /* Each case has three lines: the column, what the editor has afterwards, and the new column. */
+    private void check(String cases) {
+        for (String each : cases.split("\n\n", -1)) {
+            List<String> lines = each.lines().map(line -> line.replace('¶', '\n').replace("(empty)", "")).toList();
+            assertThat(edit(lines.get(0), lines.get(1))).isEqualTo(lines.get(2));
+        }
+    }
+
+    @Test
+    void typingKeepsTheSpellingOfEverythingElse() {
+        check("""
+                <P class='a'>It&rsquo;s <SPAN id=b>on</SPAN><br/>1 < 2<p>next
+                <p>It’s one<br>1 &lt; 2</p><p>next</p>
+                <P class='a'>It&rsquo;s <SPAN id=b>one</SPAN><br/>1 < 2<p>next
+
+                First.¶¶<!--more-->¶¶Last.¶
+                First! Next. Last. End
+                First! Next.¶¶<!--more-->¶¶Last. End¶
+
+                <p class=a>&nbsp;</p><table><tr><td class=b></td></tr></table>
+                <p>x</p><table><tr><td>y</td></tr></table><p></p>
+                <p class=a>x</p><table><tbody><tr><td class=b>y</td></tr></table>
+
+                <p>See <a class=c href=/a>it</a></p>
+                <p>See <a href=/a>it</a> now</p>
+                <p>See <a class=c href=/a>it</a> now</p>
+
+                <!doctype html><html><head><title>T</title></head><body class=b><p>a</p></body></html>
+                <p>ab</p>
+                <!doctype html><html><head><title>T</title></head><body class=b><p>ab</p></body></html>
+                """);
+        assertThat(edit("<p class=a>a\r\nb</p>\r\n", "<p>a bc</p>")).isEqualTo("<p class=a>a\r\nbc</p>\r\n");
+    }
+
+    @Test
+    void blocksAreRepeatedJoinedAndDeleted() {
+        check("""
+                <h2 id=t class=a>Title</h2><p>x</p>
+                <h2></h2><h2>Title</h2><p>x</p>
+                <h2 class="a"><br></h2><h2 id=t class=a>Title</h2><p>x</p>
+
+                <ul class=a><li class=b>one two</li></ul>
+                <ul><li>one</li><li>two</li></ul>
+                <ul class=a><li class=b>one</li><li class="b">two</li></ul>
+
+                <p class=a>one</p><div><iframe src=/v></iframe></div><p class=b>two</p>
+                <p>onetwo</p>
+                <p class=a>onetwo</p><div><iframe src=/v></iframe></div>
+
+                <ul><li class=a>Item one</li><li class=b>Item two</li></ul>
+                <ul><li>Item two</li></ul>
+                <ul><li class=b>Item two</li></ul>
+
+                <figure class=a><img src=/a><figcaption>Seal</figcaption></figure>
+                <img src=/a><p>Seal</p><p>next</p>
+                <figure class=a><img src=/a><figcaption>Seal</figcaption></figure><p>next</p>
+
+                <div class=a><p>one</p></div>¶
+                (empty)
+                (empty)
+                """);
+    }
+
+    @Test
+    void aChangedFormatKeepsTheOtherAttributes() {
+        check("""
+                <p><b class=a>one</b> <span style="font-weight: bold; margin: 0">two</span></p>
+                <p>one two</p>
+                <p><span class="a">one</span> <span style="margin: 0">two</span></p>
+
+                <p class="a ql-align-center"><a class=b target=c href=/a>one</a></p>
+                <h2 align=right><a target=c href=/b>one</a></h2>
+                <h2 class="a" style="text-align: right"><a class="b" target="c" href="/b">one</a></h2>
+
+                <p><img class=a src=/a alt=old></p>
+                <img src=/a alt=new>
+                <p><img class="a" src="/a" alt="new"></p>
+                """);
+    }
+
+    @Test
+    void noEditAddsCode() {
+        check("""
+                <p id=a class=b onclick=go() data-hx-get=/c><a href=javascript:go() onfocus=go()>xy</a></p>
+                <p>x</p><p>y</p>
+                <p id=a class=b onclick=go() data-hx-get=/c><a href=javascript:go() onfocus=go()>x</a></p><p class="b"><a>y</a></p>
+
+                <p class=a>1 < script>go()< /script></p>
+                <p>1 &lt;script>go()&lt;/script></p>
+                <p class=a>1 &lt;script>go()&lt;/script></p>
+
+                <p class=a>1 <<b>x</b>img src=x onerror=go()></p>
+                <p>1 &lt;img src=x onerror=go()></p>
+                <p class=a>1 &lt;img src=x onerror=go()></p>
+
+                <p><textarea></textareaX><img src=x onerror=go()></textarea></p>
+                <p>&lt;/textarea>&lt;img src=x onerror=go()></p>
+                refused
+
+                <p><math><mtext>ab</mtext></math></p>
+                <p>a<img src=/a>b</p>
+                refused
+
+                <p><math><mi>a</mi></math><svg><script>go()</script></svg></p>
+                <p>a;evil()</p>
+                <p><math><mi>a</mi></math>;evil()<svg><script>go()</script></svg></p>
+
+                <p>a</p><!-- open
+                <p>a</p><p>--> b</p>
+                <p>a</p><p>--&gt; b</p><!-- open
+                """);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"<noscript><p title='</noscript><script>'></p></noscript>a", "<noscript><!--</noscript><script>-->",
+        "<noscript><style></noscript><script></style></noscript>a", "<p>a</p><script>go(", "<script/><p>a</p>",
+        "<math><mtext><table><mglyph><style><img src=x onerror=go()></style></table></mtext></math>a",
+        "<svg><![CDATA[><script>]]></svg>a", "<p>a</p><plaintext>b"})
+    void whatParsersReadDifferentlyIsReadOnly(String column) {
+        assertThat(markup.check(column, export(column))).isNull();
+        assertThat(markup.apply(column, export(column), "<p>b</p>", Boundaries.NONE)).isNull();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', ''", "<div class=page>, </div>"})
+    void aBurstReadsOnlyTheBlocksAroundIt(String start, String end) {
+        AtomicLong nodes = new AtomicLong();
+        KeptMarkup counting = new KeptMarkup(new ColumnFormat() {
+            @Override
+            public RichTextFormat format() {
+                return FORMAT.format();
+            }
+
+            @Override
+            public Reading read(Document document, HtmlTrace trace) {
+                nodes.addAndGet(document.nodeStream().count());
+                return FORMAT.read(document, trace);
+            }
+        });
+        String others = "<p class=a>other</p>\n".repeat(200);
+        String column = start + others + "<p class=b>x</p>" + others + end;
+        String before = export(column);
+        KeptMarkup.Revised revised = new KeptMarkup.Revised(column, markup.check(column, before));
+        for (String words : List.of("x y", "x y</p>\n<p>z", "x")) {
+            String after = export(column).replace(">x<", ">" + words + "<");
+            revised = counting.apply(revised.column(), before, after, revised.boundaries());
+            before = after;
+            assertThat(export(revised.column())).isEqualTo(after);
+        }
+        assertThat(revised.column()).isEqualTo(column);
+        assertThat(nodes.get()).isLessThan(400);
+    }
+}
