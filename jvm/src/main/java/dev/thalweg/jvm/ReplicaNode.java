@@ -20,6 +20,7 @@ import dev.thalweg.replication.data.DistributedData;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
+import dev.thalweg.replication.eventsourcing.internal.CheckedEntities;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.FileSystemException;
@@ -76,6 +77,7 @@ public final class ReplicaNode implements AutoCloseable {
     /* What is open, and the callbacks of what is being opened, by name. Used on the node's thread only. */
     private final Map<String, Part<?>> parts = new HashMap<>();
     private final Map<String, Outcome<?>> opening = new HashMap<>();
+    private final CheckedEntities checked = new CheckedEntities();
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
     private volatile boolean closing;
 
@@ -255,6 +257,10 @@ public final class ReplicaNode implements AutoCloseable {
      * Opens an event-sourced entity. When this node opens it for the first time, this takes until all other nodes have
      * opened it, too.
      *
+     * <p>After a restart, its commands wait until the other nodes have answered, but at most until 1.3 seconds after
+     * the opening. They do not wait again if the entity is closed and opened, unless its journal has changed or 100,000
+     * other entities were closed meanwhile.
+     *
      * @param id        the same on all nodes, 1 to 248 bytes in UTF-8
      * @param behaviour the same on all nodes
      * @return fails with an {@link IllegalStateException} if it is open already, and with a {@link ServiceException} if
@@ -275,7 +281,7 @@ public final class ReplicaNode implements AutoCloseable {
         });
         return open(name, opened -> ReplicatedEntity.open(behaviour, new ReplicatedEntity.Parameters(id,
                 topics.topic(ENTITY + id), membership, strict.timers(), strict.ids(), journal, EntityOptions.DEFAULT,
-                log::report), opened), entity -> {
+                log::report), checked, opened), entity -> {
                     Part<ReplicatedEntity<C, E, S>> part = new Part<>(name, entity, entity::flush, entity::close);
                     var unused = entity.subscribe(new ReplicatedEntity.Listener<>() {
                         @Override

@@ -224,6 +224,24 @@ class ReplicaNodeTest {
 
     @Tag("slow")
     @Test
+    void anEntityKeepsItsReplicaIdWhileItsNodeIsOpen() {
+        nodes.remove("weir");
+        ReplicaNode river = open("river");
+        ReplicaNode mill = open("mill");
+        var opening = mill.entity("tally", new Count());
+        var tally = river.entity("tally", new Count()).join();
+        opening.join();
+        mill.close();
+        for (int total = 1; total <= 2; total++) {
+            assertThat(tally.<Integer>ask((entity, answer) -> entity.command(1, answer)).join()).isEqualTo(total);
+            tally.close();
+            tally = river.entity("tally", new Count()).join();
+        }
+        assertThat(tally.<Integer>read(entity -> entity.seen().toJson().size())).isOne();
+    }
+
+    @Tag("slow")
+    @Test
     void closingCompletesEverythingPending() {
         ReplicaNode river = open("river");
         Shared<DistributedData> store = store(river);

@@ -25,6 +25,8 @@ import dev.thalweg.replication.Messenger;
 import dev.thalweg.replication.PeriodicTask;
 import dev.thalweg.replication.ShortWait;
 import dev.thalweg.replication.Subscribers;
+import dev.thalweg.replication.eventsourcing.internal.CheckedEntities;
+import dev.thalweg.replication.eventsourcing.internal.RestartCheck;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,15 +71,19 @@ public final class ReplicatedEntity<C, E, S> {
     private final CommandQueue commands = new CommandQueue();
     private final Subscribers<Listener<S>> subscribers = new Subscribers<>();
     private final MemberVersions versions;
-    private final RestartCheck restart;
+    private final CheckedEntities checked;
     private final Set<String> baseSenders = new TreeSet<>();
     private History<E, S> history;
     private HybridClock clock;
     private String replica;
+    private RestartCheck restart;
     private VersionVector durable = VersionVector.EMPTY;
     private @Nullable Subscription listening;
     private @Nullable Subscription gossip;
-    private boolean needsRestartCheck;
+    private boolean needsReplicaId;
+    /* Whether commands wait for the restart check, and what lets the first one continue. */
+    private boolean checking;
+    private @Nullable Runnable afterCheck;
     private boolean hasNoJournal = true;
     private @Nullable Runnable onReady;
 
@@ -128,9 +134,10 @@ public final class ReplicatedEntity<C, E, S> {
         default void closed(Failure reason) {}
     }
 
-    private ReplicatedEntity(EventSourced<C, E, S> entity, Parameters with) {
+    private ReplicatedEntity(EventSourced<C, E, S> entity, Parameters with, CheckedEntities checked) {
         this.entity = entity;
         this.with = with;
+        this.checked = checked;
         self = with.messenger.self();
         journal = new EntityJournal(with.journal, JournalLimits.name("events:" + with.id + ":" + self), with.reports,
                 new JournalCallbacks());
@@ -150,7 +157,17 @@ public final class ReplicatedEntity<C, E, S> {
      */
     public static <C, E, S> void open(EventSourced<C, E, S> entity, Parameters with,
             Outcome<ReplicatedEntity<C, E, S>> outcome) {
-        ReplicatedEntity<C, E, S> opened = new ReplicatedEntity<>(entity, with);
+        open(entity, with, new CheckedEntities(), outcome);
+    }
+
+    /**
+     * Opens a node without repeating the check of an earlier opening. Not API.
+     *
+     * @param checked the same for all openings with one journal and node name
+     */
+    public static <C, E, S> void open(EventSourced<C, E, S> entity, Parameters with, CheckedEntities checked,
+            Outcome<ReplicatedEntity<C, E, S>> outcome) {
+        ReplicatedEntity<C, E, S> opened = new ReplicatedEntity<>(entity, with, checked);
         opened.journal.replay(Outcome.then(outcome, nothing -> opened.begin(outcome)));
     }
 
@@ -215,17 +232,48 @@ public final class ReplicatedEntity<C, E, S> {
 
     private void begin(Outcome<ReplicatedEntity<C, E, S>> outcome) {
         durable = history.seen();
+        RestartCheck earlier = checked.take(with.id, durable);
         listening = with.messenger.listen(this::received);
-        onReady = () -> {
+        Runnable ready = () -> {
             onReady = null;
             gossip = PeriodicTask.start(with.timers, with.ids, with.options.gossipMillis(), this::gossip);
             outcome.succeeded(this);
         };
         if (hasNoJournal) {
+            onReady = ready;
+            restart.chooseNewId();
             join(outcome);
         } else {
-            needsRestartCheck = true;
-            onReady.run();
+            restart = earlier == null ? restart : earlier;
+            checking = earlier == null;
+            needsReplicaId = true;
+            ShortWait.until(with.timers, this::hasCaughtUp, this::endCheck);
+            ready.run();
+        }
+    }
+
+    /* Asks the nodes from which it needs something. */
+    private boolean hasCaughtUp() {
+        boolean all = true;
+        for (String node : with.membership.others(self)) {
+            if (!commands.isClosed() && (restart.awaits(node) || restart.awaitsEvents(history.seen()))) {
+                ask(node);
+                all = false;
+            }
+        }
+        return all;
+    }
+
+    private void ask(String node) {
+        sender.send(node, restart.ask(versions.status(durable, false)));
+    }
+
+    private void endCheck() {
+        checking = false;
+        Runnable next = afterCheck;
+        afterCheck = null;
+        if (next != null) {
+            next.run();
         }
     }
 
@@ -283,7 +331,8 @@ public final class ReplicatedEntity<C, E, S> {
     }
 
     /**
-     * Handles a command after all earlier ones. The first one after a restart waits up to 1.3 seconds for other nodes.
+     * Handles a command after all earlier ones. After a restart, commands wait until the other nodes have answered, but at
+     * most until 1.3 seconds after the opening.
      *
      * @param outcome receives the state once the events are durable on this node. It fails if the journal fails, and
      *                the entity must then be opened again, or if the entity is closed before the result is known. An
@@ -293,28 +342,21 @@ public final class ReplicatedEntity<C, E, S> {
      */
     public void command(C command, Outcome<S> outcome) {
         requireOpen();
-        if (needsRestartCheck) {
-            needsRestartCheck = false;
-            commands.add(this::checkRestart, Outcome.ignored());
+        if (needsReplicaId) {
+            needsReplicaId = false;
+            commands.add(this::chooseReplicaId, Outcome.ignored());
         }
         commands.add(handled -> handle(command, handled), outcome);
     }
 
-    private void checkRestart(Outcome<@Nullable Void> outcome) {
-        ShortWait.until(with.timers, this::hasCaughtUp, () -> {
+    /* Only the first command does this, so that a node that answers after the wait still saves a new id. */
+    private void chooseReplicaId(Outcome<@Nullable Void> outcome) {
+        if (checking) {
+            afterCheck = () -> chooseReplicaId(outcome);
+        } else if (!commands.isClosed()) {
             rename(restart.choose(replica, with.membership.others(self), history.seen()));
             outcome.succeeded(null);
-        });
-    }
-
-    /* Asks the other nodes if it has not. */
-    private boolean hasCaughtUp() {
-        List<String> others = with.membership.others(self);
-        if (commands.isClosed() || restart.isComplete(others, history.seen())) {
-            return true;
         }
-        others.forEach(node -> sender.send(node, restart.ask(versions.status(durable, false))));
-        return false;
     }
 
     private void requireOpen() {
@@ -398,6 +440,10 @@ public final class ReplicatedEntity<C, E, S> {
 
     /** Stops the node. Commands without a result fail, although their events may already be durable. */
     public void close() {
+        // The event of a running command may reach the journal after the next opening has read that.
+        if (!checking && !commands.isClosed() && !commands.isRunning()) {
+            checked.keep(with.id, restart, durable, history.seen());
+        }
         end(Failure.permanent(0, "entity " + with.id + " of node " + self + " was closed"));
     }
 
@@ -470,6 +516,9 @@ public final class ReplicatedEntity<C, E, S> {
             if (!json.optionalBool("answer", false)) {
                 sender.send(node,
                         RestartCheck.answer(json, versions.status(durable, true), pending.addedTo(history.seen())));
+                if (!checking && restart.awaits(node)) {
+                    ask(node);
+                }
             }
         } else {
             for (JsonValue event : json.array("events").values()) {

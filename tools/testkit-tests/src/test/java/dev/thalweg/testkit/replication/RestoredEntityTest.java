@@ -13,6 +13,7 @@ import dev.thalweg.replication.Membership;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
+import dev.thalweg.replication.eventsourcing.internal.CheckedEntities;
 import dev.thalweg.testkit.Rng;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -67,6 +68,7 @@ class RestoredEntityTest {
     private final Map<String, String> closed = new HashMap<>();
     private SimulatedNetwork network = new SimulatedNetwork(new Rng(1), new SimulatedNetwork.Faults(5, 0, 0));
     private List<String> compacting = List.of();
+    private final Map<String, CheckedEntities> checked = new HashMap<>();
     private RecordingJournal disk;
 
     private void start(String... compactingNodes) {
@@ -77,11 +79,23 @@ class RestoredEntityTest {
     }
 
     private SimulatedNetwork.Node open(String name, RecordingJournal journal) {
+        checked.put(name, new CheckedEntities());
+        return openEntity(name, journal);
+    }
+
+    /* Closes the entity of "c" and opens it, without a restart of the node. */
+    private void reopen(RecordingJournal journal) {
+        nodes.get("c").close();
+        openEntity("c", journal);
+    }
+
+    private SimulatedNetwork.Node openEntity(String name, RecordingJournal journal) {
         SimulatedNetwork.Node node = network.start(name);
         closed.remove(name);
         EntityOptions options = new EntityOptions(100, 100_000, 100, compacting.contains(name) ? 2 : 100_000, 60_000);
         ReplicatedEntity.open(new Text(), new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
-                node, journal.journal(), options, (from, what) -> {}), Outcome.then(Outcome.ignored(), entity -> {
+                node, journal.journal(), options, (from, what) -> {}), checked.get(name),
+                Outcome.then(Outcome.ignored(), entity -> {
                     nodes.put(name, entity);
                     entity.subscribe(new ReplicatedEntity.Listener<>() {
                         @Override
@@ -103,6 +117,20 @@ class RestoredEntityTest {
             network.run(10);
         }
         return result;
+    }
+
+    private boolean waits(String text) {
+        RecordedOutcome<String> result = new RecordedOutcome<>();
+        nodes.get("c").command(text, result);
+        network.run(100);
+        boolean waited = !result.isDone();
+        network.run(2000);
+        assertThat(result.get()).endsWith(text);
+        return waited;
+    }
+
+    private int replicaIds() {
+        return nodes.get("a").seen().toJson().size();
     }
 
     /* Writes "12345", and returns a backup that has only "1". */
@@ -204,6 +232,69 @@ class RestoredEntityTest {
     }
 
     @Test
+    void theWaitForAMissingNodeBeginsWithTheOpening() {
+        start();
+        network.cut(Set.of("a"));
+        open("c", disk);
+        assertThat(waits("1")).isTrue();
+        open("c", disk);
+        network.run(1300);
+        assertThat(waits("2")).isFalse();
+        assertAllHave("12");
+    }
+
+    @Test
+    void aNodeThatReturnsBeforeTheFirstCommandSavesANewId() {
+        start();
+        write("c", "1");
+        network.cut(Set.of("a"));
+        open("c", disk);
+        network.run(3000);
+        heal();
+        write("c", "2");
+        assertAllHave("12");
+        assertThat(replicaIds()).isOne();
+    }
+
+    @Test
+    void aReopenedEntityNeitherWaitsNorAddsAnId() {
+        start("c");
+        network.cut(Set.of("a"));
+        reopen(disk);
+        assertThat(waits("1")).isFalse();
+        open("c", disk);
+        assertThat(waits("2")).isTrue();
+        for (int i = 3; i <= 9; i++) {
+            reopen(disk);
+            assertThat(waits(String.valueOf(i))).isFalse();
+        }
+        assertAllHave("123456789");
+        assertThat(replicaIds()).isEqualTo(2);
+    }
+
+    @Test
+    void aJournalThatIsRestoredUnderARunningNodeIsChecked() {
+        start();
+        RecordingJournal backup = outdatedBackup();
+        network.cut(Set.of("c"));
+        reopen(backup);
+        assertThat(waits("x")).isTrue();
+        assertAllHave("12345x");
+    }
+
+    @Test
+    void aCheckThatHasNotEndedOrHasFailedIsRepeated() {
+        start("a", "b");
+        RecordingJournal backup = outdatedBackup();
+        open("c", backup);
+        for (int i = 0; i < 2; i++) {
+            reopen(backup);
+            assertThat(write("c", "x").requireFailure().message()).contains("an empty journal");
+            network.run(2000);
+        }
+    }
+
+    @Test
     void ordinaryRestartsDoNotLengthenTheVersionVector() {
         start("a", "b", "c");
         for (int i = 0; i < 1000; i++) {
@@ -218,7 +309,7 @@ class RestoredEntityTest {
     @Test
     @Tag("slow")
     void afterRandomRestoresTheOpenNodesAgree() {
-        for (int seed = 0; seed < 60; seed++) {
+        for (int seed = 0; seed < 120; seed++) {
             Rng rng = new Rng(seed);
             network = new SimulatedNetwork(rng, new SimulatedNetwork.Faults(40, 10, 10));
             start(NODES.stream().filter(name -> rng.below(3) == 0).toArray(String[]::new));
@@ -227,7 +318,11 @@ class RestoredEntityTest {
             for (int round = 0; round < 4 && closed.isEmpty(); round++) {
                 backups.add(disk.backup());
                 disk = rng.pick(backups).backup();
-                open("c", disk);
+                if (seed % 2 == 0) {
+                    open("c", disk);
+                } else {
+                    reopen(disk);
+                }
                 for (int i = 0; i < 5 && closed.isEmpty(); i++) {
                     network.cut(rng.below(2) == 0 ? Set.of() : Set.of(rng.pick(NODES)));
                     String text = "(" + round + i + ")";

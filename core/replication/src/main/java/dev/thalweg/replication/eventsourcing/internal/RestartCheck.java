@@ -1,4 +1,4 @@
-package dev.thalweg.replication.eventsourcing;
+package dev.thalweg.replication.eventsourcing.internal;
 
 import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.json.JsonObject;
@@ -7,6 +7,7 @@ import dev.thalweg.json.ProtocolException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Decides under which replica id a node creates events after it has started from a journal. */
 /*
@@ -16,18 +17,19 @@ import java.util.Set;
  * The question is the member `start` of a status. The answer repeats it as `started`, because messengers also deliver what
  * was meant for an earlier process, and has the events in `received`. Earlier releases ignore the question.
  */
-final class RestartCheck {
+public final class RestartCheck {
     private final String newId;
     private final Set<String> answered = new HashSet<>();
     private VersionVector received = VersionVector.EMPTY;
+    private @Nullable String chosen;
 
     /** @param newId one that no node has used */
-    RestartCheck(String newId) {
+    public RestartCheck(String newId) {
         this.newId = newId;
     }
 
     /** Adds the question to a status. */
-    JsonObject ask(JsonObject status) {
+    public JsonObject ask(JsonObject status) {
         return status.with("start", JsonValue.of(newId));
     }
 
@@ -36,26 +38,42 @@ final class RestartCheck {
      *
      * @param received the last event of each replica that this node has in any form
      */
-    static JsonObject answer(JsonObject request, JsonObject status, VersionVector received) {
+    public static JsonObject answer(JsonObject request, JsonObject status, VersionVector received) {
         JsonValue start = request.get("start");
         return start == null ? status : status.with("started", start).with("received", received.toJson());
     }
 
     /** Records the answer in a status, if it has one. */
-    void read(String node, JsonObject status) throws ProtocolException {
+    public void read(String node, JsonObject status) throws ProtocolException {
         if (JsonValue.of(newId).equals(status.get("started")) && !answered.contains(node)) {
             received = received.join(VersionVector.read(status.require("received"), "received"));
             answered.add(node);
         }
     }
 
-    /** Returns whether all other nodes have answered, and this one has the events that they had then. */
-    boolean isComplete(List<String> others, VersionVector seen) {
-        return answered.containsAll(others) && seen.covers(received);
+    /** Returns whether the id is still to be chosen, and a node has not answered. */
+    public boolean awaits(String node) {
+        return chosen == null && !answered.contains(node);
     }
 
-    /** Returns the id from the journal if its next number is known to be unused, and otherwise a new one. */
-    String choose(String storedId, List<String> others, VersionVector seen) {
-        return answered.containsAll(others) && seen.get(storedId) >= received.get(storedId) ? storedId : newId;
+    /** Returns whether the id is still to be chosen, and the answers have events that this node lacks. */
+    public boolean awaitsEvents(VersionVector seen) {
+        return chosen == null && !seen.covers(received);
+    }
+
+    /** Ends the check of a node that has started without a journal, and therefore has a new id. */
+    public void chooseNewId() {
+        chosen = newId;
+    }
+
+    /**
+     * Returns the id from the journal if its next number is known to be unused, and otherwise a new one. Later calls
+     * return the same id.
+     */
+    public String choose(String storedId, List<String> others, VersionVector seen) {
+        if (chosen == null) {
+            chosen = answered.containsAll(others) && seen.get(storedId) >= received.get(storedId) ? storedId : newId;
+        }
+        return chosen;
     }
 }
