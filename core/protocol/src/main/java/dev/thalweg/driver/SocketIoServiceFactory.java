@@ -91,7 +91,7 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
     /*
      * Fluid's token for creating a document contains no id, so it can create any document. If the provider refuses such a
-     * token, that of the chosen id is used.
+     * token, that of the chosen id is used. A route with the id in its path refuses it with 404.
      */
     private void creationToken(TokenProvider.Request request, String documentId, Outcome<String> outcome) {
         tokens.token(request, new Outcome<>() {
@@ -102,7 +102,7 @@ public final class SocketIoServiceFactory implements ServiceFactory {
 
             @Override
             public void failed(Failure failure) {
-                if (documentId.isEmpty() || failure.retryable()) {
+                if (documentId.isEmpty() || failure.retryable() && failure.code() != 404) {
                     outcome.failed(failure);
                 } else {
                     tokens.token(new TokenProvider.Request(request.tenantId(), documentId, request.refresh()), outcome);

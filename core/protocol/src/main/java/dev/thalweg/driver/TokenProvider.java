@@ -22,8 +22,8 @@ public interface TokenProvider {
      * The purpose of a token.
      *
      * @param tenantId   the tenant
-     * @param documentId the document, empty if it is to be created. If that request is refused and the document has a
-     *                   chosen id, a request with this id follows
+     * @param documentId the document, empty if it is to be created. If that request is refused or fails with 404,
+     *                   and the document has a chosen id, a request with this id follows
      * @param refresh    whether the previous token was rejected or is about to expire, and must not be returned again
      */
     record Request(String tenantId, String documentId, boolean refresh) {}

@@ -78,6 +78,24 @@ class RestTest {
     }
 
     @Test
+    void aTemporary404ForTheEmptyIdCountsAsARefusal() {
+        for (int status : List.of(503, 404)) {
+            assertThat(machine.requests).isEmpty();
+            new SocketIoServiceFactory(machine.platform(), ServiceEndpoint.at("http://service", "acme"),
+                    (request, outcome) -> {
+                        if (request.documentId().isEmpty()) {
+                            outcome.failed(Failure.temporary(status, "no token"));
+                        } else {
+                            outcome.succeeded("token of mine");
+                        }
+                    }).create("mine", SummaryNode.Tree.EMPTY, new Result<>());
+        }
+        assertThat(machine.requests).singleElement().satisfies(
+                exchange -> assertThat(exchange.request.headers()).containsEntry("Authorization",
+                        "Basic token of mine"));
+    }
+
+    @Test
     void authenticatesToTheStorageWithTheToken() {
         document.latestSummary(new Result<>());
         assertThat(machine.requests.get(0).request.url())

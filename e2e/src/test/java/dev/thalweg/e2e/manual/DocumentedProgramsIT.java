@@ -180,6 +180,8 @@ class DocumentedProgramsIT {
                     .build(), HttpResponse.BodyHandlers.ofString()).body();
             TokenCheck check = new TokenCheck(Tenants.of(Map.of("acme", "SECRET")), System::currentTimeMillis);
             assertThat(check.forDocument(token, "acme", "plan")).isInstanceOf(Access.Granted.class);
+            assertThat(http.send(HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/token/")).build(),
+                    HttpResponse.BodyHandlers.discarding()).statusCode()).as("the empty id").isEqualTo(403);
         }
     }
 
