@@ -10,7 +10,7 @@ import { ThalwegClient } from "thalweg/full";
 import { openText } from "thalweg/local";
 
 const { SERVICE_URL: url, SERVICE_KEY: key } = process.env;
-const OTHER_USER = { status: 401, message: /Another user has logged in/ };
+const OTHER_USER = { status: 401, message: /Another user has logged in$/ };
 const folder = mkdtempSync(join(tmpdir(), "thalweg-clients-"));
 const newStore = () => join(folder, randomUUID());
 const guest = () => randomUUID();
@@ -116,6 +116,16 @@ test("the guests after a logout do not get the store of a cached login", async (
     await editOffline(t, client, await existingId());
     backend.user = guest;
     await assert.rejects(editOffline(t, client), OTHER_USER);
+});
+
+test("the error names the remedies for a cached guest who has entered a name", async (t) => {
+    for (const [options, message] of [[{}, /continueAs or changingUserIds: Another user has logged in$/], [{ userId: "guest" }, /^(no login: )?Another user/]]) {
+        const backend = backendOf(() => "guest", 3600);
+        const client = new ThalwegClient({ url, tokenProvider: cacheOf(backend), store: newStore(), ...options });
+        await editOffline(t, client, await existingId());
+        backend.user = () => ({ id: "ada", name: "Ada" });
+        await assert.rejects(editOffline(t, client), { status: 401, message });
+    }
 });
 
 test("an import opens documents under several authors", async (t) => {

@@ -23,6 +23,7 @@ import org.teavm.jso.browser.TimerHandler;
 final class ClientUser {
     private static final int UNAUTHORIZED = 401;
     private static final String CHANGING = "changingUserIds";
+    private static final String HINT = "if it is the same person, use continueAs or " + CHANGING + ": ";
 
     private final TokenProvider provider;
     private final GuestIds guests;
@@ -119,7 +120,9 @@ final class ClientUser {
                     if (accepts(request, key, token)) {
                         outcome.succeeded(token);
                     } else {
-                        outcome.failed(Failure.permanent(UNAUTHORIZED, Reasons.otherUser()));
+                        // Pages recognize the reason at the end. The option has no effect on userId.
+                        String hint = required == null ? HINT : "";
+                        outcome.failed(Failure.permanent(UNAUTHORIZED, hint + Reasons.otherUser()));
                     }
                 }));
             }));
