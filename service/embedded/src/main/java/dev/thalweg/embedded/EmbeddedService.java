@@ -318,9 +318,12 @@ public final class EmbeddedService implements AutoCloseable {
         List<Exception> errors = new ArrayList<>();
         // An interrupt would end every wait, also that for the last writes.
         boolean interrupted = Thread.interrupted();
+        Runnable removeThreadLocals = NettyReferences.threadLocals();
         try {
             shutdown.run(errors::add);
+            NettyReferences.endRecorderListener();
         } finally {
+            removeThreadLocals.run();
             stopped.complete(null);
         }
         if (interrupted || errors.stream().anyMatch(InterruptedException.class::isInstance)) {

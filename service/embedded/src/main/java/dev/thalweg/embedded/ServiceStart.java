@@ -54,6 +54,7 @@ final class ServiceStart {
                         : ServerMonitor.of(List.of(observers, settings.monitor())));
         Shutdown shutdown = new Shutdown();
         shutdown.add(Part.LISTENERS, observers::stop);
+        Runnable removeThreadLocals = NettyReferences.threadLocals();
         EmbeddedService started = null;
         try {
             for (Consumer<? super DocumentEdited> listener : builder.listeners) {
@@ -95,7 +96,9 @@ final class ServiceStart {
             if (started == null) {
                 shutdown.run(
                         error -> LOG.log(System.Logger.Level.WARNING, "A part of the service did not stop", error));
+                NettyReferences.endRecorderListener();
             }
+            removeThreadLocals.run();
         }
     }
 }

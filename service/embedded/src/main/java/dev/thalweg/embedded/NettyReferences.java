@@ -1,0 +1,73 @@
+package dev.thalweg.embedded;
+
+import dev.thalweg.jvm.internal.SafeLog;
+import io.netty.buffer.ByteBuf;
+import io.netty.util.concurrent.FastThreadLocal;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import jdk.jfr.FlightRecorder;
+
+/** Removes the references with which Netty keeps the classes of a stopped web application in memory. */
+final class NettyReferences {
+    private static final System.Logger LOG = SafeLog.of(EmbeddedService.class);
+
+    private NettyReferences() {}
+
+    /**
+     * Returns what removes the thread-local variables that Netty adds to the current thread from now on. If the thread
+     * has some already, they belong to the application, and all stay.
+     */
+    /* Starting on a thread of its own would deadlock in a static initializer that has passed lambdas to the builder. */
+    static Runnable threadLocals() {
+        return FastThreadLocal.size() == 0 ? FastThreadLocal::removeAll : () -> {};
+    }
+
+    /** Ends the listener with which later versions of Netty 4.2 wait for the Flight Recorder. */
+    /*
+     * The JDK holds it in a static list, and nobody else has the reference that is needed to remove it. It removes itself
+     * when the recorder is initialized, which starts no recording.
+     */
+    static void endRecorderListener() {
+        ClassLoader system = ClassLoader.getSystemClassLoader();
+        if (system.equals(ByteBuf.class.getClassLoader())
+                || ByteBuf.class.getResource("JfrEventRegistration.class") == null
+                || !Boolean.parseBoolean(System.getProperty("io.netty.jfr.enabled", "true")) || isExiting()) {
+            return;
+        }
+        Thread current = Thread.currentThread();
+        ClassLoader context = current.getContextClassLoader();
+        // The recorder's threads inherit the context class loader. Before Java 24, they also keep the classes on the
+        // stacks that have created them, so a virtual thread runs a task without code of this library.
+        current.setContextClassLoader(system);
+        try {
+            if (FlightRecorder.isAvailable() && !FlightRecorder.isInitialized()) {
+                MethodHandle initialize = MethodHandles.publicLookup().findStatic(FlightRecorder.class,
+                        "getFlightRecorder", MethodType.methodType(FlightRecorder.class));
+                Thread.ofVirtual().inheritInheritableThreadLocals(false)
+                        .uncaughtExceptionHandler((thread, error) -> notInitialized(error))
+                        .start(MethodHandleProxies.asInterfaceInstance(Runnable.class, initialize)).join();
+            }
+        } catch (InterruptedException e) {
+            current.interrupt();
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            notInitialized(e);
+        } finally {
+            current.setContextClassLoader(context);
+        }
+    }
+
+    private static void notInitialized(Throwable error) {
+        LOG.log(System.Logger.Level.DEBUG, "The Flight Recorder was not initialized", error);
+    }
+
+    private static boolean isExiting() {
+        try {
+            var unused = Runtime.getRuntime().removeShutdownHook(Thread.currentThread());
+            return false;
+        } catch (IllegalStateException exiting) {
+            return true;
+        }
+    }
+}
