@@ -43,6 +43,10 @@ public class Customer {
     @Size(max = 20_000)
     private String notes;
 
+    /** HTML. */
+    @Size(max = 200_000)
+    private String description;
+
     @OneToMany(mappedBy = "customer", cascade = CascadeType.ALL, orphanRemoval = true)
     private List<Contact> contacts = new ArrayList<>();
 
@@ -76,6 +80,10 @@ public class Customer {
 
     public void setDiscount(int discount) {
         this.discount = discount;
+    }
+
+    public String getDescription() {
+        return description;
     }
 
     public Set<Label> getLabels() {

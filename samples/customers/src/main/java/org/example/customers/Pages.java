@@ -2,6 +2,9 @@ package org.example.customers;
 
 import dev.thalweg.spring.RowLink;
 import java.security.Principal;
+import java.util.Objects;
+import org.jsoup.Jsoup;
+import org.jsoup.safety.Safelist;
 import org.springframework.data.domain.Sort;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Controller;
@@ -22,8 +25,11 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms) 
     String customer(@PathVariable long id, Principal user, Model model) {
         model.addAttribute("user", user.getName());
         model.addAttribute("labels", labels.findAll(Sort.by("id")));
-        model.addAttribute("customer",
-                customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND)));
+        Customer customer = customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
+        model.addAttribute("customer", customer);
+        // Other code may have written a script into the column. The address only lets jsoup check relative links.
+        model.addAttribute("safeDescription", Jsoup.clean(Objects.toString(customer.getDescription(), ""),
+                "https://localhost/", Safelist.relaxed().addTags("s", "hr").preserveRelativeLinks(true)));
         return "customer";
     }
 

@@ -22,16 +22,18 @@ class SharedForm {
 
     record ContactRow(@Identifier String id, String name, String email) {}
 
-    record Parts(TypedTree<CustomerForm> customer, SharedString notes, Comments comments) {}
+    record Parts(TypedTree<CustomerForm> customer, SharedString notes, SharedString description, Comments comments) {}
 
     static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
             parts.tree("customer", TreeTypes.of("customers", CustomerForm.class)),
-            parts.object("notes", SharedString.TYPE), Comments.in(parts, "comments")));
+            parts.object("notes", SharedString.TYPE), parts.object("description", SharedString.TYPE),
+            Comments.in(parts, "comments")));
 
     @Bean
     RowLink customerLink(CustomerService service) {
         return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class)
-                .text("notes").readOnly("balance", "discount").allowDeleting("contacts")
+                .text("notes").html("description").keepMarkup("description")
+                .readOnly("balance", "discount").allowDeleting("contacts")
                 .allowReference("labels", Label.class, (label, write) -> true)
                 .around(Customer.class, (customer, edit, write) -> {
                     edit.run();
