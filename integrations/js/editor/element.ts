@@ -7,7 +7,7 @@ import { CommentHighlights } from "../comments/tiptap.js";
 import { BaseElement } from "../elements/base.js";
 import { h, setAttributes } from "../elements/dom.js";
 import { en, type EditorMessages } from "../elements/messages/editor.js";
-import { announce, editableOf } from "../internal/adapters.js";
+import { announce } from "../internal/adapters.js";
 import { suggesters } from "../internal/suggested.js";
 import { same, type Unsubscribe } from "../stores/store.js";
 import { SuggestionHighlights } from "../suggestions/tiptap.js";
@@ -38,6 +38,10 @@ export class EditorElement extends BaseElement implements EditorProperties {
     #name: string | undefined;
     /* The selection of the previous editor, if that had the focus. */
     #left: { readonly key: unknown; readonly anchor: number; readonly head: number } | undefined;
+
+    get dom(): HTMLElement {
+        return this.#running?.editor.view.dom ?? this;
+    }
 
     get #texts(): EditorMessages & BaseElement["texts"] {
         return { ...en, ...this.texts };
@@ -84,13 +88,11 @@ export class EditorElement extends BaseElement implements EditorProperties {
             view.dispatch(view.state.tr.setSelection(TextSelection.between(at(left.anchor), at(left.head))));
             view.focus();
         }
-        editableOf.set(this, view.dom);
         announce(view.dom);
         return () => {
             const { anchor, head } = view.state.selection;
             this.#left = this.matches(":focus-within") ? { key, anchor, head } : undefined;
             this.#running = undefined;
-            editableOf.delete(this);
             toolbar.close();
             editor.destroy();
             this.replaceChildren();

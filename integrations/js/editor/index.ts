@@ -16,7 +16,10 @@ BaseElement.define("thalweg-editor", EditorElement);
 
 declare global {
     interface HTMLElementTagNameMap {
-        "thalweg-editor": HTMLElement & EditorProperties;
+        "thalweg-editor": HTMLElement & EditorProperties & {
+            /** Only for `thalweg-threads`, which finds the text by it. */
+            readonly dom: object;
+        };
     }
 }
 

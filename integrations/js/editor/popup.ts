@@ -7,6 +7,8 @@ import type { Messages } from "../elements/messages/index.js";
 import { randomId } from "../internal/hash.js";
 import { labelOf, type Action, type Menu, type Question } from "./tools.js";
 
+const HIGHLIGHT = "thalweg-editor-selection";
+
 export type Texts = EditorMessages & Messages;
 
 /** Moves the focus among some buttons if the key is one of the two given ones, Home or End. */
@@ -127,5 +129,17 @@ export class Popup {
         this.#show(h("div", "editor-popup", { "role": "dialog", "aria-label": labelOf(question, texts) },
             h("label", "", {}, texts[question.field], input), error, h("div", "actions", {}, ...buttons)), opener, input);
         input.select();
+        this.#markSelection();
+    }
+
+    /* The input has taken the browser's selection. */
+    #markSelection(): void {
+        const { view } = this.editor;
+        const [from, to] = [view.domAtPos(view.state.selection.from), view.domAtPos(view.state.selection.to)];
+        const range = new Range();
+        range.setStart(from.node, from.offset);
+        range.setEnd(to.node, to.offset);
+        CSS.highlights?.set(HIGHLIGHT, new Highlight(range));
+        this.#open?.closed.signal.addEventListener("abort", () => CSS.highlights?.delete(HIGHLIGHT));
     }
 }

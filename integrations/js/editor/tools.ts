@@ -77,7 +77,8 @@ function completed(address: string): string {
 export const LINK: Question = {
     kind: "question", label: "editorLink", icon: icons.LINK, key: "K", field: "editorAddress", isAddress: true, remove: "editorRemoveLink",
     active: is("link"),
-    enabled: ({ state: { selection: { $from }, schema } }) => $from.parent.type.allowsMarkType(schema.marks["link"]!) || $from.depth === 0,
+    enabled: ({ state: { selection, schema } }) =>
+        selection.$from.parent.type.allowsMarkType(schema.marks["link"]!) || selection.$from.depth === 0 && !("node" in selection),
     value: (editor) => String(editor.getAttributes("link")["href"] ?? ""),
     answer(editor, address) {
         const href = address === LINK.value(editor) ? address : completed(address);

@@ -48,8 +48,6 @@ export interface Edited {
 /** By the editable elements. */
 export const editorAdapters = new WeakMap<Element, Set<EditorAdapter>>();
 export const editedBy = new WeakMap<Element, Edited>();
-/** The editable element of each `thalweg-editor` that has started. */
-export const editableOf = new WeakMap<object, HTMLElement>();
 /** By the results of `bindForm` and `bindInput`. */
 export const formRoots = new WeakMap<object, Element>();
 

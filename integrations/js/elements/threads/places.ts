@@ -3,7 +3,7 @@
 import type { Comments, TextRange } from "../../comments/index.js";
 import { anchorsOf, internalsOf, isWithdrawn } from "../../comments/shared.js";
 import { originOf } from "../../forms/origin.js";
-import { editableOf, editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
+import { editedBy, editorAdapters, formRoots, type EditorAdapter } from "../../internal/adapters.js";
 import { suggesters } from "../../internal/suggested.js";
 import { same } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
@@ -47,7 +47,7 @@ export function labelOf(element: Element, comments: Comments, texts: Messages): 
 
 function domOf(editor: ThreadsProperties["editor"]): HTMLElement | undefined {
     try {
-        return editableOf.get(editor!) ?? ((editor && "view" in editor ? editor.view : editor) as { dom: HTMLElement } | undefined)?.dom;
+        return ((editor && "view" in editor ? editor.view : editor) as { dom: HTMLElement } | undefined)?.dom;
     } catch {
         // Tiptap throws while its editor is not mounted.
         return undefined;

@@ -21,7 +21,7 @@ export interface ThreadsProperties extends CommonProperties {
     internalDocument?: Pick<InternalDocument, "comments"> | PromiseLike<Pick<InternalDocument, "comments"> | undefined> | undefined;
     suggestions?: Suggestions | undefined;
     /** A `thalweg-editor`, or a Tiptap editor or ProseMirror view that has the plugin for comments or suggestions. */
-    editor?: HTMLElement | { readonly view: object } | { readonly dom: object } | null | undefined;
+    editor?: { readonly view: object } | { readonly dom: object } | null | undefined;
     /** Several editors, such as one in each row. The element also lists the comments and suggestions that they highlight. */
     editors?: readonly ThreadsProperties["editor"][] | undefined;
     /** The result of `bindForm`, or an element around bound controls. */

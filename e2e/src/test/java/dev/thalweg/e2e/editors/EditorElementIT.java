@@ -30,7 +30,6 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -168,11 +167,13 @@ class EditorElementIT {
         select("Quiet");
         choose("Table", "Insert table");
         page.keyboard().type("Weight");
-        List.of("Add row below", "Add column after", "Add column after", "Switch header row").forEach(item -> choose("Table", item));
+        List.of("Add row below", "Add column after", "Add column after", "Switch header row")
+                .forEach(item -> choose("Table", item));
         assertThat(text(page).locator("td")).hasCount(20);
         press("Tab");
         choose("Table", "Delete column");
-        await(html -> html.startsWith(heading + "<table>") && html.contains("Weight") && html.split("<td").length == 17);
+        await(html -> html.startsWith(heading + "<table>") && html.contains("Weight")
+                && html.split("<td", -1).length == 17);
         choose("Table", "Delete row");
         assertThat(text(page).locator("td")).hasCount(12);
         choose("Table", "Delete table");
@@ -196,6 +197,7 @@ class EditorElementIT {
         assertThat(text(page)).isFocused();
 
         press("ControlOrMeta+k");
+        assertThat(page.evaluate("String([...CSS.highlights.get('thalweg-editor-selection')])")).isEqualTo("Quiet");
         page.keyboard().type("javascript:alert(1)\n");
         Locator address = page.getByLabel("Address");
         assertThat(address).hasAccessibleDescription("Enter a web or email address, such as example.org.");
@@ -223,7 +225,8 @@ class EditorElementIT {
     void picturesGoToTheApplicationAndAFailureLosesNoTyping() throws IOException {
         open(SHORT);
         caretBehind("motor");
-        page.waitForFileChooser(tool("Picture")::click).setFiles(new FilePayload("pump.png", "image/png", new byte[] {1}));
+        page.waitForFileChooser(tool("Picture")::click)
+                .setFiles(new FilePayload("pump.png", "image/png", new byte[] {1}));
         assertThat(page.getByLabel("Uploading a picture")).isVisible();
         assertThat(page.locator("thalweg-status")).not().hasText("Saved");
         caretBehind("Quiet");
@@ -240,23 +243,24 @@ class EditorElementIT {
         choose("Table", "Delete table");
 
         caretBehind("housing");
-        transfer("paste", null);
+        transfer("paste", "");
         page.waitForFunction("uploads.length === 2");
         page.keyboard().type(" and lid");
         answer(1, "reject(new Error('<b>too large</b>'))");
         assertThat(alert()).hasText("paste.png could not be uploaded: <b>too large</b>");
         Axe.findsNothingSerious(page, "a failed upload");
-        transfer("drop", null);
+        transfer("drop", "");
         answer(2, "resolve('blob:local')");
         assertThat(alert()).containsText("upload must return a relative, http or https URL, was blob:local");
         transfer("paste", "<p>Lid</p><img src='PICTURE'><img src='file:///C:/Temp/clip.png'>");
         assertThat(alert()).containsText("A picture was not in the clipboard");
         answer(3, "resolve('/pictures/' + uploads[3].file.name)");
-        await(html -> html.contains("Steel housing and lid") && html.contains("/pictures/image.png") && html.split("<img").length == 3);
+        await(html -> html.contains("Steel housing and lid") && html.contains("/pictures/image.png")
+                && html.split("<img", -1).length == 3);
 
         page.evaluate("element.upload = undefined");
         assertThat(tool("Picture")).isHidden();
-        transfer("drop", null);
+        transfer("drop", "");
         assertThat(alert()).hasText("Pictures cannot be added to this text.");
         alert().getByLabel("Dismiss").click();
         assertThat(alert()).isEmpty();
@@ -268,15 +272,20 @@ class EditorElementIT {
         String item = "<p class=MsoListParagraph style='text-indent:-18pt;mso-list:l%d level%d lfo1'><![if !supportLists]>"
                 + "<span style='font-family:Symbol'><span style='mso-list:Ignore'>%s<span>&nbsp; </span></span></span>"
                 + "<![endif]>%s<o:p></o:p></p>\n";
-        assertPasted("<html xmlns:o='urn:schemas-microsoft-com:office:office'><head><style>p { margin: 0 }</style></head><body>"
-                + "<h1>Parts</h1><p class=MsoNormal><b>Two</b> <span class=msoDel><del>old </del></span>lists<o:p></o:p></p>"
-                + item.formatted(0, 1, "·", "Hose") + item.formatted(0, 2, "o", "Clamp") + item.formatted(0, 1, "·", "Filter")
-                + item.formatted(1, 1, "3.", "Fill") + "<div style='mso-element:comment-list'><p>Too dear</p></div></body></html>",
+        assertPasted(
+                "<html xmlns:o='urn:schemas-microsoft-com:office:office'><head><style>p { margin: 0 }</style></head><body>"
+                        + "<h1>Parts</h1><p class=MsoNormal><b>Two</b> <span class=msoDel><del>old </del></span>lists<o:p></o:p></p>"
+                        + item.formatted(0, 1, "·", "Hose") + item.formatted(0, 2, "o", "Clamp")
+                        + item.formatted(0, 1, "·", "Filter")
+                        + item.formatted(1, 1, "3.", "Fill")
+                        + "<div style='mso-element:comment-list'><p>Too dear</p></div></body></html>",
                 "<h1>Parts</h1><p><strong>Two</strong> lists</p><ul><li><p>Hose</p><ul><li><p>Clamp</p></li></ul></li>"
                         + "<li><p>Filter</p></li></ul><ol start=\"3\"><li><p>Fill</p></li></ol>");
         String span = "<span style='color:#000000;background-color:transparent;font-weight:%d;white-space:pre-wrap'>%s</span>";
-        assertPasted("<b style='font-weight:normal' id='docs-internal-guid-1'><p dir=ltr>" + span.formatted(400, "Plain ")
-                + span.formatted(700, "bold") + "</p><ul><li dir=ltr><p dir=ltr>One</p></li><ul><li><p>Two</p></li></ul></ul></b>",
+        assertPasted(
+                "<b style='font-weight:normal' id='docs-internal-guid-1'><p dir=ltr>" + span.formatted(400, "Plain ")
+                        + span.formatted(700, "bold")
+                        + "</p><ul><li dir=ltr><p dir=ltr>One</p></li><ul><li><p>Two</p></li></ul></ul></b>",
                 "<p>Plain <strong>bold</strong></p><ul><li><p>One</p><ul><li><p>Two</p></li></ul></li></ul>");
         assertPasted("<p class=lead onclick='steal()'><a class=btn rel=me href='https://example.org/'>Shop</a> "
                 + "<a href='javascript:steal()'>now</a> <span style='color: red'>red</span></p><script>steal()</script>"
@@ -338,7 +347,8 @@ class EditorElementIT {
         assertReadOnly();
 
         browser.expect("text must name a SharedString of the container, was fields");
-        page.waitForConsoleMessage(new Page.WaitForConsoleMessageOptions().setPredicate(line -> line.text().contains("was fields")),
+        page.waitForConsoleMessage(
+                new Page.WaitForConsoleMessageOptions().setPredicate(line -> line.text().contains("was fields")),
                 () -> page.evaluate("element.setAttribute('text', 'fields')"));
         page.evaluate("element.text = 'body'");
         assertThat(text(page)).containsText("Steel pump housing");
@@ -352,7 +362,8 @@ class EditorElementIT {
         inspect("dark");
         page.emulateMedia(new Page.EmulateMediaOptions().setForcedColors(ForcedColors.ACTIVE));
         inspect("forced");
-        page.emulateMedia(new Page.EmulateMediaOptions().setForcedColors(ForcedColors.NONE).setColorScheme(ColorScheme.LIGHT));
+        page.emulateMedia(
+                new Page.EmulateMediaOptions().setForcedColors(ForcedColors.NONE).setColorScheme(ColorScheme.LIGHT));
         page.setViewportSize(360, 640);
         inspect("360");
 
@@ -360,7 +371,8 @@ class EditorElementIT {
         select("Steel");
         assertThat(tool("Fett")).hasAttribute("title", "Fett (Strg+B)");
         assertThat(tool("Blockzitat")).isVisible();
-        assertThat(page.evaluate("Object.keys(messages.de).sort()")).isEqualTo(page.evaluate("Object.keys(messages.en).sort()"));
+        assertThat(page.evaluate("Object.keys(messages.de).sort()"))
+                .isEqualTo(page.evaluate("Object.keys(messages.en).sort()"));
     }
 
     private void inspect(String look) throws IOException {
@@ -370,7 +382,8 @@ class EditorElementIT {
             assertThat(page.locator(".thalweg-editor-popup"))
                     .isInViewport(new IsInViewportOptions().setRatio(1));
             String name = "editor-" + look + "-" + each.getKey();
-            page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/" + name + ".png")));
+            page.screenshot(
+                    new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/" + name + ".png")));
             // With forced colours, axe compares those of the stylesheet with those of the system.
             if (!look.equals("forced")) {
                 Axe.findsNothingSerious(page, name, "target-size");
@@ -407,7 +420,8 @@ class EditorElementIT {
         Page opened = browser.blank(new Browser.NewContextOptions().setViewportSize(width, 720));
         opened.exposeFunction("issueToken", arguments -> new TokenIssuer(TENANT, KEY).sign(id,
                 JsonObject.of("id", JsonValue.of(user), "name", JsonValue.of(user)), scopes));
-        opened.route("**/pictures/*", route -> route.fulfill(new Route.FulfillOptions().setContentType("image/svg+xml").setBody(PICTURE)));
+        opened.route("**/pictures/*",
+                route -> route.fulfill(new Route.FulfillOptions().setContentType("image/svg+xml").setBody(PICTURE)));
         opened.navigate(pages.address("/editor.html"));
         opened.evaluate("html => render(html)", html.contains("<iframe") ? "" : html);
         return opened;
@@ -425,7 +439,8 @@ class EditorElementIT {
 
     /* The name of a menu's button ends with its active item. */
     private Locator tool(String name) {
-        return page.locator("thalweg-editor [role=toolbar]").locator("[aria-label='%1$s'], [aria-label^='%1$s: ']".formatted(name));
+        return page.locator("thalweg-editor [role=toolbar]")
+                .locator("[aria-label='%1$s'], [aria-label^='%1$s: ']".formatted(name));
     }
 
     private Locator alert() {
@@ -446,7 +461,7 @@ class EditorElementIT {
     }
 
     private void transfer(String type, String html) {
-        page.evaluate("transfer", Arrays.asList(type, html));
+        page.evaluate("transfer", List.of(type, html));
     }
 
     private void answer(int upload, String call) {
