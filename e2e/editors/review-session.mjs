@@ -18,11 +18,11 @@ const START = "<h1>@@</h1><p>@@ @@@ @@ @@</p><ul><li>@@ @@</li><li>@@</li></ul>"
     + "<table><tr><td>@@</td><td>@@</td></tr><tr><td>@@ @@</td><td></td></tr></table><p>@@ @@ @@</p>";
 
 /** Opens Tiptap for a user, who may only suggest if the name begins with "reviewer". */
-export async function openEditor(service, name, html, highlights = {}, extensions = EXTENSIONS) {
+export async function openEditor(service, name, html, highlights = {}, extensions = EXTENSIONS, options = {}) {
     const client = service.client(name, name.startsWith("reviewer") ? { scopes: ["doc:read", "part:suggest:text"] } : {});
     const container = await client.open("text", SCHEMA, { initialize: ({ text }) => setInitialContent(text, html, EXTENSIONS) });
     const { text } = container.initialObjects;
-    const suggestions = new Suggestions({ container, text, user: { id: name, name } });
+    const suggestions = new Suggestions({ container, text, user: { id: name, name }, ...options });
     const rejected = [];
     container.onRejectedEdit(({ reason }) => rejected.push(reason));
     const editor = new Editor({

@@ -17,12 +17,12 @@ export function positionOf({ doc }, pattern) {
     return found;
 }
 
-export async function open(t, html, second = "reviewer") {
+export async function open(t, html, second = "reviewer", options = {}) {
     // Each selection begins an undo step.
     let now = 0;
     t.mock.method(Date, "now", () => now);
     const service = ThalwegClient.inMemory();
-    const users = [await openEditor(service, "ada", html), await openEditor(service, second, html)];
+    const users = [await openEditor(service, "ada", html, {}, undefined, options), await openEditor(service, second, html)];
     t.after(() => {
         users.forEach(closeEditor);
         service.close();

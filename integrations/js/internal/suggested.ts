@@ -59,6 +59,8 @@ export interface Suggester {
     undoManager(): SuggestingUndo;
     /** The open editors. Each ends its undo step, and adds the given one. */
     readonly editors: Set<(step?: Adopted) => void>;
+    /** Whether an editor is cutting text, which a paste can then move. */
+    cutting?: boolean;
     /** Undoes the latest adopted step, or with `again` redoes it. It is removed when that is no longer the next step to undo. */
     revertLatest?: ((again: boolean) => boolean) | undefined;
 }

@@ -131,6 +131,8 @@ export function clipboardProps(suggester: Suggester, connection: () => Connectio
         cuts.get(text)?.close();
         if (content && isCut && !suggester.suggesting()) {
             cuts.set(text, new Cut(content, suggester));
+            suggester.cutting = true;
+            queueMicrotask(() => (suggester.cutting = false));
         } else {
             cuts.delete(text);
         }

@@ -4,11 +4,12 @@ import type { TextRange } from "../comments/characters.js";
 import type { Author, CommentOptions, Comments, Thread } from "../comments/index.js";
 import { authorIn } from "../comments/shared.js";
 import { keepRaw } from "../internal/proxies.js";
-import { suggesters, type Adopted, type Suggester } from "../internal/suggested.js";
+import { suggesters, type Adopted, type Suggester, type Translation } from "../internal/suggested.js";
 import { all } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { CounterOffers } from "./counter-offers.js";
+import { isCounterOffer } from "./countering.js";
 import { decide } from "./decisions.js";
 import { direct } from "./direct.js";
 import { History } from "./history.js";
@@ -42,6 +43,12 @@ export interface SuggestionsOptions {
     readonly user?: Author | undefined;
     /** For a string behind a handle, the initial object that leads to it. The rights to that part apply. */
     readonly part?: string | undefined;
+    /**
+     * Whether a writer who types in, over or deletes the words that another author has suggested makes a counter-offer, although
+     * `suggesting` is false. By default, new words join that suggestion, and so have its author. It needs a user. Moved text keeps
+     * its suggestions, and a deletion that also covers other text or the end of a block stays a direct edit.
+     */
+    readonly counterOffers?: boolean | undefined;
 }
 
 export interface DecisionOptions {
@@ -72,13 +79,16 @@ export class Suggestions {
     readonly #runs: Runs;
     readonly #editors: Suggester["editors"] = new Set();
     readonly #switched = new Set<() => void>();
+    readonly #counters: boolean;
     #suggesting = false;
+    /* The latest counter-offer that a direct edit has made, and the stored form of that edit. */
+    #counterOffer: { readonly id: string; readonly stored: readonly Edit[] } | undefined;
 
     static {
         keepRaw(this);
     }
 
-    constructor({ container, text, user, part }: SuggestionsOptions) {
+    constructor({ container, text, user, part, counterOffers = false }: SuggestionsOptions) {
         if (typeof container?.canEdit !== "function") {
             throw invalid(`container must be a service document, was ${String(container)}`);
         }
@@ -91,6 +101,10 @@ export class Suggestions {
         if (part !== undefined && !Object.hasOwn(container.initialObjects, part)) {
             throw invalid(`part must be an initial object of the option container, was ${part}`);
         }
+        if (typeof counterOffers !== "boolean") {
+            throw invalid(`counterOffers must be a boolean, was ${JSON.stringify(counterOffers)}`);
+        }
+        this.#counters = counterOffers;
         this.#container = container;
         this.#string = text;
         this.#text = text.collaborative();
@@ -107,11 +121,19 @@ export class Suggestions {
             suggesting: () => this.suggesting,
             sizeOf: (id) => this.#runs.sizeOf(id),
             translate: (edits, moved, recomposes) => (this.suggesting ? translate(this.#text, edits, this.#user!)
-                : this.#runs.isEmpty ? { stored: edits, correction: [] } : direct(this.#text, edits, moved, recomposes)),
-            write: (stored, origin) => (this.suggesting ? this.#writeSuggested(stored, origin) : this.#text.apply(stored, { origin })),
+                : this.#runs.isEmpty ? { stored: edits, correction: [] } : this.#direct(edits, moved, recomposes)),
+            write: (stored, origin) => (this.suggesting || stored === this.#counterOffer?.stored ? this.#writeSuggested(stored, origin)
+                : this.#text.apply(stored, { origin })),
             undoManager: () => this.#history(),
             editors: this.#editors,
         });
+    }
+
+    #direct(edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation {
+        const plain = direct(this.#text, edits, moved, recomposes);
+        const user = this.#counters && !moved && !suggesters.get(this)!.cutting ? this.#user : undefined;
+        return user && isCounterOffer(this.#text, edits, plain.stored, user.id, this.#counterOffer?.id)
+            ? (this.#counterOffer = translate(this.#text, edits, user)) : plain;
     }
 
     get #user(): Author | undefined {
@@ -152,6 +174,7 @@ export class Suggestions {
         }
         if (suggesting !== this.#suggesting) {
             this.#suggesting = suggesting;
+            this.#counterOffer = undefined;
             // One undo must not revert both a suggestion and a direct edit.
             this.#editors.forEach((record) => record());
             this.#switched.forEach((listener) => listener());

@@ -13,6 +13,6 @@ export type { SuggestionsState };
  * outside of suggestions does not render it. `suggestions` stays the same object while the options have the same values.
  */
 export function useSuggestions(options: SuggestionsOptions): SuggestionsState {
-    const { container, text, user, part } = options;
-    return useStore(useMemo(() => suggestionsStore(options), [container, text, user?.id, user?.name, part]));
+    const { container, text, user, part, counterOffers } = options;
+    return useStore(useMemo(() => suggestionsStore(options), [container, text, user?.id, user?.name, part, counterOffers]));
 }

@@ -30,7 +30,7 @@ const container = await client.openExisting(id, schema).catch((error: unknown) =
     throw error;
 });
 const { terms, text } = container.initialObjects;
-const suggestions = new Suggestions({ container, text });
+const suggestions = new Suggestions({ container, text, counterOffers: true });
 const [onWords, onFields] = [new Comments({ container, text }), new Comments({ container })];
 const internalDocument = user.staff ? openInternal(client, container) : undefined;
 const internal = internalDocument?.then((opened) => opened?.comments({ text }));

@@ -2,7 +2,7 @@
 
 import type { ChainedCommands, Editor } from "@tiptap/core";
 import { clauseControls } from "thalweg/word/tiptap";
-import { h, user } from "./common";
+import { h } from "./common";
 
 type Command = (chain: ChainedCommands) => ChainedCommands;
 
@@ -41,10 +41,9 @@ export function toolbarOf(editor: Editor): HTMLElement {
     const isInClause = () => Boolean(editor.state.selection.$from.parent.attrs.thalwegNumber);
     // At the selection, a table would replace words or divide a clause.
     const addTable: Command = (chain) => chain.setTextSelection(editor.state.selection.$to.end()).insertTable({ rows: 3, cols: 3 });
-    // A redline replaces the whole table for a new or deleted column, and would do so in our name.
-    const inTable = IN_TABLE.filter(([label]) => user.staff || !label.endsWith("column"));
     return h("div", { id: "toolbar" },
         group("Formats", FORMATS.map(([label, command, format]) => button(label, command, () => format !== "bulletList" || !isInClause(), format))),
         clauseControls(editor),
-        group("Tables", [button("Add table", addTable, () => !isInTable()), ...inTable.map(([label, command]) => button(label, command, isInTable))]));
+        group("Tables", [button("Add table", addTable, () => !isInTable()),
+            ...IN_TABLE.map(([label, command]) => button(label, command, isInTable))]));
 }

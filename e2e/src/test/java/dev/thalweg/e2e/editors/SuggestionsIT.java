@@ -61,7 +61,7 @@ class SuggestionsIT {
     @ParameterizedTest
     @ValueSource(strings = {
         "suggestions", "suggestions-editing", "suggestions-review", "suggestions-keys", "extensions", "undone-cells",
-        "cells",
+        "suggestions-countering", "cells",
         "catching-up", "counter-offers", "imported-text"
     })
     void inNode(String test) throws IOException {
