@@ -8,9 +8,11 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -19,13 +21,21 @@ import java.util.stream.IntStream;
  * accepting both would join their words, as in "4590 days".
  */
 final class Countering {
+    /* The end of the id of a suggestion from a Word file. See docs/specifications/word-files.md. */
+    private static final Pattern OF_FILE = Pattern.compile("_(?:original|\\p{XDigit}{12})$");
+
     private final String author;
     private final List<Step> steps;
     private final Set<String> countered;
+    private final boolean onlyRivals;
     private final List<Step> result = new ArrayList<>();
 
-    /** @param countered receives the ids of the suggestions that the result builds on */
-    Countering(String author, List<Step> steps, Set<String> countered) {
+    /**
+     * @param countered  receives the ids of the suggestions that the result builds on
+     * @param onlyRivals whether to counter only a Word file, where both replace words inside a block. That never fails
+     */
+    Countering(String author, List<Step> steps, Set<String> countered, boolean onlyRivals) {
+        this.onlyRivals = onlyRivals;
         this.author = author;
         this.steps = steps;
         this.countered = countered;
@@ -103,12 +113,12 @@ final class Countering {
     private void counter(List<Step> range) {
         boolean inserts = range.stream().anyMatch(step -> step.action() == Action.INSERT);
         if (ids(range, tagged -> (tagged.inserts() || (inserts && tagged.deletes()))
-                && !SuggestionKeys.author(tagged.tag()).equals(author)).isEmpty()) {
+                && !SuggestionKeys.author(tagged.tag()).equals(author)).isEmpty()
+                || (onlyRivals && !(inserts && hasRival(range)))) {
             result.addAll(range);
             return;
         }
         Set<String> offers = ids(range, Tagged::inserts);
-        countered.addAll(offers);
         List<Step> wanted = range.stream().filter(step -> stays(step) || step.action() == Action.INSERT).toList();
         List<Step> offered = range.stream()
                 .filter(step -> step.action() != Action.INSERT && ids(step, Tagged::deletes).isEmpty()).toList();
@@ -122,6 +132,11 @@ final class Countering {
         boolean repeats = text(wanted).equals(text(offered))
                 && ids(offered, tagged -> tagged.inserts() && !SuggestionKeys.author(tagged.tag()).equals(author))
                         .isEmpty();
+        if (onlyRivals && !repeats) {
+            // The new counter-offer replaces an earlier one of its author.
+            offers.removeAll(ids(range, tagged -> SuggestionKeys.author(tagged.tag()).equals(author)));
+        }
+        countered.addAll(offers);
         for (Step step : range) {
             if (step.action() != Action.INSERT) {
                 // Without new words this builds on nothing, so it must delete the old ones itself.
@@ -138,6 +153,13 @@ final class Countering {
         }
     }
 
+    private boolean hasRival(List<Step> range) {
+        return range.stream().noneMatch(step -> step.text().contains("\n") || step.stored().has(Schema.BLOCK))
+                && ids(range, tagged -> tagged.inserts() && !SuggestionKeys.author(tagged.tag()).equals(author))
+                        .stream()
+                        .filter(OF_FILE.asPredicate()).anyMatch(ids(range, Tagged::deletes)::contains);
+    }
+
     private static String text(List<Step> some) {
         return some.stream().map(Step::text).collect(Collectors.joining());
     }
@@ -148,6 +170,6 @@ final class Countering {
 
     private static Set<String> ids(List<Step> some, Predicate<Tagged> kind) {
         return some.stream().flatMap(step -> PendingSuggestions.of(step.stored()).stream()).filter(kind)
-                .map(Tagged::id).collect(Collectors.toSet());
+                .map(Tagged::id).collect(Collectors.toCollection(HashSet::new));
     }
 }

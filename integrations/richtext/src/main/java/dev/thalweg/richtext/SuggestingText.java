@@ -40,6 +40,8 @@ final class SuggestingText extends TextView implements Reviewing {
     private final Set<String> own = new HashSet<>();
     /* Those of others that it shows. */
     private final Set<String> accepted;
+    /* Those that it shows because it has countered them. */
+    private final Set<String> countered = new HashSet<>();
     private final Supplier<String> ids;
     private final boolean counters;
 
@@ -90,6 +92,7 @@ final class SuggestingText extends TextView implements Reviewing {
     private Set<String> shownIds() {
         Set<String> all = new HashSet<>(own);
         all.addAll(accepted);
+        all.addAll(countered);
         return all;
     }
 
@@ -111,8 +114,10 @@ final class SuggestingText extends TextView implements Reviewing {
         ShownText shown = shown();
         List<Step> steps = shown.steps(joined(edits, shown));
         Set<String> seen = shownIds();
-        if (counters && accepted.isEmpty()) {
-            steps = new Countering(author.id(), steps, seen).steps();
+        Set<String> offers = new HashSet<>();
+        if (accepted.isEmpty()) {
+            steps = new Countering(author.id(), steps, offers, !counters).steps();
+            seen.addAll(offers);
         }
         int[] stretches = Stretches.number(steps, own);
         EarlierSuggestions earlier = new EarlierSuggestions(author.id(), seen);
@@ -131,6 +136,9 @@ final class SuggestingText extends TextView implements Reviewing {
         }
         stored.apply(translated.build(), origin);
         own.addAll(repeated.values());
+        if (!counters) {
+            countered.addAll(offers);
+        }
         replaced.removeAll(own);
         if (!replaced.isEmpty()) {
             // Otherwise the new words of an earlier replacement would remain as an insertion.

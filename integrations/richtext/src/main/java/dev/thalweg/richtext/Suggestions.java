@@ -28,6 +28,9 @@ public final class Suggestions {
      * formats the same characters, or inserts mostly the same words at the same place. The view does not support
      * {@code subscribe}; listen to the string instead.
      *
+     * <p>Replacing words that a pending suggestion from a Word file also replaces makes a counter-offer, since accepting
+     * both would join the two. The view then shows that suggestion, too.
+     *
      * @param author the user of the client's token
      * @throws IllegalArgumentException if the id of the author is empty
      */

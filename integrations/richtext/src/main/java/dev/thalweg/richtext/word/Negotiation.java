@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.word;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
@@ -20,6 +21,7 @@ import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.redline.CleanCopy;
+import dev.thalweg.richtext.word.internal.redline.OwnWords;
 import dev.thalweg.richtext.word.internal.redline.Redline;
 import dev.thalweg.richtext.word.internal.review.FileReview;
 import dev.thalweg.richtext.word.internal.review.FileSearch;
@@ -32,9 +34,13 @@ import dev.thalweg.richtext.word.internal.store.ServiceCalls;
 import dev.thalweg.richtext.word.internal.store.Settings;
 import dev.thalweg.richtext.word.internal.store.StoredFiles;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
+import dev.thalweg.richtext.word.internal.store.SuggestionHistory;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
+import dev.thalweg.text.internal.SuggestionKeys;
 import java.io.ByteArrayOutputStream;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -115,9 +121,8 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     private static List<WordFiles.Change> changes(StoredFiles files, Next next) {
-        Set<String> senders = files.members(StoredFiles.SENDERS);
         return ChangeList.of(next.isStored ? new PlainFile(next.result.written()) : next.plain, next.result.text(),
-                theirs(files), user -> senders.contains(Origin.hashOf(user)));
+                theirs(files), senders(files));
     }
 
     private <R> R withNext(Author author, BiFunction<StoredFiles, Next, R> use) {
@@ -135,15 +140,21 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
                         + " is damaged or missing; receive it again"));
             }
             Snapshot snapshot = settings.snapshot(document);
-            String hash = StoredFiles.REDLINE + "-" + Origin.hashOf(base.hash(), author, state(snapshot));
+            Redline.Base received = read(files, base, original, author);
+            Predicate<String> senders = senders(files);
+            Predicate<JsonObject> theirs = tag -> received.isTheirs().test(SuggestionKeys.id(tag))
+                    || (senders.test(SuggestionKeys.author(tag)) && !SuggestionKeys.id(tag).equals(OwnWords.ID));
+            OwnWords own = OwnWords.find(received.content().text, snapshot.stored, theirs,
+                    () -> history(files, document, snapshot));
+            // Earlier releases have stored redlines of the same state with these words in their name.
+            String hash = StoredFiles.REDLINE + "-" + Origin.hashOf(base.hash(), author,
+                    state(snapshot) + (own.isEmpty() ? "" : List.of(own.inserted(), own.deleted())));
             Entry entry = files.find(hash);
             entry = entry != null ? entry
                     : new Entry(StoredFiles.REDLINE, hash).with("time", JsonValue.of(System.currentTimeMillis()));
             ByteArrayOutputStream out = new ByteArrayOutputStream();
-            Redline.Result result = Redline.write(
-                    original, new Redline.Base(base, files.members(StoredFiles.OUR_NAMES), theirs(files)),
-                    snapshot.withHash(hash), author, Tags.time(entry.values()),
-                    path -> ServiceCalls.attachment(document, path), out);
+            Redline.Result result = Redline.write(original, received, snapshot.withHash(hash), own, author,
+                    Tags.time(entry.values()), path -> ServiceCalls.attachment(document, path), out);
             byte[] stored = files.bytes(entry);
             // The same state gives the same file.
             byte[] file = stored.length == 0 ? out.toByteArray() : stored;
@@ -151,9 +162,25 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             Omissions omissions = new Omissions(result.omissions());
             RedlineCheck.accepted(plain, result.text(), omissions);
             BitSet acceptable = ChangeOwners.acceptable(result.base().text);
-            RedlineCheck.rejected(plain, new PlainFile(result.base()), acceptable::get, acceptable::get, omissions);
+            PlainFile plainBase = new PlainFile(result.base());
+            RedlineCheck.rejected(plain, plainBase, acceptable::get, acceptable::get, omissions);
+            RedlineCheck.authors(plain, plainBase, result.text(), author, theirs, own.unverified(), omissions);
             return use.apply(files, new Next(entry, snapshot, result, file, stored.length > 0, plain, omissions));
         }
+    }
+
+    private static Redline.Base read(StoredFiles files, Entry base, byte[] original, Author author) {
+        FileContent content = Redline.read(original);
+        Set<String> ours = new HashSet<>(files.members(StoredFiles.OUR_NAMES));
+        ours.add(Tags.shownName(author.name()));
+        ChangeOwners.read(base, ours, content);
+        return new Redline.Base(base, content, ours, theirs(files));
+    }
+
+    private SuggestionHistory history(StoredFiles files, Draft<Container> document, Snapshot snapshot) {
+        return SuggestionHistory.read(new Exports(settings, client, id),
+                files.entries().stream().map(Entry::point).distinct().sorted().toList(), snapshot,
+                document.read(container -> container.handle(settings.text().apply(container))), theirs(files));
     }
 
     /** Lets a review recognize an export without its properties. An export must also work if the storage is full. */
@@ -185,7 +212,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             Exports exports = new Exports(settings, client, id);
             return new FileReview(settings, client, id, point != null && files.base() == null
                     ? ReturnedFile.read(exports, file, point)
-                    : new FileSearch(exports, files, theirs(files), file).compare(), sender)
+                    : new FileSearch(exports, files, theirs(files), file, false).compare(), sender)
                     .merge(settings.internalComments());
         }
     }
@@ -193,7 +220,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     /** Each step can be repeated, and the last one makes the file the base. */
     WordFiles.Response receive(byte[] file, Author sender) {
         try (StoredFiles files = new StoredFiles(settings, client, id)) {
-            FileSearch search = new FileSearch(new Exports(settings, client, id), files, theirs(files), file);
+            FileSearch search = new FileSearch(new Exports(settings, client, id), files, theirs(files), file, true);
             ReturnedFile returned = search.compare();
             refuseAdvice(returned);
             Redline.requireWritable(file);
@@ -266,6 +293,12 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
         Set<String> wordings = files.members(StoredFiles.THEIR_WORDINGS);
         return suggestion -> suggestion.endsWith(IMPORTED)
                 || wordings.contains(suggestion.substring(suggestion.lastIndexOf(LaterEdits.ID_SEPARATOR) + 1));
+    }
+
+    private static Predicate<String> senders(StoredFiles files) {
+        Set<String> hashes = files.members(StoredFiles.SENDERS);
+        Map<String, Boolean> known = new HashMap<>();
+        return user -> known.computeIfAbsent(user, absent -> hashes.contains(Origin.hashOf(user)));
     }
 
     /* The service refuses a file that exceeds a limit or a quota. */

@@ -317,7 +317,8 @@ public final class WordFiles<T> {
      * tracked change. The result is stored, too, so that a review can compare with it. If accepting or rejecting its
      * changes would give wrong words, it has omissions of the kind {@code difference}.
      *
-     * @param author gets the direct edits. Pending suggestions keep their authors
+     * @param author gets the direct edits, also those inside a suggestion of the other side, which the history tells.
+     *               Otherwise, pending suggestions keep their authors
      * @return also fails with the code 404 if there is no such file, and with 422 if it is damaged
      * @throws IllegalStateException without {@link #withOriginals}
      */
@@ -362,7 +363,8 @@ public final class WordFiles<T> {
      * instead. After a failure, the call can be repeated. Changed words that the result would not tell otherwise
      * are omissions of the kind {@code difference}.
      *
-     * @param sender becomes the author of the changes that were not tracked
+     * @param sender becomes the author of the changes that were not tracked. With {@link #withOriginals}, those next to a
+     *               tracked one are part of its suggestion
      * @return fails like a review
      * @throws IllegalStateException    without {@link #withOriginals}
      * @throws IllegalArgumentException if the id of the sender is empty
@@ -387,7 +389,8 @@ public final class WordFiles<T> {
      * <p>{@link #withOriginals} also permits a redline, and a file without properties that resembles a stored one. The
      * base of redlines stays as it is.
      *
-     * @param sender becomes the author of the changes that were not tracked
+     * @param sender becomes the author of the changes that were not tracked. With {@link #withOriginals}, those next to a
+     *               tracked one are part of its suggestion
      * @return also fails with an {@link IllegalArgumentException} if the file is no export of this document, and with the
      *         code 410 if the history no longer has the point of the export
      * @throws IllegalArgumentException if the id of the sender is empty

@@ -153,7 +153,7 @@ class HagglingTest extends RedlineFixture {
     @Test
     void twoOffersSideBySideAreReported() {
         haggle(new Chain(false, 1, Manner.ONE_SUGGESTION, Ending.THEY_WAIT, true));
-        suggest(declined().replace("72", "50"));
+        typeOver(find("72"), 2, "50", Tags.of("ours", ADA, 1));
         assertThat(describe(ORIGINALS.preview(client, id, ADA).join().omissions())).singleElement().asString()
                 .matches("difference: .*: two suggestions join into the number “(5024|2450)”");
     }
@@ -161,7 +161,7 @@ class HagglingTest extends RedlineFixture {
     @Test
     void twoOffersInWordsAreReportedToo() {
         open(file(THEIR_REPLACEMENT));
-        suggest("Pay in one week at most.");
+        typeOver(find("thirty"), "thirty days".length(), "one week", Tags.of("ours", ADA, 1));
         assertThat(describe(ORIGINALS.preview(client, id, ADA).join().omissions())).singleElement().asString()
                 .contains("two replacements of the same words join into", "forty days", "week");
     }

@@ -61,6 +61,26 @@ class WordChecksTest extends RedlineFixture {
     }
 
     @Test
+    void aRedlineWithOtherWordsInTheirName() {
+        byte[] offer = TestFiles.replaced(LEASE, "Bo", "winter", "summer");
+        open(offer);
+        PlainFile wrong = PlainFile.read(TestFiles.replaced(offer, "Bo", "ground", "first"));
+        assertThat(reported(all -> RedlineCheck.authors(wrong, PlainFile.read(offer), stored(), ADA, tag -> true,
+                suggestion -> false, all))).containsExactly(
+                        "1.2: the file inserts “first” in the name of Bo, but their last file does not",
+                        "1.2: the file deletes “ground” in the name of Bo, but their last file does not");
+    }
+
+    @Test
+    void aMergeThatHasMissedTheirLevel() {
+        open(LEASE);
+        PlainFile answer = PlainFile.read(edited(LEASE, TestFiles.numbered(1), TestFiles.numbered(0)));
+        assertThat(reported(all -> AnswerCheck.run(PlainFile.read(LEASE), answer, Stream.empty(),
+                new AnswerCheck.Result(stored(), stored(), List.of(), suggestion -> false), all)))
+                .singleElement().asString().endsWith("their file has the level 1 for this paragraph, unlike the text");
+    }
+
+    @Test
     void aMergeThatHasMissedTheirWords() {
         open(LEASE);
         replace("Pets", "Cats");

@@ -166,13 +166,6 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
-    void knownFailureTwoReplacementsOfOneWordAreBothAccepted() {
-        open(replaced(file(line("Pay within thirty days.")), "Bo", "thirty", "ten"));
-        suggest("Pay within sixty days.");
-        assertThat(accepted()).containsAnyOf("tensixty", "sixtyten");
-    }
-
-    @Test
     void knownFailureADeclinedDeletionAroundOurSuggestionIsInsertedInTwoPieces() {
         open(file(line("The host will no longer provide the services.") + line("Both sides sign two copies.")));
         typeOver(find("provide"), 7, "render", Tags.of("ours", ADA, 1));
@@ -265,11 +258,11 @@ class WordKnownFailuresTest extends RedlineFixture {
     }
 
     @Test
-    void knownFailureATableThatASuggestionReplacesIsListedAsOurs() {
+    void knownFailureAStruckColumnIsListedAsOursIfWeHaveDeletedARow() {
         open(file(table(cell("", "Item") + cell("", "Size"), cell("", "Tent") + cell("", "large")) + line("End")));
         answerWith(redline());
-        edit(page -> RichTexts.setHtml(Suggestions.by(SENDER, page.text()),
-                "<table><tr><td>Item<tr><td>Tent</table><p>End</p>"));
+        change(find("Tent") - 1, new TextEdit.Delete(find("End") - find("Tent")));
+        edit(page -> RichTexts.setHtml(Suggestions.by(SENDER, page.text()), "<table><tr><td>Item</table><p>End</p>"));
         assertThat(ORIGINALS.preview(client, id, ADA).join().changes())
                 .extracting(each -> each.author() + " " + each.side()).contains("Ada ours")
                 .noneMatch(each -> each.startsWith("Sam"));
@@ -289,14 +282,6 @@ class WordKnownFailuresTest extends RedlineFixture {
     void knownFailureAPreviewListsTheMarkOfANoteAsABreak() {
         open(withNote(contract(line(run("Fees") + tracked("ins", "Bo", NOTE))), "Paid in money."));
         assertThat(ORIGINALS.preview(client, id, ADA).join().changes().getFirst().after()).isEqualTo("\n");
-    }
-
-    @Test
-    void knownFailureTheirNextOfferAfterADeclinedOneArrivesAsTwoSuggestions() {
-        open(file(THEIR_REPLACEMENT));
-        decline("Bo");
-        answerWith(edited(redline(), "<w:ins .*</w:ins>", tracked("ins", "Bo", run("one week"))));
-        assertThat(suggestions()).containsExactlyInAnyOrder("sam -thirty days +", "word:Bo - +one week");
     }
 
     @Test
@@ -363,7 +348,7 @@ class WordKnownFailuresTest extends RedlineFixture {
         change(find("End") - 1, text.filter(at -> at < end).contents(each -> each).toArray(TextEdit[]::new));
         change(0, new TextEdit.Delete(end));
         ORIGINALS.receive(client, id, TrackedFiles.decided(redline(), false, author -> true), SENDER).join();
-        assertThat(suggestions()).contains("sam - + Paid in money.\n", "sam - Paid in money.\n +");
+        assertThat(suggestions()).contains("sam - Paid in money.\n + Paid in money.\n");
     }
 
     /* The answer imitates LibreOffice 7.4, which saves the old and the new words there without tracking. */

@@ -1,19 +1,25 @@
 package dev.thalweg.richtext.word.internal.check;
 
+import dev.thalweg.richtext.internal.Clause;
+import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.WordFiles;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Tags;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Reports the words that the other side has added or removed, and of which a merge has told nothing.
+ * Reports the words and the levels of clauses that the other side has changed, and of which a merge has told nothing.
  *
  * <p>With their decisions applied and all other suggestions accepted, the merged text should read like their file. It
  * also differs where our users have edited it meanwhile, so only the differences count that they have made. Nothing
@@ -31,6 +37,9 @@ public final class AnswerCheck {
      */
     public record Result(FlatText merged, FlatText decided, List<WordFiles.Decision> decisions,
             Predicate<String> fromFile) {}
+
+    /** @param level from 1, or 0 for a paragraph that is no clause */
+    private record Level(String words, int level) {}
 
     private AnswerCheck() {}
 
@@ -52,15 +61,55 @@ public final class AnswerCheck {
             Set<String> lost = wordsAmong(change, remaining);
             return lost.isEmpty() || told.stream().anyMatch(words -> words.containsAll(lost));
         });
-        if (!missed.isEmpty()) {
-            earlier.map(file -> Difference.between(Wording.accepted(file.spans), answer))
-                    .forEach(since -> missed.removeIf(change -> wordsAmong(change, since).isEmpty()));
+        List<Level> levels = missedLevels(sent, returned, result.decided);
+        if (!missed.isEmpty() || !levels.isEmpty()) {
+            earlier.forEach(file -> {
+                List<Difference> since = Difference.between(Wording.accepted(file.spans), answer);
+                missed.removeIf(change -> wordsAmong(change, since).isEmpty());
+                levels.removeAll(levels(file.content.text).keySet());
+            });
+        }
+        if (!levels.isEmpty()) {
+            Map<Level, Integer> starts = levels(returned.content.text);
+            Names names = new Names(returned.content.text);
+            levels.forEach(each -> omissions.add(Difference.KIND, names.clause(starts.getOrDefault(each, 0))
+                    + ": their file has " + (each.level == 0 ? "no number" : "the level " + each.level)
+                    + " for this paragraph, unlike the text"));
         }
         missed.forEach(change -> omissions.add(Difference.KIND, change.describe("their file")));
         if (!remaining.isEmpty() && !result.decisions.isEmpty()) {
             decisions(remaining, Difference.between(Wording.accepted(merged), answer), omissions);
         }
         references(sent, returned, omissions);
+    }
+
+    /* Returns their new levels of the paragraphs that the text has with another one. */
+    private static List<Level> missedLevels(PlainFile sent, PlainFile returned, FlatText text) {
+        Set<Level> own = levels(text).keySet();
+        Set<String> paragraphs = own.stream().map(Level::words).collect(Collectors.toSet());
+        List<Level> missed = new ArrayList<>(levels(returned.content.text).keySet());
+        missed.removeAll(own);
+        missed.removeAll(levels(sent.content.text).keySet());
+        missed.removeIf(each -> !paragraphs.contains(each.words));
+        return missed;
+    }
+
+    /* Returns the starts of the paragraphs with all changes accepted. Word and the text format joined ones differently. */
+    private static Map<Level, Integer> levels(FlatText text) {
+        Map<Level, Integer> levels = new LinkedHashMap<>();
+        for (int start = 0, end; start < text.length(); start = end + 1) {
+            end = text.lineEnd(start);
+            StringBuilder remaining = new StringBuilder();
+            IntStream.range(start + 1, end).filter(at -> Tags.deletion(text.attributes(at)) == null)
+                    .forEach(at -> remaining.append(text.charAt(at)));
+            String words = Wording.squeezed(remaining.toString());
+            if (!words.isEmpty() && Tags.deletion(text.attributes(start)) == null
+                    && Tags.deletion(text.attributes(end)) == null) {
+                Clause clause = Clause.of(Parts.combine(Tags.without(text.attributes(start))));
+                levels.putIfAbsent(new Level(words, clause == null ? 0 : clause.level() + 1), start);
+            }
+        }
+        return levels;
     }
 
     /** Reports what a later redline has changed since the compared file. They may have rejected it, or never seen it. */

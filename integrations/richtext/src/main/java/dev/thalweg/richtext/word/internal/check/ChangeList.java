@@ -6,9 +6,11 @@ import dev.thalweg.richtext.word.WordFiles.Change;
 import dev.thalweg.richtext.word.internal.check.Span.By;
 import dev.thalweg.richtext.word.internal.check.Span.Kind;
 import dev.thalweg.richtext.word.internal.read.ChangeKind;
+import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
+import dev.thalweg.richtext.word.internal.redline.OwnWords;
 import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
@@ -53,7 +55,10 @@ public final class ChangeList {
     private final Map<Key, Entry> open = new HashMap<>();
     /* Tells the sides, if they matter. */
     private final @Nullable PlainFile file;
-    /* The sides of the suggestions by their ids. A redline also writes those of others as ours. */
+    /*
+     * The sides of the suggestions by their ids. A redline also writes those of others as ours. The table that it replaces
+     * for a suggested column has only the signature of that suggestion, which is a key, too.
+     */
     private final Map<String, String> sides;
 
     private ChangeList(@Nullable PlainFile file, Map<String, String> sides) {
@@ -73,6 +78,12 @@ public final class ChangeList {
         Map<String, String> sides = new HashMap<>();
         ChangeKind.visit(text, (at, kind, tag) -> sides.computeIfAbsent(SuggestionKeys.id(tag),
                 id -> theirs.test(id) ? THEIRS : senders.test(SuggestionKeys.author(tag)) ? UNKNOWN : OURS));
+        sides.put(OwnWords.ID, OURS);
+        ChangeKind.visit(text, (at, kind, tag) -> {
+            if (text.startsBlock(at) && Entries.cellDepth(Entries.of(text.attributes(at))) > 0) {
+                sides.put(Tags.signature(tag), sides.getOrDefault(SuggestionKeys.id(tag), OURS));
+            }
+        });
         Set<String> written = new HashSet<>();
         ChangeKind.visit(redline.content.text, (at, kind, tag) -> written.add(suggestionOf(tag)));
         List<Change> changes = new ArrayList<>(
@@ -81,8 +92,11 @@ public final class ChangeList {
                 .collect(Collectors.groupingBy(Change::clause));
         List<Span> spans = PlainText.read(text);
         Predicate<String> unwritten = theirs.and(id -> !written.contains(id));
-        Predicate<Span> listed = span -> span.kind() == Kind.WORDS
-                || (span.kind() == Kind.REFERENCE && span.isOfSuggestion(unwritten));
+        // A redline never has struck words as if they were agreed.
+        Predicate<Span> struckOffer = span -> span.isDeleted() && span.tracked().insertion() instanceof By by
+                && theirs.test(by.id());
+        Predicate<Span> listed = struckOffer.negate().and(
+                span -> span.kind() == Kind.WORDS || (span.kind() == Kind.REFERENCE && span.isOfSuggestion(unwritten)));
         // An untracked "not" is not shown by a tracked "notice" in its clause.
         Set<Change> absent = words(spans, listed, unwritten).filter(each -> !(each.before() + each.after()).isBlank())
                 .collect(Collectors.toSet());
@@ -104,10 +118,20 @@ public final class ChangeList {
                 .filter(each -> each.kind().equals(TEXT));
     }
 
+    /* The file also has the words that we have deleted from a suggestion. */
     private static boolean isAmong(Change change, List<Change> others) {
-        return Stream.<Function<Change, String>>of(Change::before, Change::after).allMatch(side -> Wording
-                .squeezed(others.stream().map(side).collect(Collectors.joining()))
-                .contains(Wording.squeezed(side.apply(change))));
+        return Stream.<Function<Change, String>>of(Change::before, Change::after).allMatch(side -> {
+            String tracked = Wording.squeezed(others.stream().map(side).collect(Collectors.joining()));
+            int from = 0;
+            for (String word : Wording.words(side.apply(change))) {
+                int found = tracked.indexOf(word, from);
+                if (found < 0) {
+                    return false;
+                }
+                from = found + word.length();
+            }
+            return true;
+        });
     }
 
     private List<Change> list(List<Span> spans, Predicate<Span> listed, Predicate<String> ids) {
@@ -156,7 +180,7 @@ public final class ChangeList {
     private Entry entry(Key key, Span span, Function<JsonObject, @Nullable JsonObject> tag) {
         JsonObject change = file == null ? JsonObject.EMPTY : file.tag(span, tag);
         String side = switch (Owner.of(change)) {
-            case OURS -> sides.getOrDefault(suggestionOf(change), OURS);
+            case OURS -> sides.getOrDefault(suggestionOf(change), sides.getOrDefault(Tags.signature(change), OURS));
             case THEIRS, DISPUTED -> THEIRS;
             case UNKNOWN -> null;
         };

@@ -1,21 +1,29 @@
 package dev.thalweg.richtext.word.internal.check;
 
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.jvm.Author;
 import dev.thalweg.richtext.RichTextFormat.Omission;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
+import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FileContent;
 import dev.thalweg.richtext.word.internal.read.FlatText;
+import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
-/** Reports where a file that is about to leave does not have the words that it should have. */
+/** Reports where a file that is about to leave does not have the words or the authors that it should have. */
 public final class RedlineCheck {
     private RedlineCheck() {}
 
@@ -89,6 +97,54 @@ public final class RedlineCheck {
                 .between(Wording.rejected(base.spans.stream().flatMap(span -> divided(span, open)).toList(), open),
                         Wording.rejected(redline.spans, span -> false))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("without a tracked change, the file")));
+    }
+
+    /**
+     * Checks that a redline tracks words in a name of the other side only if their file does, or their suggestions do.
+     *
+     * @param author     the one of our direct edits
+     * @param theirs     selects the tags of their suggestions in the text
+     * @param unverified selects the ids of the suggestions to which others may have added words
+     */
+    public static void authors(PlainFile redline, PlainFile base, FlatText text, Author author,
+            Predicate<JsonObject> theirs, Predicate<String> unverified, Omissions omissions) {
+        Set<String> names = new HashSet<>();
+        Set<String> doubtful = new HashSet<>();
+        Set<String> inTables = new HashSet<>();
+        ChangeKind.visit(base.content.text,
+                (at, kind, tag) -> names.add(Owner.of(tag) == Owner.THEIRS ? Tags.name(tag) : ""));
+        ChangeKind.visit(text, (at, kind, tag) -> {
+            if (theirs.test(tag)) {
+                names.add(Tags.shownName(Tags.name(tag)));
+                doubtful.add(unverified.test(SuggestionKeys.id(tag)) ? SuggestionKeys.id(tag) : "");
+            }
+            if (text.startsBlock(at) && Entries.cellDepth(Entries.of(text.attributes(at))) > 0) {
+                inTables.add(Tags.shownName(Tags.name(tag)));
+            }
+        });
+        names.removeAll(List.of("", Tags.shownName(author.name())));
+        doubtful.remove("");
+        List<Span> suggested = names.isEmpty() ? List.of() : PlainText.read(text);
+        for (boolean inserts : List.of(true, false)) {
+            Function<Span, Span.@Nullable By> change = span -> inserts ? span.tracked().insertion()
+                    : span.tracked().deletion();
+            for (String name : new TreeSet<>(names)) {
+                Predicate<Span> isOwn = span -> change.apply(span) instanceof Span.By by && by.author().equals(name)
+                        && !doubtful.contains(by.id());
+                // A suggested column replaces its table, and a redline leaves out new words that are struck.
+                String known = Stream.of(base.spans.stream().filter(isOwn.or(span -> inTables.contains(name))),
+                        suggested.stream().filter(isOwn),
+                        suggested.stream().filter(isOwn.and(span -> !span.isDeleted())))
+                        .flatMap(spans -> spans).map(Span::words).collect(Collectors.joining());
+                redline.spans.stream().filter(isOwn)
+                        .filter(span -> span.kind() == Span.Kind.WORDS && !known.contains(span.words())
+                                && !Wording.words(span.words()).stream().allMatch(known::contains))
+                        .forEach(span -> omissions.add(Difference.KIND, span.clause() + ": the file "
+                                + (inserts ? "inserts “" : "deletes “")
+                                + Names.shortened(span.words(), Difference.MAX_QUOTE) + "” in the name of " + name
+                                + ", but their last file does not"));
+            }
+        }
     }
 
     /* Once the names are removed, one run can have changes of both sides. */

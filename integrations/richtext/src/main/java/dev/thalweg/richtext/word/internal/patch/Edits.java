@@ -5,6 +5,7 @@ import dev.thalweg.richtext.word.internal.patch.Line.Leaf;
 import dev.thalweg.richtext.word.internal.patch.Unit.Change;
 import dev.thalweg.richtext.word.internal.patch.Unit.Kind;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,10 @@ final class Edits {
     final IdentityHashMap<Unit, List<Leaf>> inserted = new IdentityHashMap<>();
     /** The deletions in the rows that only the present text has. A replaced row of the file has not been decided. */
     final Set<@Nullable Change> pendingInRows = new HashSet<>();
+    /** The authors that {@link Columns} gives to a new table, and to its rows and cells. Null stands for a direct edit. */
+    final Map<@Nullable Unit, @Nullable Change> replacements = new HashMap<>();
+    /** The same for the rows, cells and notes of the replaced table. */
+    final Map<@Nullable Node, @Nullable Change> replacedElements = new HashMap<>();
     private final Map<Node, Line> lines = new LinkedHashMap<>();
 
     Edits(Tracking tracking, Content content) {
@@ -279,7 +284,8 @@ final class Edits {
     }
 
     /** Tracks the deletion of a whole note, table or row. */
-    void strikeAll(Node node, @Nullable Change change) {
+    void strikeAll(Node node, @Nullable Change outer) {
+        Change change = replacedElements.getOrDefault(node, outer);
         if (node.is("p")) {
             Line line = line(node);
             node.all("fldSimple").stream().filter(field -> paragraph(field).equals(node)).forEach(line::expand);

@@ -70,8 +70,7 @@ final class Formats {
             Node properties = edits.content.paragraph(edits.properties(paragraph), has, own, place(paragraph));
             Change ofJoin = wanted.partner != null && wanted.partner.isDeletedBy(Owner.THEIRS) ? null
                     : changes.deletion();
-            edits.tracking.change(edits.editable(paragraph), properties,
-                    joins ? ofJoin : changes.format() != null ? changes.format() : changes.insertion());
+            edits.tracking.change(edits.editable(paragraph), properties, joins ? ofJoin : author(wanted));
         }
         if (paragraph.index >= 0) {
             model = paragraph.child("pPr");
@@ -79,6 +78,18 @@ final class Formats {
         runs(paragraph, format);
         joined = joins ? null : joined;
         begun = !visible || (begun && joined != null);
+    }
+
+    /* If the base already has their new paragraph or their format, a difference from it is a direct edit. */
+    private @Nullable Change author(Unit mark) {
+        Unit base = mark.partner;
+        Change format = mark.traits.changes().format();
+        if (format == null) {
+            return base == null || base.isInsertedBy(Owner.OURS) ? mark.traits.changes().insertion() : null;
+        }
+        Change known = base == null ? null : base.traits.changes().format();
+        return known != null && edits.tracking.isTheirs(known) && known.author().equals(format.author())
+                && (known.time() == 0 || known.time() == format.time()) ? null : format;
     }
 
     /* A new paragraph is not yet in the file, but its words can be. */

@@ -159,12 +159,14 @@ final class Insertion {
      * Adds an empty paragraph, without which Word would join two tables.
      *
      * @param temporary whether one of the tables vanishes with either decision, and so can the paragraph
+     * @param table     the new one
      */
-    void separator(boolean temporary) {
+    void separator(boolean temporary, Unit table) {
+        Change change = edits.replacements.getOrDefault(table, inherited);
         Node paragraph = Node.of("p");
-        paragraph.ensure("pPr").ensure("rPr").put(edits.tracking.element("ins", inherited));
+        paragraph.ensure("pPr").ensure("rPr").put(edits.tracking.element("ins", change));
         if (temporary) {
-            edits.strikeMark(paragraph, inherited);
+            edits.strikeMark(paragraph, change);
         }
         append(List.of(), null, paragraph, ' ');
     }

@@ -95,6 +95,11 @@ final class Story {
     /* Replaces the next units of the base. Returns whether it has also passed a hidden mark after them. */
     private boolean replace(int to, int presentTo) {
         int from = at;
+        List<Unit> old = tables(base.subList(at, to));
+        List<Unit> added = tables(present.subList(presentAt, presentTo));
+        for (int i = 0; i < Math.min(old.size(), added.size()); i++) {
+            Columns.attribute(old.get(i), added.get(i), edits);
+        }
         for (; at < to; at++) {
             passHiddenMark(at > from);
             delete(base.get(at));
@@ -111,6 +116,10 @@ final class Story {
         addition.add(presentAt, presentTo);
         presentAt = presentTo;
         return passed;
+    }
+
+    private static List<Unit> tables(List<Unit> units) {
+        return units.stream().filter(unit -> unit.is(Kind.TABLE) && unit.state() == 0).toList();
     }
 
     private static Unit nextMark(List<Unit> units, int from) {
@@ -381,11 +390,11 @@ final class Story {
             Unit tableOfBase = at > 0 && base.get(at - 1).is(Kind.TABLE) ? base.get(at - 1) : null;
             boolean followsTable = position > 0 && present.get(position - 1).is(Kind.TABLE);
             if (followsTable || (first && tableOfBase != null)) {
-                insertion.separator(!followsTable);
+                insertion.separator(!followsTable, present.get(position));
             }
             insertion.table(present.get(position), replaced.isEmpty() ? null : tableOfBase);
             if (last && at < base.size() && next == null) {
-                insertion.separator(false);
+                insertion.separator(false, present.get(position));
             }
         }
     }

@@ -154,7 +154,8 @@ record Tables(Edits edits) {
     }
 
     private Node row(Unit row, @Nullable Unit model, Node table, @Nullable Change inherited) {
-        Change change = row.isInserted() ? row.traits.changes().insertion() : inherited;
+        Change change = row.isInserted() ? row.traits.changes().insertion()
+                : edits.replacements.getOrDefault(row, inherited);
         Node element = Node.of("tr").placeIn(table);
         Node given = model == null ? element : Edits.node(model);
         Node properties = given.child("trPr").copy().without("del", "trPrChange", "gridBefore", "gridAfter", "wBefore",
@@ -190,8 +191,8 @@ record Tables(Edits edits) {
             if (cell.children().stream().allMatch(Unit::isDeleted)) {
                 added.add(Node.of("p"));
             } else {
-                new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"), change)
-                        .write();
+                new Story(edits, List.of(), cell.children(), added, like == null ? added : like.child("p"),
+                        edits.replacements.getOrDefault(cell, change)).write();
             }
         }
         return element;

@@ -45,6 +45,8 @@ public sealed class Unit {
     /** A unit with others in it. A field for these would make each character a quarter larger. */
     public static final class Parent extends Unit {
         private final List<Unit> children;
+        /** Those of a table. */
+        public @Nullable Columns columns;
 
         public Parent(Traits traits, List<Unit> children) {
             super(traits, '\6');

@@ -24,7 +24,6 @@ import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Owner;
 import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.richtext.word.internal.review.LaterEdits;
-import dev.thalweg.richtext.word.internal.store.ChangeOwners;
 import dev.thalweg.richtext.word.internal.store.LayoutDifferences;
 import dev.thalweg.richtext.word.internal.store.SharedIds;
 import dev.thalweg.richtext.word.internal.store.StoredFiles.Entry;
@@ -60,28 +59,28 @@ public final class Redline {
     /**
      * What is known about the received file.
      *
-     * @param ourNames the {@link Result#authors} of earlier redlines
+     * @param content  the file as {@link #read} returns it, marked with the owners of its changes
+     * @param ourNames the {@link Result#authors} of earlier redlines, and the name of the author of this one
      * @param isTheirs tells whether the suggestion with an id has come from the other side
      */
-    public record Base(Entry entry, Set<String> ourNames, Predicate<String> isTheirs) {}
+    public record Base(Entry entry, FileContent content, Set<String> ourNames, Predicate<String> isTheirs) {}
 
     private Redline() {}
 
     /**
-     * @param author      the one of the differences that are no pending suggestions
+     * @param author      the one of the differences that are no pending suggestions, and of our own words in theirs
      * @param time        that of the author's changes, in milliseconds since 1970
      * @param attachments returns the bytes for a path; none if they are missing
      * @throws IllegalArgumentException if the base is damaged or exceeds a limit
      */
-    public static Result write(byte[] bytes, Base received, Snapshot snapshot, Author author, long time,
+    public static Result write(byte[] bytes, Base received, Snapshot snapshot, OwnWords own, Author author, long time,
             Function<String, byte[]> attachments, ByteArrayOutputStream out) {
-        FileContent read = read(bytes);
+        FileContent read = received.content;
         Unit.Change direct = new Unit.Change(Tags.shownName(author.name()), time, Owner.UNKNOWN);
-        Set<String> ours = new HashSet<>(received.ourNames);
-        ours.add(direct.author());
-        ChangeOwners.read(received.entry, ours, read);
+        Set<String> ours = received.ourNames;
         FlatText text = snapshot.origin.suggestions() ? snapshot.shown
                 : withSuggestionsOf(read.text, snapshot.stored, received.isTheirs);
+        own.rename(text, author, time);
         SharedIds.adopt(read, text);
         PatchedPackage file = new PatchedPackage(bytes, out);
         Omissions omissions = new Omissions();

@@ -13,6 +13,7 @@ import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.ooxml.Links;
 import dev.thalweg.richtext.word.internal.ooxml.Omissions;
 import dev.thalweg.richtext.word.internal.ooxml.Xml;
+import dev.thalweg.richtext.word.internal.patch.Columns;
 import dev.thalweg.richtext.word.internal.patch.Content;
 import dev.thalweg.richtext.word.internal.patch.Content.Model;
 import dev.thalweg.richtext.word.internal.patch.Node;
@@ -36,6 +37,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntPredicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -280,11 +282,13 @@ final class RedlineText {
         }
         Block.children(blocks, depth + 2).forEach(this::reportWordsInStruckCell);
         List<Unit> rows = new ArrayList<>();
+        Map<Integer, Unit> byStart = new HashMap<>();
         // The cells of the last row that is not struck, by their columns.
         Map<Integer, Unit> above = Map.of();
         for (Map<Integer, List<Block>> row : layout.rows) {
             Map<Integer, Unit> cells = new TreeMap<>();
             row.forEach((column, content) -> cells.put(column, cell(content, depth + 2)));
+            row.forEach((column, content) -> content.forEach(block -> byStart.put(block.start(), cells.get(column))));
             // A cell that only fills its row has no changes of its own.
             Change insertion = common(row.entrySet().stream().filter(cell -> RedlineRows.isStored(cell.getValue()))
                     .map(cell -> Objects.requireNonNull(cells.get(cell.getKey()))).toList(), Changes::insertion);
@@ -302,7 +306,35 @@ final class RedlineText {
                     new Changes(insertion, deletion, null)), List.copyOf(cells.values()), "tr"));
         }
         Traits traits = traits(Kind.TABLE, columns + " columns", JsonObject.EMPTY, JsonObject.EMPTY, common(rows));
-        return List.of(container(traits, rows, "tbl"));
+        Unit.Parent table = container(traits, rows, "tbl");
+        table.columns = columns(blocks, depth, byStart);
+        return List.of(table);
+    }
+
+    private Columns columns(List<Block> blocks, int depth, Map<Integer, Unit> units) {
+        Change suggestion = null;
+        List<Columns.Cell> cells = new ArrayList<>();
+        for (List<Block> row : Block.children(blocks, depth + 1)) {
+            for (List<Block> cell : Block.children(row, depth + 2)) {
+                Change insertion = ofAll(cell, Changes::insertion);
+                Change own = insertion != null && ofAll(row, Changes::insertion) == null ? insertion
+                        : deletion(row) == null ? deletion(cell) : null;
+                suggestion = suggestion == null ? own : suggestion;
+                if (insertion == null && RedlineRows.isStored(cell)) {
+                    cells.add(new Columns.Cell(units.get(cell.getFirst().start()),
+                            words(cell, at -> Tags.insertion(text.attributes(at)) == null)));
+                }
+            }
+        }
+        return new Columns(suggestion, cells);
+    }
+
+    private String words(List<Block> blocks, IntPredicate chosen) {
+        StringBuilder words = new StringBuilder();
+        blocks.stream().flatMap(block -> block.runs.stream())
+                .flatMapToInt(run -> IntStream.range(run.at(), run.at() + run.text().length())).filter(chosen)
+                .forEach(at -> words.append(text.words(at, at + 1)));
+        return words.toString();
     }
 
     private Unit cell(List<Block> content, int depth) {
@@ -320,24 +352,25 @@ final class RedlineText {
 
     /* Returns a deletion if the starts of all stored blocks are struck, whatever has been typed into them since. */
     private @Nullable Change deletion(List<Block> blocks) {
+        return ofAll(blocks, Changes::deletion);
+    }
+
+    private @Nullable Change ofAll(List<Block> blocks, Function<Changes, @Nullable Change> kind) {
         int[] starts = blocks.stream().mapToInt(Block::start).filter(text::startsBlock).toArray();
-        return starts.length > 0 && IntStream.of(starts).allMatch(at -> changes(at).deletion() != null)
-                ? changes(starts[0]).deletion() : null;
+        return starts.length > 0 && IntStream.of(starts).allMatch(at -> kind.apply(changes(at)) != null)
+                ? kind.apply(changes(starts[0])) : null;
     }
 
     private void reportWordsInStruckCell(List<Block> content) {
-        String words = deletion(content) == null ? "" : content.stream().flatMap(block -> block.runs.stream())
-                .flatMapToInt(run -> IntStream.range(run.at(), run.at() + run.text().length()))
-                .filter(at -> changes(at).deletion() == null).mapToObj(at -> text.words(at, at + 1))
-                .collect(Collectors.joining());
+        String words = deletion(content) == null ? "" : words(content, at -> changes(at).deletion() == null);
         if (!words.isBlank()) {
             omissions.add("change",
                     "new words in a struck cell are deleted with it: " + Xml.cut(words, 60).strip());
         }
     }
 
-    private static Unit container(Traits traits, List<Unit> children, String element) {
-        Unit unit = new Unit.Parent(traits, children);
+    private static Unit.Parent container(Traits traits, List<Unit> children, String element) {
+        Unit.Parent unit = new Unit.Parent(traits, children);
         unit.node = children.stream().map(child -> child.node).filter(Objects::nonNull).findFirst()
                 .map(node -> node.parent().closest(element)).orElse(null);
         return unit;

@@ -27,8 +27,8 @@ final class WrittenChanges {
     private final FlatText written;
     /* The units of the base and the new ones, by their positions in the redline. */
     private final Map<Integer, Unit> units = new HashMap<>();
-    /* The ids of the suggestions of the present text, by their units and kinds. */
-    private final Map<List<?>, String> suggested = new HashMap<>();
+    /* The tags of the suggestions of the present text, by their units and kinds. */
+    private final Map<List<?>, JsonObject> suggested = new HashMap<>();
 
     /** @param text the one that {@code present} has the units of */
     WrittenChanges(FileContent redline, PatchedPackage file, Map<Patcher.Place, Unit> places, FlatText text,
@@ -37,7 +37,7 @@ final class WrittenChanges {
         ChangeKind.visit(text, (at, kind, tag) -> {
             Unit unit = present.bounds.getOrDefault(at, present.at(at));
             if (unit != null) {
-                suggested.put(List.of(unit, kind), SuggestionKeys.id(tag));
+                suggested.put(List.of(unit, kind), tag);
             }
         });
         Map<String, List<Node>> parts = new HashMap<>();
@@ -69,12 +69,12 @@ final class WrittenChanges {
         ChangeKind.visit(written, (at, kind, tag) -> {
             Unit unit = unit(at, kind);
             Owner owner = unit == null ? Owner.UNKNOWN : old.contains(unit) ? owner(unit, kind, tag) : Owner.OURS;
-            String id = suggestion(unit, kind);
+            String id = suggestion(unit, kind, SuggestionKeys::id);
             kind.update(written, at,
                     own -> owner.mark(id == null ? own : own.with(ChangeOwners.SUGGESTION, JsonValue.of(id))));
         });
         return ChangeOwners.write(written,
-                (at, kind) -> written.isBoundary(at) ? null : suggestion(units.get(at), kind));
+                (at, kind) -> written.isBoundary(at) ? null : suggestion(units.get(at), kind, OwnWords::storedId));
     }
 
     /* The start of a paragraph has the change of its own mark, or else that of the mark before it. */
@@ -105,8 +105,9 @@ final class WrittenChanges {
         return declined && change.owner() == Owner.THEIRS ? Owner.DISPUTED : change.owner();
     }
 
-    private @Nullable String suggestion(@Nullable Unit unit, ChangeKind kind) {
-        return unit == null ? null
+    private @Nullable String suggestion(@Nullable Unit unit, ChangeKind kind, Function<JsonObject, String> id) {
+        JsonObject tag = unit == null ? null
                 : suggested.getOrDefault(List.of(unit, kind), suggested.get(Arrays.asList(unit.partner, kind)));
+        return tag == null ? null : id.apply(tag);
     }
 }

@@ -20,10 +20,13 @@ import dev.thalweg.richtext.word.internal.store.NewText;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -47,6 +50,7 @@ final class Differences {
     /* The shown characters with a pending format that the reviewer has changed again. */
     private final BitSet reformatted = new BitSet();
     private final boolean isStored;
+    private final Predicate<String> revisable;
     private int nextSent;
     private int place;
     /* The number of sent characters that the place is behind. */
@@ -60,7 +64,9 @@ final class Differences {
     /* Whether the reviewer has rejected a deletion since the last untracked character. */
     private boolean restored;
 
-    private Differences(Comparison comparison, Decisions decisions, Notes notes, boolean isStored) {
+    private Differences(Comparison comparison, Decisions decisions, Notes notes, boolean isStored,
+            Predicate<String> revisable) {
+        this.revisable = revisable;
         this.decisions = decisions;
         this.isStored = isStored;
         this.comparison = comparison;
@@ -76,12 +82,16 @@ final class Differences {
         }
     }
 
-    /** @param isStored see {@link SentFile#isStored} */
-    static List<Proposal> find(Comparison comparison, Decisions decisions, Notes notes, boolean isStored,
-            Omissions omissions) {
-        Differences differences = new Differences(comparison, decisions, notes, isStored);
+    /** @param revisable see {@link ReturnedFile#revisable} */
+    static List<Proposal> find(Comparison comparison, Decisions decisions, Notes notes, SentFile file,
+            Predicate<String> revisable, Omissions omissions) {
+        Differences differences = new Differences(comparison, decisions, notes, file.isStored(), revisable);
         differences.walk();
         differences.deleteUnsent();
+        differences.proposals.removeIf(each -> file.isStored() && Rewriting.isNoise(each, comparison));
+        if (file.content().live.enabled) {
+            differences.joinPassages();
+        }
         decisions.report("formatted again: ", differences.reformatted, omissions);
         return differences.proposals;
     }
@@ -225,14 +235,33 @@ final class Differences {
             to = unsent.nextClearBit(from);
             boolean balanced = IntStream.range(from, to).filter(shown::isBoundary).count() % 2 == 0;
             open.clear();
-            // With the words that their file has in this place, it is one replacement.
-            int start = shown.source(from);
-            proposals.stream()
-                    .filter(each -> each.tag == null && !each.isFormat() && each.steps.getLast().to() == start)
-                    .forEach(each -> open.put("+", each));
             IntStream.range(from, to).filter(at -> balanced || !shown.isBoundary(at)).map(shown::source)
                     .forEach(at -> add(null, new Proposal.Delete(at, at + 1)));
         }
+    }
+
+    /*
+     * Changes without a remaining character between them are one offer, unless two named people have made them. Deciding on
+     * one half would give both the old and the new words, or neither.
+     */
+    private void joinPassages() {
+        Set<Proposal> distant = new HashSet<>(connected.values());
+        Set<Proposal> joined = new HashSet<>();
+        Proposal last = null;
+        for (Proposal next : proposals.stream().filter(each -> !each.isFormat() && !distant.contains(each))
+                .sorted(Comparator.comparingInt(each -> each.steps.getFirst().from())).toList()) {
+            if (last != null
+                    && (last.tag == null || next.tag == null || Tags.name(last.tag).equals(Tags.name(next.tag)))
+                    && IntStream.range(last.steps.getLast().to(), next.steps.getFirst().from())
+                            .allMatch(at -> !stored.isBoundary(at) && !decisions.keeps(stored.attributes(at)))) {
+                last.tag = last.tag == null ? next.tag : last.tag;
+                next.steps.forEach(last::add);
+                joined.add(next);
+            } else {
+                last = next;
+            }
+        }
+        proposals.removeAll(joined);
     }
 
     /** A reviewer can decline a deletion and make it again. One without a time has only lost its author's name. */
@@ -336,14 +365,24 @@ final class Differences {
     private void format(Proposal.Format change, int sentAt, @Nullable JsonObject tag) {
         open.keySet().removeIf(author -> author.startsWith("+"));
         JsonObject shown = comparison.snapshot.shown.attributes(sent.source(sentAt));
-        Predicate<String> free = key -> SuggestionKeys.pendingTag(shown, SuggestionKeys.FORMAT + key) == null;
+        Predicate<String> free = key -> {
+            JsonObject pending = SuggestionKeys.pendingTag(shown, SuggestionKeys.FORMAT + key);
+            // If they have only rejected their own format, that is a decision.
+            return pending == null || (revisable.test(SuggestionKeys.id(pending)) && !(decisions.isDeclined(pending)
+                    && Objects.equals(SuggestionKeys.baseAttributes(sent.attributes(sentAt)).get(key),
+                            change.after().get(key))));
+        };
         JsonObject before = Attributes.filter(change.before(), free);
         JsonObject after = Attributes.filter(change.after(), free);
         if (!Attributes.difference(before, after).equals(Attributes.difference(change.before(), change.after()))) {
             reformatted.set(sent.source(sentAt));
         }
         if (!before.equals(after)) {
-            add(comparison.isNew(tag) ? tag : null, new Proposal.Format(change.from(), change.to(), before, after));
+            // A paragraph or a run has one tracked format, which can keep its name and time when it is changed again.
+            boolean revises = Attributes.names(Attributes.difference(before, after)).stream()
+                    .anyMatch(key -> SuggestionKeys.pendingTag(shown, SuggestionKeys.FORMAT + key) != null);
+            add(revises || comparison.isNew(tag) ? tag : null,
+                    new Proposal.Format(change.from(), change.to(), before, after));
         }
     }
 

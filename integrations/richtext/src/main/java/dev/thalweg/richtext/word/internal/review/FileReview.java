@@ -173,7 +173,8 @@ public final class FileReview {
             throw new ServiceException(Failure.permanent(409, "the exported text has been replaced by another string"));
         }
         Rebase rebase = new Rebase(file.comparison(), present,
-                ReinsertedText.find(file.comparison().snapshot.stored, present, later.storedToPresent));
+                ReinsertedText.find(file.comparison().snapshot.stored, present, later.storedToPresent),
+                file.revisable());
         Map<String, Proposal> fresh = new LinkedHashMap<>(file.proposals());
         fresh.values().removeIf(rebase.repetitions::recognize);
         fresh.entrySet().removeIf(each -> wasUploaded(each, later));

@@ -24,13 +24,18 @@ public final class FileSearch {
     private final Exports exports;
     private final StoredFiles files;
     private final Predicate<String> isTheirs;
+    private final Predicate<String> revisable;
     private final byte[] bytes;
     private final PackageReader file;
     private String compared = "";
     private @Nullable FileContent laterRedline;
 
-    /** @param isTheirs tells whether the suggestion with an id has come from the other side */
-    public FileSearch(Exports exports, StoredFiles files, Predicate<String> isTheirs, byte[] bytes) {
+    /**
+     * @param isTheirs tells whether the suggestion with an id has come from the other side
+     * @param isAnswer whether the file has come from there
+     */
+    public FileSearch(Exports exports, StoredFiles files, Predicate<String> isTheirs, byte[] bytes, boolean isAnswer) {
+        revisable = isAnswer ? isTheirs : suggestion -> false;
         this.exports = exports;
         this.files = files;
         this.isTheirs = isTheirs;
@@ -57,7 +62,7 @@ public final class FileSearch {
             return compare(same == null ? mostSimilar(returned)
                     : Objects.requireNonNullElse(files.find(same.string("compared")), same), returned, false);
         } else if (!origin.hash().startsWith(StoredFiles.REDLINE)) {
-            return ReturnedFile.read(exports, bytes, null, isTheirs);
+            return ReturnedFile.read(exports, bytes, null, isTheirs, revisable);
         }
         exports.requireDocument(origin);
         Entry named = files.find(origin.hash());
@@ -75,7 +80,8 @@ public final class FileSearch {
     private ReturnedFile compare(Entry entry, FileContent returned, boolean verified) {
         compared = entry.hash();
         if (entry.is(StoredFiles.EXPORT)) {
-            return ReturnedFile.of(SentFile.ofExport(exports, snapshot(entry), returned, isTheirs), returned, verified);
+            return ReturnedFile.of(SentFile.ofExport(exports, snapshot(entry), returned, isTheirs), returned, verified,
+                    revisable);
         }
         FileContent sent = read(entry, returned);
         if (sent == null) {
@@ -83,7 +89,8 @@ public final class FileSearch {
                     Failure.permanent(422, "the stored file from which this one was made is damaged or missing"));
         }
         ChangeOwners.read(entry, files.members(StoredFiles.OUR_NAMES), sent);
-        return ReturnedFile.of(SentFile.ofStored(entry, snapshot(entry), sent, returned), returned, verified);
+        return ReturnedFile.of(SentFile.ofStored(entry, snapshot(entry), sent, returned), returned, verified,
+                revisable);
     }
 
     private Snapshot snapshot(Entry entry) {

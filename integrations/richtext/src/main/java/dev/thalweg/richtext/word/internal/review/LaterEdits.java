@@ -36,18 +36,12 @@ public final class LaterEdits {
     LaterEdits(List<StoredEdit> edits, Handle text, int length) {
         right.add(new Piece(0, length));
         for (StoredEdit edit : edits) {
-            // An edit has the changes of a string once for each place that refers to it.
-            Change first = null;
             for (Change change : edit.changes()) {
                 if (change.kind() == Change.Kind.SET && change.path().size() == 1) {
                     ids.add(change.path().getFirst().substring(change.path().getFirst().indexOf('/') + 1));
-                } else if (text.equals(change.structure()) && !change.listsContent() && change.position() >= 0) {
-                    first = first == null ? change : first;
-                    if (first.part().equals(change.part()) && first.path().equals(change.path())) {
-                        apply(change);
-                    }
                 }
             }
+            changesOf(edit, text).forEach(this::apply);
         }
         storedToPresent = Diff.unmatched(length);
         moveTo(Integer.MAX_VALUE);
@@ -58,6 +52,15 @@ public final class LaterEdits {
             }
             position += piece.length;
         }
+    }
+
+    /** Returns the changes of the characters of a string. An edit has them once for each place that refers to it. */
+    public static List<Change> changesOf(StoredEdit edit, Handle text) {
+        List<Change> all = edit.changes().stream()
+                .filter(change -> text.equals(change.structure()) && !change.listsContent() && change.position() >= 0)
+                .toList();
+        return all.stream().filter(change -> change.part().equals(all.getFirst().part())
+                && change.path().equals(all.getFirst().path())).toList();
     }
 
     /** Returns whether the suggestion with a tag has come from a returned file. */

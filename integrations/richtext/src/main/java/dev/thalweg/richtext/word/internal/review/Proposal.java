@@ -36,8 +36,9 @@ public final class Proposal {
     /** Applies the differences between two sets of attributes. */
     record Format(int from, int to, JsonObject before, JsonObject after) implements Step {}
 
-    /** That of the tracked change, or null if it was not tracked. */
-    final @Nullable JsonObject tag;
+    /** That of its tracked part, or null if nothing of it was tracked. */
+    @Nullable
+    JsonObject tag;
     final List<Step> steps = new ArrayList<>();
 
     Proposal(@Nullable JsonObject tag) {

@@ -9,6 +9,7 @@ import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Parts;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.WordFiles;
+import dev.thalweg.richtext.word.internal.read.ChangeKind;
 import dev.thalweg.richtext.word.internal.read.Entries;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
@@ -29,8 +30,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Places proposals in the present text, and finds their conflicts. It only adds tagged characters and tags, and takes the
@@ -51,6 +55,7 @@ final class Rebase {
     private final FlatText stored;
     private final FlatText present;
     private final int[] storedToPresent;
+    private final Predicate<String> revisable;
     private final BitSet remaining = new BitSet();
     private final List<Insertion> insertions = new ArrayList<>();
     private final JsonObject[] annotations;
@@ -61,7 +66,8 @@ final class Rebase {
     private final Map<String, Integer> ends = new HashMap<>();
     private final FlatText result = new FlatText();
 
-    Rebase(Comparison comparison, FlatText present, int[] storedToPresent) {
+    Rebase(Comparison comparison, FlatText present, int[] storedToPresent, Predicate<String> revisable) {
+        this.revisable = revisable;
         this.comparison = comparison;
         this.present = present;
         this.storedToPresent = storedToPresent;
@@ -97,6 +103,7 @@ final class Rebase {
                 case Delete delete -> {
                     if (replaces) {
                         deleteReplacement(delete, tag);
+                        counterRivals(delete, tag);
                     }
                     yield delete(delete, tag);
                 }
@@ -208,6 +215,23 @@ final class Rebase {
         }
     }
 
+    /* The later of two offers of one side for the same words is a counter-offer. Accepting both would join them. */
+    private void counterRivals(Delete step, JsonObject tag) {
+        JsonObject deletion = Tags.withDeletion(JsonObject.EMPTY, tag);
+        Set<String> rivals = new HashSet<>();
+        for (int at = remaining.nextSetBit(step.from()), next; at >= 0 && at < step.to(); at = next) {
+            Tags.deletions(present.attributes(storedToPresent[at])).stream()
+                    .filter(other -> !SuggestionKeys.author(other).equals(SuggestionKeys.author(tag)))
+                    .map(SuggestionKeys::id).filter(revisable).forEach(rivals::add);
+            next = remaining.nextSetBit(at + 1);
+            IntStream.range(storedToPresent[at] + 1, next < 0 ? present.length() : storedToPresent[next])
+                    .takeWhile(added -> !present.isBoundary(added))
+                    .filter(added -> !present.attributes(added).has(deletion.name(0)) && ChangeKind.INSERTION
+                            .has(present, added, other -> rivals.contains(SuggestionKeys.id(other))))
+                    .forEach(added -> annotations[added] = deletion);
+        }
+    }
+
     boolean overlapsDeletionOf(Author author, Proposal proposal) {
         return proposal.steps.stream().filter(Delete.class::isInstance)
                 .flatMapToInt(step -> IntStream.range(step.from(), step.to()))
@@ -245,22 +269,39 @@ final class Rebase {
             if (!now.equals(last)) {
                 last = now;
                 JsonObject values = Tags.without(now);
-                JsonObject changes = Parts.changes(values,
-                        Attributes.merge(step.before(), step.after(), Parts.combine(values)));
+                JsonObject wanted = Attributes.merge(step.before(), step.after(), Parts.combine(values));
+                JsonObject changes = Parts.changes(values, wanted);
                 JsonObject then = stored.attributes(at);
-                boolean pending = Attributes.names(changes).stream()
-                        .anyMatch(key -> SuggestionKeys.pendingTag(now, SuggestionKeys.FORMAT + key) != null);
+                JsonObject free = withoutRevised(now, changes);
+                JsonObject suggestion = Parts.changes(Tags.without(free), wanted);
+                boolean pending = Attributes.names(suggestion).stream()
+                        .anyMatch(key -> SuggestionKeys.pendingTag(free, SuggestionKeys.FORMAT + key) != null);
                 conflict |= pending
                         || Attributes.names(changes).stream()
                                 .anyMatch(key -> !Objects.equals(now.get(key), then.get(key)));
-                annotation = pending ? JsonObject.EMPTY : Tags.formats(now, changes, tag);
+                annotation = pending ? JsonObject.EMPTY
+                        : Attributes.difference(now, Attributes.changed(free, Tags.formats(free, suggestion, tag)));
             }
             if (annotation.size() > 0) {
                 annotations[storedToPresent[at]] = annotation;
+            }
+            if (SuggestionKeys.hasTag(annotation, SuggestionKeys.id(tag))) {
                 suggested.add(SuggestionKeys.id(tag));
             }
         }
         return conflict;
+    }
+
+    /* Returns some attributes after declining the earlier formats of the same side that some changes overwrite. */
+    private JsonObject withoutRevised(JsonObject attributes, JsonObject changes) {
+        Set<String> revised = Attributes.names(changes).stream()
+                .flatMap(key -> Stream.ofNullable(SuggestionKeys.pendingTag(attributes, SuggestionKeys.FORMAT + key)))
+                .map(SuggestionKeys::id).filter(revisable).collect(Collectors.toSet());
+        JsonObject others = Attributes.filter(attributes, key -> SuggestionKeys.isReserved(key)
+                && !(key.startsWith(SuggestionKeys.FORMAT)
+                        && revised.contains(SuggestionKeys.id(Attributes.object(attributes, key)))));
+        return Attributes.changed(SuggestionKeys.baseAttributes(Attributes.filter(attributes, key -> !others.has(key))),
+                others);
     }
 
     /**

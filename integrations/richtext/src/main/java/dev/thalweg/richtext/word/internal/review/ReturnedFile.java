@@ -25,22 +25,26 @@ import org.jspecify.annotations.Nullable;
  * @param proposals by their ids
  * @param wording   see {@link Repetitions#wording}
  * @param notes     those that the reviewer has added to an export
+ * @param revisable selects the ids of the suggestions that it may replace or counter: those of its own side
  */
 public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposals, Decisions decisions,
         List<ReturnedComments.Added> comments,
-        String wording, Notes notes, List<Omission> omissions, FileContent sent, FileContent returned) {
+        String wording, Notes notes, List<Omission> omissions, FileContent sent, FileContent returned,
+        Predicate<String> revisable) {
     /** @param point replaces the one that the file names */
     public static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point) {
-        return read(exports, bytes, point, suggestion -> false);
+        return read(exports, bytes, point, suggestion -> false, suggestion -> false);
     }
 
-    static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point, Predicate<String> isTheirs) {
+    static ReturnedFile read(Exports exports, byte[] bytes, @Nullable Integer point, Predicate<String> isTheirs,
+            Predicate<String> revisable) {
         PackageReader file = new PackageReader(bytes);
         Origin origin = Origin.read(file);
         FileContent returned = exports.settings().read(file,
                 styles -> origin != null || styles.isOfExport() ? Purpose.REVIEW : Purpose.IMPORT);
         Snapshot snapshot = exports.find(origin, point);
-        return of(SentFile.ofExport(exports, snapshot, returned, isTheirs), returned, snapshot.origin.equals(origin));
+        return of(SentFile.ofExport(exports, snapshot, returned, isTheirs), returned, snapshot.origin.equals(origin),
+                revisable);
     }
 
     /** Returns the ids of its new comments. */
@@ -54,7 +58,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
     }
 
     /** @param verified whether the properties of the returned file prove that it was made from the other */
-    static ReturnedFile of(SentFile file, FileContent returned, boolean verified) {
+    static ReturnedFile of(SentFile file, FileContent returned, boolean verified, Predicate<String> revisable) {
         FileContent sent = file.content();
         Comparison comparison = new Comparison(file, returned.text);
         Set<Omission> expected = Set.copyOf(sent.omissions.list());
@@ -73,10 +77,7 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         Notes asText = returned.live.enabled ? new Notes() : returned.notes;
         Decisions decisions = new Decisions(comparison);
         decisions.report(omissions);
-        for (Proposal proposal : Differences.find(comparison, decisions, asText, file.isStored(), omissions)) {
-            if (file.isStored() && Rewriting.isNoise(proposal, comparison)) {
-                continue;
-            }
+        for (Proposal proposal : Differences.find(comparison, decisions, asText, file, revisable, omissions)) {
             String key = proposal.id(file.snapshot().origin, notes.withFirstLabels(returned.text));
             while (proposals.putIfAbsent(key, proposal) != null) {
                 key += "-" + proposals.size();
@@ -85,6 +86,6 @@ public record ReturnedFile(Comparison comparison, Map<String, Proposal> proposal
         List<ReturnedComments.Added> comments = ReturnedComments.find(comparison, file, FileComment.read(returned),
                 verified, omissions);
         return new ReturnedFile(comparison, proposals, decisions, comments, Repetitions.wording(comparison), notes,
-                omissions.list(), sent, returned);
+                omissions.list(), sent, returned, revisable);
     }
 }
