@@ -63,7 +63,8 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block,
         for (String value : values) {
             if (value != null && !value.isEmpty()
                     && (!value.equalsIgnoreCase("inherit") || exact && !attributes.has(name))) {
-                return !exact && NO_VALUE.contains(value.toLowerCase(Locale.ROOT)) ? Attributes.without(attributes, name)
+                return !exact && NO_VALUE.contains(value.toLowerCase(Locale.ROOT))
+                        ? Attributes.without(attributes, name)
                         : attributes.with(name, JsonValue.of(InputLimits.wellFormed(value)));
             }
         }

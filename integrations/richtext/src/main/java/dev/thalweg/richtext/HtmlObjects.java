@@ -44,7 +44,7 @@ final class HtmlObjects {
             // Other programs use such names for elements that have their content inside.
             return values.size() > 0 || type.equals("mention") || !element.hasText() && element.childrenSize() == 0
                     || exact && element.wholeText().equals(Block.label(type, values))
-                    ? new Found(type, values) : null;
+                            ? new Found(type, values) : null;
         } else if (element.nameIs("img")) {
             return new Found("image", Attributes.without(values("image", element, "", exact), "dir"));
         } else if (element.hasClass("ql-formula") && element.hasAttr("data-value")) {
@@ -84,7 +84,8 @@ final class HtmlObjects {
                     values.put(name, number);
                 } else if (Schema.allows(type, name, flag)) {
                     values.put(name, flag);
-                } else if (!text.isEmpty() || !prefix.isEmpty() || exact && !name.equals("target") && !name.equals("rel")) {
+                } else if (!text.isEmpty() || !prefix.isEmpty()
+                        || exact && !name.equals("target") && !name.equals("rel")) {
                     values.put(name, text);
                 }
             }

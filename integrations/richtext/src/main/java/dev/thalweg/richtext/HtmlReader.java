@@ -40,7 +40,8 @@ final class HtmlReader {
     private static final Pattern WIDTH = Pattern.compile("\\d{1,9}(?:\\.\\d{1,20})?");
 
     /** What an element passes on to its content. The host is the innermost block element. */
-    private record Context(JsonObject marker, JsonObject layout, JsonObject marks, boolean preserveSpace, Element host) {
+    private record Context(JsonObject marker, JsonObject layout, JsonObject marks, boolean preserveSpace,
+            Element host) {
         Context in(JsonObject block) {
             return new Context(block, layout, marks, preserveSpace, host);
         }
@@ -361,7 +362,8 @@ final class HtmlReader {
         boolean continues = path.size() > depth && path.get(depth).type().equals(type);
         path.subList(Math.min(path.size(), continues ? depth + 1 : depth), path.size()).clear();
         while (path.size() < depth + 2) {
-            path.add((path.size() - outside) % 2 == 0 ? container(type, HtmlObjects.values(type, list, "", input.exact), list)
+            path.add((path.size() - outside) % 2 == 0
+                    ? container(type, HtmlObjects.values(type, list, "", input.exact), list)
                     : Container.of(Container.itemOf(type), JsonObject.of("checked",
                             JsonValue.of(path.size() > depth && Boolean.TRUE.equals(checked)))));
         }
@@ -431,7 +433,8 @@ final class HtmlReader {
 
     private Container cell(Element element) {
         String align = styles.of(element).getOrDefault("text-align", element.attr("align").toLowerCase(Locale.ROOT));
-        JsonObject values = HtmlObjects.values("tableCell", element, "", input.exact).with("align", JsonValue.of(align));
+        JsonObject values = HtmlObjects.values("tableCell", element, "", input.exact).with("align",
+                JsonValue.of(align));
         String[] widths = element.attr(element.hasAttr("colwidth") ? "colwidth" : "data-colwidth").split(",", -1);
         if (Stream.of(widths).allMatch(WIDTH.asMatchPredicate())) {
             values = values.with("colwidth",

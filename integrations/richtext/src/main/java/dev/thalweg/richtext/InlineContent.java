@@ -31,7 +31,8 @@ final class InlineContent {
                 lineBreak(attributes);
             } else if (!preserveSpace && " \t\n\f\r".indexOf(character) >= 0) {
                 space = space == null && !lineStart ? attributes : space;
-            } else if (character != '\uFFFC' && (character != '\uFEFF' || exact && (preserveSpace || attributes.size() > 0))) {
+            } else if (character != '\uFFFC'
+                    && (character != '\uFEFF' || exact && (preserveSpace || attributes.size() > 0))) {
                 showSpace();
                 append(character, attributes);
             }

@@ -149,7 +149,8 @@ class KeptMarkupTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"<noscript><p title='</noscript><script>'></p></noscript>a", "<noscript><!--</noscript><script>-->",
+    @ValueSource(strings = {"<noscript><p title='</noscript><script>'></p></noscript>a",
+        "<noscript><!--</noscript><script>-->",
         "<noscript><style></noscript><script></style></noscript>a", "<p>a</p><script>go(", "<script/><p>a</p>",
         "<math><mtext><table><mglyph><style><img src=x onerror=go()></style></table></mtext></math>a",
         "<svg><![CDATA[><script>]]></svg>a", "<p>a</p><plaintext>b"})

@@ -27,8 +27,9 @@ public final class HtmlLosses {
     /* An export can have these on another element, with the same effect. */
     private static final Set<String> INHERITED = Set.of("color", "font-family", "font-size", "font-weight",
             "font-style", "text-decoration", "text-align");
-    private static final Pattern DEFAULT = Pattern.compile("(?:colspan|rowspan|start)=1|(?:title|id|target|rel|data-language|data-color)="
-            + "|data-type=thalweg-label");
+    private static final Pattern DEFAULT = Pattern
+            .compile("(?:colspan|rowspan|start)=1|(?:title|id|target|rel|data-language|data-color)="
+                    + "|data-type=thalweg-label");
     private static final Pattern SPACE = Pattern.compile("[\\s\\u00A0\\uFEFF]+");
 
     /* How each piece of markup is written, by what it means. */

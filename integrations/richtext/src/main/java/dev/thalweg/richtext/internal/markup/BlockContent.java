@@ -99,7 +99,8 @@ final class BlockContent {
         Leaf next = skipped.next();
         List<Leaf> neighbours = new ArrayList<>();
         for (Leaf leaf : new Leaf[] {next != null && current != null && current.equals(next.part)
-                && (next.shown ? !next.equals(following) : current.units.isEmpty()) ? next : null, previous, following}) {
+                && (next.shown ? !next.equals(following) : current.units.isEmpty()) ? next : null,
+            previous, following}) {
             if (leaf != null && fits(leaf.part)) {
                 neighbours.add(leaf);
             }
@@ -163,7 +164,8 @@ final class BlockContent {
                 filled = true;
             }
         }
-        if (code && part.units.isEmpty() && part.own != null && (last == null || !fits(last) || !last.units.isEmpty())) {
+        if (code && part.units.isEmpty() && part.own != null
+                && (last == null || !fits(last) || !last.units.isEmpty())) {
             out.enter(frames, Frame.of(List.of(part.own.child(0))));
         } else if (lineIsEmpty && !filled && !(code && part.units.isEmpty())) {
             out.enter(code ? List.copyOf(out.open) : frames, List.of());

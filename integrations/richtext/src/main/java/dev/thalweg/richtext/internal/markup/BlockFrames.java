@@ -89,7 +89,8 @@ final class BlockFrames {
             boolean inContainer = model != null && !path.isEmpty() && !model.path.isEmpty()
                     && Frame.indexOf(frames, model.path.getLast()) == frames.size() - 1;
             boolean bare = model != null && model.kind().equals(part.kind()) && !model.isAtom()
-                    && (heir ? inPlace || inContainer : inContainer && part.shared < path.size()) && !runsOn.test(frames)
+                    && (heir ? inPlace || inContainer : inContainer && part.shared < path.size())
+                    && !runsOn.test(frames)
                     && changedLayout(part, frames).stream().noneMatch(part.attributes::has);
             if (!bare) {
                 frames.add(exported(part));
@@ -149,7 +150,8 @@ final class BlockFrames {
 
     /* A block behind a figure or behind the wrapper of a table does not belong into it. */
     private boolean takesNewBlocks(Element wrapper, Part near) {
-        boolean continues = near.index + 1 < column.parts.size() && column.parts.get(near.index + 1).path.contains(wrapper);
+        boolean continues = near.index + 1 < column.parts.size()
+                && column.parts.get(near.index + 1).path.contains(wrapper);
         return continues || column.rules.isBlock(wrapper) && !wrapper.is("figure, dl") && (wrapper.childrenSize() > 1
                 || !near.block.isAtom() && near.around().getLast().equals(wrapper));
     }
@@ -162,7 +164,8 @@ final class BlockFrames {
         Object copyFor = matching.isHeir(part) ? null : part;
         if (part.isAtom()) {
             frames.addAll(isNew ? List.of() : List.of(Frame.of(own)));
-        } else if (isNew ? !sameKind || part.block.isAtom() || !own.hasText() || own.is("figure, figcaption, caption, legend")
+        } else if (isNew
+                ? !sameKind || part.block.isAtom() || !own.hasText() || own.is("figure, figcaption, caption, legend")
                 : !sameKind && !renamed) {
             // A division with a class stays around the heading that its text has become.
             if (!isNew && model.type.equals("paragraph") && !own.nameIs("p")) {

@@ -13,7 +13,8 @@ public final class Boundaries {
     /** For a column that must be read as a whole. */
     public static final Boundaries NONE = new Boundaries(0, List.of());
 
-    private static final Set<String> OPTIONAL_END = Set.of("p", "li", "dd", "dt", "thead", "tbody", "tfoot", "tr", "td", "th",
+    private static final Set<String> OPTIONAL_END = Set.of("p", "li", "dd", "dt", "thead", "tbody", "tfoot", "tr", "td",
+            "th",
             "colgroup", "option");
 
     record Cut(int column, int export) {}
@@ -60,7 +61,8 @@ public final class Boundaries {
             List<Element> exported = export.parts.get(i).path;
             if (export.parts.get(i).shared == 0 && before.size() > depth && after.size() > depth && !exported.isEmpty()
                     && areIndependent(column, before.get(depth), after.get(depth))) {
-                cuts.add(new Cut(source.startTag(after.get(depth)).start(), export.source.startTag(exported.getFirst()).start()));
+                cuts.add(new Cut(source.startTag(after.get(depth)).start(),
+                        export.source.startTag(exported.getFirst()).start()));
             }
         }
         cuts.add(new Cut(depth > 0 ? end.start() : source.html.length(), export.source.html.length()));

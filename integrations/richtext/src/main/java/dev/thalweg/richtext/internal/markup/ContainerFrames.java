@@ -27,7 +27,8 @@ final class ContainerFrames {
         boolean item = container.kind == Container.Kind.ITEM;
         Element origin = model == null || element == null ? exported : element;
         Element look = Spellings.copy(origin);
-        boolean typed = item && (origin.hasAttr(QUILL_TYPE) || !outside.isEmpty() && hasTypedItems(outside.getLast().origin()));
+        boolean typed = item
+                && (origin.hasAttr(QUILL_TYPE) || !outside.isEmpty() && hasTypedItems(outside.getLast().origin()));
         if (item && !inPlace) {
             Spellings.remove(look, "indent");
         }

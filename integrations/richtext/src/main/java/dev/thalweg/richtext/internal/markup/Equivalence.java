@@ -17,7 +17,8 @@ final class Equivalence {
         boolean spare = export.endsWithSpareParagraph() && export.parts.size() == column.parts.size() + 1;
         return export.source.html.isEmpty()
                 ? column.parts.stream().allMatch(part -> part.block.isBlank() && part.block.path.isEmpty())
-                : all(column.parts, spare ? export.parts.subList(0, column.parts.size()) : export.parts, Equivalence::same);
+                : all(column.parts, spare ? export.parts.subList(0, column.parts.size()) : export.parts,
+                        Equivalence::same);
     }
 
     private static <T> boolean all(List<T> found, List<T> wanted, BiPredicate<T, T> same) {
@@ -43,7 +44,8 @@ final class Equivalence {
         boolean marked = !found.part.block.isAtom() && !wanted.part.block.isAtom();
         return found.key.equals(wanted.key) && found.values.equals(wanted.values)
                 && (!marked ? found.marks.has("link") == wanted.marks.has("link")
-                        : Attributes.without(found.marks, "textStyle").equals(Attributes.without(wanted.marks, "textStyle"))
+                        : Attributes.without(found.marks, "textStyle")
+                                .equals(Attributes.without(wanted.marks, "textStyle"))
                                 && includes(Attributes.object(found.marks, "textStyle"),
                                         Attributes.object(wanted.marks, "textStyle")));
     }

@@ -42,7 +42,8 @@ record Frame(Element origin, Element look, @Nullable Object copyFor, String lead
     }
 
     /** Returns what applies inside some frames. */
-    static ColumnFormat.Inherited inside(List<Frame> frames, ColumnFormat.Inherited outside, ColumnFormat.Reading rules) {
+    static ColumnFormat.Inherited inside(List<Frame> frames, ColumnFormat.Inherited outside,
+            ColumnFormat.Reading rules) {
         ColumnFormat.Inherited inherited = outside;
         for (Frame frame : frames) {
             inherited = rules.inside(frame.look, inherited);

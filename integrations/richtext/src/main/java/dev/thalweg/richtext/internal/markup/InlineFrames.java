@@ -54,7 +54,8 @@ final class InlineFrames {
         if (neighbours.isEmpty() && code) {
             return new Chosen(Frame.of(exported(unit)), true);
         }
-        List<Element> path = neighbours.stream().map(Leaf::inline).filter(each -> gives(each).equals(unit.marks)).findFirst()
+        List<Element> path = neighbours.stream().map(Leaf::inline).filter(each -> gives(each).equals(unit.marks))
+                .findFirst()
                 .orElse(neighbours.isEmpty() || unit.part.isAtom() ? List.of() : neighbours.getFirst().inline());
         return choose(unit, path.stream().takeWhile(element -> !element.is(REPLACED) || neighbours.size() > 1
                 && neighbours.stream().allMatch(each -> each.path.contains(element))).toList(), true);
@@ -101,7 +102,8 @@ final class InlineFrames {
         JsonObject own = own(element);
         List<String> unwanted = new ArrayList<>(differing(Attributes.without(own, STYLE), unit.marks));
         unwanted.addAll(differing(Attributes.object(own, STYLE), Attributes.object(unit.marks, STYLE)));
-        Element link = element.nameIs("a") ? exported(unit).stream().filter(each -> each.nameIs("a")).findFirst().orElse(null)
+        Element link = element.nameIs("a")
+                ? exported(unit).stream().filter(each -> each.nameIs("a")).findFirst().orElse(null)
                 : null;
         if (unwanted.isEmpty() && link == null) {
             return element;
@@ -133,14 +135,16 @@ final class InlineFrames {
 
     /* Returns the names of the values that another object lacks. */
     private static List<String> differing(JsonObject values, JsonObject other) {
-        return Attributes.names(values).stream().filter(name -> !Objects.equals(values.get(name), other.get(name))).toList();
+        return Attributes.names(values).stream().filter(name -> !Objects.equals(values.get(name), other.get(name)))
+                .toList();
     }
 
     private void addMissing(Unit unit, List<Frame> frames) {
         JsonObject present = Frame.inside(frames, block, rules).marks();
         List<String> missing = new ArrayList<>(differing(Attributes.without(unit.marks, STYLE), present));
         JsonValue style = unit.marks.get(STYLE);
-        if (style != null && !differing(Attributes.object(unit.marks, STYLE), Attributes.object(present, STYLE)).isEmpty()) {
+        if (style != null
+                && !differing(Attributes.object(unit.marks, STYLE), Attributes.object(present, STYLE)).isEmpty()) {
             missing.add(STYLE);
         }
         Map.of("bold", "font-weight: normal", "italic", "font-style: normal").entrySet().stream()

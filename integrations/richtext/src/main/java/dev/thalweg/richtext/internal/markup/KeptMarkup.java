@@ -32,7 +32,8 @@ public final class KeptMarkup {
         // Browsers send forms with CRLF, and read it as LF.
         String lines = column.replace("\r\n", "\n").replace('\r', '\n');
         try {
-            Revised revised = boundaries.cuts.isEmpty() || after.isEmpty() ? null : applyNearEdit(lines, before, after, boundaries);
+            Revised revised = boundaries.cuts.isEmpty() || after.isEmpty() ? null
+                    : applyNearEdit(lines, before, after, boundaries);
             revised = revised == null ? apply(new ParsedHtml(lines, format), after, -1) : revised;
             return revised == null || !column.contains("\r\n") ? revised
                     : new Revised(revised.column().replace("\n", "\r\n"), revised.boundaries());
@@ -70,7 +71,8 @@ public final class KeptMarkup {
             return null;
         }
         return html.isEmpty() ? new Revised(result.source.html.isBlank() ? "" : result.source.html, Boundaries.NONE)
-                : new Revised(result.source.html, Boundaries.of(result, export, depth < 0 ? Boundaries.depth(result) : depth));
+                : new Revised(result.source.html,
+                        Boundaries.of(result, export, depth < 0 ? Boundaries.depth(result) : depth));
     }
 
     /* Uses only the changed blocks, their neighbours, and the wrappers of all. Returns null if that is not enough. */
@@ -81,7 +83,8 @@ public final class KeptMarkup {
             head++;
         }
         int tail = 0;
-        while (head + tail < most && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
+        while (head + tail < most
+                && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
             tail++;
         }
         List<Cut> cuts = boundaries.cuts;
@@ -104,15 +107,18 @@ public final class KeptMarkup {
         int growth = after.length() - before.length();
         Revised revised = apply(near, after.substring(from.export(), to.export() + growth), boundaries.depth);
         List<Cut> inner = revised == null ? List.of() : revised.boundaries().cuts;
-        if (revised == null || inner.isEmpty() || !revised.column().substring(0, inner.getFirst().column()).equals(opening)
+        if (revised == null || inner.isEmpty()
+                || !revised.column().substring(0, inner.getFirst().column()).equals(opening)
                 || !revised.column().substring(inner.getLast().column()).equals(closing)) {
             return null;
         }
         String middle = revised.column().substring(opening.length(), inner.getLast().column());
         int shift = middle.length() - (to.column() - from.column());
         List<Cut> moved = new ArrayList<>(cuts.subList(0, first));
-        inner.forEach(cut -> moved.add(new Cut(cut.column() - opening.length() + from.column(), cut.export() + from.export())));
-        cuts.subList(last + 1, cuts.size()).forEach(cut -> moved.add(new Cut(cut.column() + shift, cut.export() + growth)));
+        inner.forEach(cut -> moved
+                .add(new Cut(cut.column() - opening.length() + from.column(), cut.export() + from.export())));
+        cuts.subList(last + 1, cuts.size())
+                .forEach(cut -> moved.add(new Cut(cut.column() + shift, cut.export() + growth)));
         return new Revised(column.substring(0, from.column()) + middle + column.substring(to.column()),
                 new Boundaries(boundaries.depth, moved));
     }

@@ -148,7 +148,8 @@ final class Matching {
         }
         for (Part part : export) {
             Part start = starts.get(part);
-            if (start != null && sources.putIfAbsent(part, start) == null && lastUsers.putIfAbsent(start, part) == null) {
+            if (start != null && sources.putIfAbsent(part, start) == null
+                    && lastUsers.putIfAbsent(start, part) == null) {
                 heirs.put(start, part);
             }
         }

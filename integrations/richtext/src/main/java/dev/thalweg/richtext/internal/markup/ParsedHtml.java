@@ -89,7 +89,8 @@ final class ParsedHtml {
         origins.values().forEach(this::open);
         flatten(source.document.body(), List.of());
         Map<Element, Integer> blocksInside = new HashMap<>();
-        origins.values().forEach(origin -> path(origin.host()).forEach(each -> blocksInside.merge(each, 1, Integer::sum)));
+        origins.values()
+                .forEach(origin -> path(origin.host()).forEach(each -> blocksInside.merge(each, 1, Integer::sum)));
         for (Block block : rules.blocks()) {
             Part part = new Part(parts.size(), block,
                     parts.isEmpty() ? 0 : Container.shared(parts.getLast().block.path, block.path));
@@ -167,7 +168,8 @@ final class ParsedHtml {
                 tokens.add(source.endTag(element));
             } else {
                 add(child, "", path, source.whole(child), false);
-                child.nodeStream().filter(read::containsKey).forEach(node -> ranges.put(node, new int[] {from, from + 1}));
+                child.nodeStream().filter(read::containsKey)
+                        .forEach(node -> ranges.put(node, new int[] {from, from + 1}));
             }
         }
         ranges.put(parent, new int[] {first, leaves.size()});

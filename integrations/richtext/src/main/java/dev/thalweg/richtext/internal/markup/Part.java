@@ -76,7 +76,8 @@ final class Part {
         type = image ? "paragraph" : block.type;
         attributes = image ? Attributes.filter(block.attributes(), LAYOUT::contains) : block.attributes();
         if (block.isAtom()) {
-            addObject(block.type, Attributes.filter(block.attributes(), name -> !LAYOUT.contains(name)), JsonObject.EMPTY);
+            addObject(block.type, Attributes.filter(block.attributes(), name -> !LAYOUT.contains(name)),
+                    JsonObject.EMPTY);
         }
         for (Run run : block.runs) {
             JsonObject marks = Schema.STANDARD.marks(run.marks());
@@ -84,7 +85,8 @@ final class Part {
                 addObject(run.embed(), run.embedAttributes(), marks);
             } else {
                 run.text().codePoints()
-                        .forEach(point -> units.add(new Unit(this, Character.toString(point), marks, JsonObject.EMPTY)));
+                        .forEach(
+                                point -> units.add(new Unit(this, Character.toString(point), marks, JsonObject.EMPTY)));
             }
         }
     }

@@ -32,7 +32,8 @@ final class Rewrite {
     static List<Token> of(ParsedHtml column, ParsedHtml export) {
         List<Part> parts = export.source.html.isEmpty() ? List.of() : export.parts;
         Part last = column.parts.getLast();
-        if (export.endsWithSpareParagraph() && !(last.units.isEmpty() && last.type.equals("paragraph") && last.block.path.isEmpty())) {
+        if (export.endsWithSpareParagraph()
+                && !(last.units.isEmpty() && last.type.equals("paragraph") && last.block.path.isEmpty())) {
             parts = parts.subList(0, parts.size() - 1);
         }
         Rewrite rewrite = new Rewrite(column, export, parts);
@@ -68,8 +69,10 @@ final class Rewrite {
 
     private void write(Part part) {
         Part matched = matching.source(part);
-        Unit lastKept = part.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst().orElse(null);
-        Part source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(part) ? null : matched;
+        Unit lastKept = part.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst()
+                .orElse(null);
+        Part source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(part) ? null
+                : matched;
         boolean separated = adjacent && previous != null && source != null && source.index == previous.index + 1;
         List<Frame> frames = blockFrames.of(part, previous, each -> !separated && each.equals(bare));
         Part last = lastKept == null ? source : lastKept.part;
@@ -78,7 +81,8 @@ final class Rewrite {
         } else {
             skipped.between(source.from, frames);
         }
-        if (source != null && source.equals(last) && part.hasContentOf(source) && frames.equals(Frame.of(source.path))) {
+        if (source != null && source.equals(last) && part.hasContentOf(source)
+                && frames.equals(Frame.of(source.path))) {
             for (Leaf leaf : column.leaves.subList(source.from, source.to)) {
                 out.enter(frames, Frame.of(leaf.inline()));
                 out.add(leaf);

@@ -17,12 +17,14 @@ import org.jsoup.parser.Parser;
 
 /** The rules by which an edit cannot make code of the markup that other programs have written. */
 final class Safety {
-    private static final Set<String> RAW_TEXT = Set.of("script", "style", "textarea", "title", "xmp", "plaintext", "iframe",
+    private static final Set<String> RAW_TEXT = Set.of("script", "style", "textarea", "title", "xmp", "plaintext",
+            "iframe",
             "noembed", "noframes", "noscript");
     /* What they contain is text for one parser and markup for another, depending on its age or on scripting. */
     private static final Set<String> DISPUTED = Set.of("noscript", "svg", "math", "select");
     /* Frameworks run code in attributes of any name, also in data attributes, so only known ones are repeated. */
-    private static final Set<String> REPEATED = Set.of("class", "style", "dir", "lang", "title", "align", "valign", "width",
+    private static final Set<String> REPEATED = Set.of("class", "style", "dir", "lang", "title", "align", "valign",
+            "width",
             "height", "color", "bgcolor", "face", "size", "border", "cellpadding", "cellspacing", "nowrap", "scope",
             "colspan", "rowspan", "colwidth", "start", "type", "reversed", "open", "href", "target", "rel", "role",
             "aria-level", "aria-checked", "data-type", "data-list", "data-checked", "data-color", "data-colwidth",

@@ -84,7 +84,8 @@ final class SkippedLeaves {
             int after = Frame.indexOf(following, leaf.path.get(depth - 1));
             if (before >= 0 || after >= 0) {
                 boolean early = after < 0 || before >= 0 && out.open.get(before).copyFor() == null;
-                frames = List.copyOf((early ? out.open : following).subList(0, Math.max(common, 1 + (early ? before : after))));
+                frames = List.copyOf(
+                        (early ? out.open : following).subList(0, Math.max(common, 1 + (early ? before : after))));
                 break;
             }
         }

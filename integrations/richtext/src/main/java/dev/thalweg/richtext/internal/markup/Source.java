@@ -61,7 +61,8 @@ final class Source {
         Token range = located(Token.of(""), text.sourceRange(), text.sourceRange());
         int at = range.start();
         // The parser drops a line feed at the start of this element.
-        if (range.isLocated() && text.parentNameIs("pre") && text.siblingIndex() == 0 && html.startsWith(">\n", at - 1)) {
+        if (range.isLocated() && text.parentNameIs("pre") && text.siblingIndex() == 0
+                && html.startsWith(">\n", at - 1)) {
             at++;
         }
         Matcher entity = ENTITY.matcher(html);
@@ -93,7 +94,8 @@ final class Source {
             return html;
         }
         int tail = 0;
-        while (head + tail < most && old.reversed().get(tail).canonical().equals(wanted.reversed().get(tail).canonical())) {
+        while (head + tail < most
+                && old.reversed().get(tail).canonical().equals(wanted.reversed().get(tail).canonical())) {
             tail++;
         }
         while (head > 0 && !old.get(head - 1).isLocated()) {
@@ -106,7 +108,8 @@ final class Source {
         List<Token> body = offset > 0 ? List.of() : old.stream().filter(Token::isLocated).toList();
         int from = head > 0 ? old.get(head - 1).end()
                 : offset > 0 ? 0 : body.isEmpty() ? html.length() : body.getFirst().start();
-        int to = tail > 0 ? old.reversed().get(tail - 1).start() : body.isEmpty() ? html.length() : body.getLast().end();
+        int to = tail > 0 ? old.reversed().get(tail - 1).start()
+                : body.isEmpty() ? html.length() : body.getLast().end();
         StringBuilder result = new StringBuilder().append(html, 0, from);
         for (Token token : wanted.subList(head, wanted.size() - tail)) {
             append(token.isLocated() ? html.substring(token.start(), token.end()) : token.html(), result);

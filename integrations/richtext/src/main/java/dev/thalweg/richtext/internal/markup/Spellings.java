@@ -57,12 +57,14 @@ final class Spellings {
 
     /** Gives an element the value that one of the export has, or none. */
     static void take(Element element, String name, Element exported) {
-        Spelling spelling = SPELLINGS.getOrDefault(name, new Spelling(List.of(name, "data-" + name), List.of(name), ""));
+        Spelling spelling = SPELLINGS.getOrDefault(name,
+                new Spelling(List.of(name, "data-" + name), List.of(name), ""));
         spelling.attributes().forEach(each -> set(element, each, exported.hasAttr(each), exported.attr(each)));
         List<String> style = declarations(element);
         boolean changed = style.removeIf(each -> spelling.properties().contains(property(each)));
         changed |= style.addAll(
-                declarations(exported).stream().filter(each -> spelling.properties().contains(property(each))).toList());
+                declarations(exported).stream().filter(each -> spelling.properties().contains(property(each)))
+                        .toList());
         if (changed) {
             set(element, "style", !style.isEmpty(), String.join(";", style).strip());
         }
@@ -83,7 +85,8 @@ final class Spellings {
     }
 
     private static List<String> declarations(Element element) {
-        return new ArrayList<>(Stream.of(element.attr("style").split(";", -1)).filter(each -> !each.isBlank()).toList());
+        return new ArrayList<>(
+                Stream.of(element.attr("style").split(";", -1)).filter(each -> !each.isBlank()).toList());
     }
 
     private static String property(String declaration) {
