@@ -92,6 +92,10 @@ class KeptMarkupTest {
                 <img src=/a><p>Seal</p><p>next</p>
                 <figure class=a><img src=/a><figcaption>Seal</figcaption></figure><p>next</p>
 
+                <table class=a><tbody><tr><td class=b></td></tr></tbody></table>
+                <table><tr><td><p></p><p>x</p></td></tr></table>
+                <table class=a><tbody><tr><td class=b><br><p>x</p></td></tr></tbody></table>
+
                 <div class=a><p>one</p></div>¶
                 (empty)
                 (empty)
@@ -121,6 +125,10 @@ class KeptMarkupTest {
                 <p id=a class=b onclick=go() data-hx-get=/c><a href=javascript:go() onfocus=go()>xy</a></p>
                 <p>x</p><p>y</p>
                 <p id=a class=b onclick=go() data-hx-get=/c><a href=javascript:go() onfocus=go()>x</a></p><p class="b"><a>y</a></p>
+
+                <object data=/a>xy</object>
+                <p>x</p><p>y</p>
+                <object data=/a>x</object><p><span>y</span></p>
 
                 <p class=a>1 < script>go()< /script></p>
                 <p>1 &lt;script>go()&lt;/script></p>

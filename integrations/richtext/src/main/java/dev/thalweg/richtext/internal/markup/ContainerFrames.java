@@ -52,6 +52,7 @@ final class ContainerFrames {
     }
 
     static boolean hasTypedItems(Element list) {
-        return list.children().stream().anyMatch(child -> child.hasAttr(QUILL_TYPE));
+        Element first = list.firstElementChild();
+        return first != null && first.hasAttr(QUILL_TYPE);
     }
 }

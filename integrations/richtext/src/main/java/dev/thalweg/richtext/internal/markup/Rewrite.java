@@ -38,7 +38,8 @@ final class Rewrite {
         }
         Rewrite rewrite = new Rewrite(column, export, parts);
         BitSet repairs = rewrite.repairs(parts);
-        parts.stream().filter(part -> !repairs.get(part.index)).forEach(rewrite::write);
+        parts.stream().filter(part -> !repairs.get(part.index)).forEach(part -> rewrite.write(part,
+                part.index + 1 < export.parts.size() ? export.parts.get(part.index + 1).shared : 0));
         rewrite.skipped.between(column.leaves.size(), List.of());
         rewrite.out.enter(List.of(), List.of());
         return rewrite.out.tokens;
@@ -67,7 +68,8 @@ final class Rewrite {
         return repairs;
     }
 
-    private void write(Part part) {
+    /** @param sharedWithNext how many of its containers the next block is in */
+    private void write(Part part, int sharedWithNext) {
         Part matched = matching.source(part);
         Unit lastKept = part.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst()
                 .orElse(null);
@@ -81,7 +83,10 @@ final class Rewrite {
         } else {
             skipped.between(source.from, frames);
         }
-        if (source != null && source.equals(last) && part.hasContentOf(source)
+        // A cell without content stands for an empty block only as long as it has no other.
+        boolean vanishes = source != null && source.units.isEmpty() && source.own == null
+                && Math.max(part.shared, sharedWithNext) == part.block.path.size();
+        if (source != null && source.equals(last) && !vanishes && part.hasContentOf(source)
                 && frames.equals(Frame.of(source.path))) {
             for (Leaf leaf : column.leaves.subList(source.from, source.to)) {
                 out.enter(frames, Frame.of(leaf.inline()));

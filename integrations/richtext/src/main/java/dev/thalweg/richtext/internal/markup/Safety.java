@@ -29,6 +29,7 @@ final class Safety {
             "colspan", "rowspan", "colwidth", "start", "type", "reversed", "open", "href", "target", "rel", "role",
             "aria-level", "aria-checked", "data-type", "data-list", "data-checked", "data-color", "data-colwidth",
             "data-language", "data-target", "data-rel", "data-class");
+    private static final String EMBEDDING = "object, applet, video, audio, canvas";
     private static final Pattern ACTIVE_STYLE = Pattern.compile("(?i)\\\\|/\\*|expression|script:|behavior|binding");
 
     private Safety() {}
@@ -74,9 +75,9 @@ final class Safety {
                 || element.endSourceRange().endPos() <= element.sourceRange().endPos());
     }
 
-    /** Returns the element for a second part of an element. It has no id, no event handler and no unsafe address. */
+    /** Returns the element for a second part of an element. It has no id, event handler or unsafe address, and is no form. */
     static Element repeated(Element element) {
-        Element copy = new Element(element.tag(), "");
+        Element copy = new Element(element.nameIs("form") ? "div" : element.is(EMBEDDING) ? "span" : element.normalName());
         for (Attribute attribute : element.attributes()) {
             String name = attribute.getKey();
             String value = attribute.getValue();
