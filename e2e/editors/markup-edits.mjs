@@ -15,8 +15,8 @@ import { Collaboration } from "thalweg/tiptap";
 import { seeds } from "./seeds.mjs";
 
 const EDITS = 10;
-const HOSTILE = ["<script>go()</script>", "</textarea></xmp></noscript></style><img src=x onerror=go()>", "--><svg onload=go()>", "\" onclick=\"go()",
-    "script>", "amp;", "]]>"];
+const HOSTILE = ["<script>go()</script>", "</textarea></xmp></noscript></style><img src=x onerror=go()>", "--><svg onload=go()>",
+    "\" onclick=\"go()", "script>", "amp;", "]]>"];
 
 function generator(seed) {
     let state = seed * 2654435761 >>> 0;
@@ -42,7 +42,8 @@ function edits(editor, random) {
         command("toggleBulletList", 30), command("toggleOrderedList", 0), command("toggleTaskList", 0), command("toggleBlockquote", 30),
         command("sinkListItem", 0, "listItem"), command("liftListItem", 0, "listItem"), command("setHorizontalRule", 0),
         command("setImage", 0, { src: "/new.png", alt: "" }), command("insertTable", 0, { rows: 2, cols: 2 }),
-        command(any(["addRowAfter", "addRowBefore", "deleteRow"]), 0), command(any(["addColumnAfter", "addColumnBefore", "deleteColumn"]), 0),
+        command(any(["addRowAfter", "addRowBefore", "deleteRow"]), 0),
+        command(any(["addColumnAfter", "addColumnBefore", "deleteColumn"]), 0),
         ["paste", 0, () => editor.view.pasteHTML("<p>жж <b onclick='go()'>жжж</b></p><ul><li>ж</li></ul>")]];
 }
 
@@ -74,8 +75,9 @@ async function chain({ name, contents }, seed) {
     const editor = new Editor({
         element: document.createElement("div"),
         editorProps: { handleScrollToSelection: () => true },
-        extensions: [StarterKit.configure({ undoRedo: false }), Image, TextStyleKit, TableKit, TaskList, TaskItem.configure({ nested: true }),
-            TextAlign.configure({ types: ["heading", "paragraph"] }), Collaboration.configure({ text, onRemoved() {} })],
+        extensions: [StarterKit.configure({ undoRedo: false }), Image, TextStyleKit, TableKit, TaskList,
+            TaskItem.configure({ nested: true }), TextAlign.configure({ types: ["heading", "paragraph"] }),
+            Collaboration.configure({ text, onRemoved() {} })],
     });
     await new Promise((resolve) => editor.on("create", resolve));
     const steps = [];
@@ -93,7 +95,8 @@ async function chain({ name, contents }, seed) {
             }
         }
         if (!editor.state.doc.eq(doc)) {
-            const inWords = edit === "type" && selection.empty && Boolean(selection.$from.nodeBefore?.isText && selection.$from.nodeAfter?.isText);
+            const inWords = edit === "type" && selection.empty
+                && Boolean(selection.$from.nodeBefore?.isText && selection.$from.nodeAfter?.isText);
             steps.push({ edit, inWords, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
         }
     }

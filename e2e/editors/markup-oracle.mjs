@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { JSDOM } from "jsdom";
 
 const { document, NodeFilter } = new JSDOM("<!doctype html>").window;
+const WRAPPERS = "div, section, ul, ol, dl, blockquote, figure, b, a.card";
 const UNSHOWN = "script, style, template, noscript, iframe, xmp, svg, [hidden]";
 
 function parse(html) {
@@ -26,7 +27,7 @@ function surroundings({ root, nodes }) {
     for (const node of nodes.filter(isShown)) {
         const tags = [];
         for (let element = node.parentElement; element !== root; element = element.parentElement) {
-            tags.push(element.matches("div, section, ul, ol, dl, blockquote, figure, b, a.card") ? `${element.localName}.${element.className}` : tag(element));
+            tags.push(element.matches(WRAPPERS) ? `${element.localName}.${element.className}` : tag(element));
         }
         words(node.data).forEach((word) => found.set(word, found.has(word) ? null : tags.join("")));
     }
@@ -63,7 +64,7 @@ function* violations({ before, after, exported, untouched, inWords }) {
     if (moved) {
         yield `"${moved}" was in ${was.get(moved)}, and is in ${is.get(moved)}`;
     }
-    const blocks = ({ elements }) => elements.filter((element) => !element.matches("br, strong:not([class]), em:not([class])")).map(tag).join("");
+    const blocks = ({ elements }) => elements.filter((element) => !element.matches("br")).map(tag).join("");
     if (inWords && blocks(old) !== blocks(now)) {
         yield "typing has changed elements";
     }

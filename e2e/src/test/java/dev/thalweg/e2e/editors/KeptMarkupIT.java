@@ -56,13 +56,15 @@ class KeptMarkupIT {
         Path chains = folder.resolve("chains.json");
         node(project, "markup-edits.mjs", texts.toString(), chains.toString());
 
-        for (JsonValue chain : ((JsonArray) JsonValue.parse(Files.readString(chains), new JsonLimits(256, Integer.MAX_VALUE)))
+        for (JsonValue chain : ((JsonArray) JsonValue.parse(Files.readString(chains),
+                new JsonLimits(256, Integer.MAX_VALUE)))
                 .values()) {
             play((JsonObject) chain);
         }
         write(folder.resolve("refused.json"), refused);
         System.out.println(applied.size() + " edits were applied, and " + refused.size() + " refused");
-        assertThat(node(project, "markup-oracle.mjs", write(folder.resolve("edits.json"), applied).toString())).isBlank();
+        assertThat(node(project, "markup-oracle.mjs", write(folder.resolve("edits.json"), applied).toString()))
+                .isBlank();
         assertThat(refused.size()).as("refused edits").isLessThanOrEqualTo(applied.size() * MAX_REFUSED_PERCENT / 100);
         assertThat(applied).hasSizeGreaterThan(5 * values.size());
     }
@@ -85,7 +87,8 @@ class KeptMarkupIT {
 
     private JsonValue text(String name) {
         List<JsonValue> contents = imported(name).contents().stream().map(TextEdit.Insert.class::cast)
-                .<JsonValue>map(each -> JsonObject.builder().put("insert", each.text()).put("attributes", each.attributes()).build())
+                .<JsonValue>map(each -> JsonObject.builder().put("insert", each.text())
+                        .put("attributes", each.attributes()).build())
                 .toList();
         return JsonObject.builder().put("name", name).put("contents", new JsonArray(contents)).build();
     }

@@ -77,7 +77,8 @@ final class Safety {
 
     /** Returns the element for a second part of an element. It has no id, event handler or unsafe address, and is no form. */
     static Element repeated(Element element) {
-        Element copy = new Element(element.nameIs("form") ? "div" : element.is(EMBEDDING) ? "span" : element.normalName());
+        Element copy = new Element(
+                element.nameIs("form") ? "div" : element.is(EMBEDDING) ? "span" : element.normalName());
         for (Attribute attribute : element.attributes()) {
             String name = attribute.getKey();
             String value = attribute.getValue();

@@ -69,7 +69,8 @@ final class HookChanges {
     }
 
     private List<MatchResult> words(String text) {
-        return (html ? HTML : PLAIN).matcher(text).results().filter(word -> !html || !TAG.matcher(word.group()).matches())
+        return (html ? HTML : PLAIN).matcher(text).results()
+                .filter(word -> !html || !TAG.matcher(word.group()).matches())
                 .toList();
     }
 
@@ -88,7 +89,8 @@ final class HookChanges {
         if (isWithin(gone.replace(" ", ""), added) || ENCODED.matcher(now).find()) {
             return old;
         }
-        String replacement = html ? withoutTags(now) : !HtmlUtils.htmlUnescape(old).equals(old) ? now : HtmlUtils.htmlUnescape(now);
+        String replacement = html ? withoutTags(now)
+                : !HtmlUtils.htmlUnescape(old).equals(old) ? now : HtmlUtils.htmlUnescape(now);
         String lead = old.substring(0, removed.getFirst().start());
         String inside = old.substring(lead.length(), removed.getLast().end());
         String trail = old.substring(removed.getLast().end());

@@ -28,7 +28,8 @@ final class LinkedTexts {
                 declared.stream().anyMatch(part -> part.key().equals(name) && part.type().equals(SharedString.TYPE)),
                 name, "must be a SharedString of the document's type"));
         link.keptMarkup
-                .forEach(name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
+                .forEach(
+                        name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
     }
 
     /** Returns the names of the texts that some changes concern. */

@@ -104,9 +104,11 @@ final class TextColumns {
             }
             throw new Outdated();
         } else if (isDamaged(text, pair)) {
-            throw new Rejected(text.name(), Rejected.READ_ONLY, "This text cannot be edited here, because it would lose "
-                    + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
-                            .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH)).collect(Collectors.joining(", ")));
+            throw new Rejected(text.name(), Rejected.READ_ONLY,
+                    "This text cannot be edited here, because it would lose "
+                            + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
+                                    .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH))
+                                    .collect(Collectors.joining(", ")));
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
         }

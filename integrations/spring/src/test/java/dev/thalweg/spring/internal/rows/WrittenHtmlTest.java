@@ -21,25 +21,34 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A link can read all that it has written, whatever users have pasted. */
 class WrittenHtmlTest {
     private static final int SEEDS = Integer.getInteger("thalweg.seeds", 300);
-    private static final List<JsonValue> VALUES = Stream.concat(Stream.of("", " ", "transparent", "inherit", "initial", "none",
-            "normal", "auto", "start", "windowtext", "red", "RED", " red ", "red !important", "rgb(1, 2, 3)", "\"A b\", serif",
-            "007", "12", "1.50", "50%", "left", "rtl", "false", "plain", "c++", "a b", "a\nb", "_blank", "nofollow", "/a?b=1&c",
-            "#cmnt1", "https://www.google.com/url?q=https://example.org/&sa=D", "x".repeat(1200)).map(JsonValue::of),
+    private static final List<JsonValue> VALUES = Stream.concat(
+            Stream.of("", " ", "transparent", "inherit", "initial", "none",
+                    "normal", "auto", "start", "windowtext", "red", "RED", " red ", "red !important", "rgb(1, 2, 3)",
+                    "\"A b\", serif",
+                    "007", "12", "1.50", "50%", "left", "rtl", "false", "plain", "c++", "a b", "a\nb", "_blank",
+                    "nofollow", "/a?b=1&c",
+                    "#cmnt1", "https://www.google.com/url?q=https://example.org/&sa=D", "x".repeat(1200))
+                    .map(JsonValue::of),
             Stream.of(JsonValue.of(2), JsonValue.of(0), JsonValue.of(1.5), JsonValue.of(true))).toList();
     private static final Map<String, List<String>> MARKS = new TreeMap<>(Map.of("bold", List.of(), "code", List.of(),
             "underline", List.of(), "subscript", List.of(), "highlight", List.of("color"),
             "link", List.of("href", "title", "target", "rel", "class"),
             "textStyle", List.of("color", "backgroundColor", "fontFamily", "fontSize", "lineHeight")));
-    private static final List<String> ATTRIBUTES = List.of("src", "alt", "title", "width", "height", "level", "language",
+    private static final List<String> ATTRIBUTES = List.of("src", "alt", "title", "width", "height", "level",
+            "language",
             "textAlign", "dir", "indent", "id", "label", "name", "latex", "value", "start", "type", "checked", "open",
             "colspan", "align", "controls", "preload");
-    private static final List<String> BLOCKS = List.of("paragraph", "paragraph", "paragraph", "heading", "codeBlock", "image",
+    private static final List<String> BLOCKS = List.of("paragraph", "paragraph", "paragraph", "heading", "codeBlock",
+            "image",
             "horizontalRule", "blockMath", "youtube", "audio");
-    private static final List<String> EMBEDS = List.of("image", "image", "mention", "emoji", "inlineMath", "formula", "video");
+    private static final List<String> EMBEDS = List.of("image", "image", "mention", "emoji", "inlineMath", "formula",
+            "video");
     private static final List<List<String>> CONTAINERS = List.of(List.of(), List.of(), List.of("blockquote"),
-            List.of("orderedList", "listItem"), List.of("taskList", "taskItem"), List.of("table", "tableRow", "tableCell"),
+            List.of("orderedList", "listItem"), List.of("taskList", "taskItem"),
+            List.of("table", "tableRow", "tableCell"),
             List.of("details", "detailsContent"));
-    private static final List<String> WORDS = List.of("oak", "elm", " ", "\t", "\u00A0", "\u2028", "<b>", "&lt;", "🌳", "\uFEFF");
+    private static final List<String> WORDS = List.of("oak", "elm", " ", "\t", "\u00A0", "\u2028", "<b>", "&lt;", "🌳",
+            "\uFEFF");
 
     private final HtmlText html = new HtmlText();
     private Random random = new Random();
@@ -59,7 +68,8 @@ class WrittenHtmlTest {
         JsonObject all = attributes;
         for (var mark : MARKS.entrySet()) {
             if (random.nextInt(5) == 0) {
-                all = all.with(mark.getKey(), mark.getValue().isEmpty() ? JsonValue.of(true) : some(mark.getValue(), ""));
+                all = all.with(mark.getKey(),
+                        mark.getValue().isEmpty() ? JsonValue.of(true) : some(mark.getValue(), ""));
             }
         }
         return all;
@@ -67,13 +77,15 @@ class WrittenHtmlTest {
 
     private List<TextEdit> block() {
         List<JsonValue> path = any(CONTAINERS).stream()
-                .<JsonValue>map(type -> JsonObject.of("type", JsonValue.of(type)).with("attrs", some(ATTRIBUTES, ""))).toList();
+                .<JsonValue>map(type -> JsonObject.of("type", JsonValue.of(type)).with("attrs", some(ATTRIBUTES, "")))
+                .toList();
         String type = any(BLOCKS);
         List<TextEdit> block = new ArrayList<>(List.of(new TextEdit.Insert("\uFFFC",
                 some(ATTRIBUTES, "$.").with("$block", JsonValue.of(type)).with("$in", new JsonArray(path)))));
         for (int count = BLOCKS.indexOf(type) < 5 ? random.nextInt(4) : 0; count > 0; count--) {
             block.add(random.nextInt(5) > 0 ? new TextEdit.Insert(any(WORDS), marked(JsonObject.EMPTY))
-                    : new TextEdit.Insert("\uFFFC", marked(some(ATTRIBUTES, "$.").with("$embed", JsonValue.of(any(EMBEDS))))));
+                    : new TextEdit.Insert("\uFFFC",
+                            marked(some(ATTRIBUTES, "$.").with("$embed", JsonValue.of(any(EMBEDS))))));
         }
         block.add(new TextEdit.Insert("\n"));
         return block;
