@@ -10,7 +10,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Writes the content of one changed block. Typed characters become text, and kept ones keep their spelling. */
 final class BlockContent {
-    private final ParsedHtml column;
     private final Output out;
     private final SkippedLeaves skipped;
     private final Part part;
@@ -24,7 +23,6 @@ final class BlockContent {
     private @Nullable Leaf previous;
 
     BlockContent(ParsedHtml column, Output out, SkippedLeaves skipped, Part part, List<Frame> frames) {
-        this.column = column;
         this.out = out;
         this.skipped = skipped;
         this.part = part;
