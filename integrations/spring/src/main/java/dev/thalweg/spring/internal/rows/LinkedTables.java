@@ -143,7 +143,8 @@ final class LinkedTables {
                     .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit))
                     .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
             if (known.isEmpty() && Failures.isTransient(e)) {
-                LOG.log(Level.DEBUG, "An edit of " + document + " waits for the database", e);
+                LOG.log(form.deferred() ? Level.WARNING : Level.DEBUG,
+                        "An edit of " + document + " waits for the database or a hook", e);
                 return new Decision.Defer(UNAVAILABLE, 1);
             }
             LOG.log(known.isEmpty() ? Level.WARNING : Level.DEBUG, "An edit of " + document + " was not written", e);

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 final class OpenForm {
     /* Longer than a document stays loaded without clients, which the attempts to merge would otherwise prevent. */
     private static final int MAX_PAUSE = 60;
+    /* Fewer are normal while another transaction has a lock. */
+    private static final int REPORTED_DEFERRALS = 3;
 
     private final DocumentKey document;
     private final TextColumns texts = new TextColumns();
@@ -23,6 +25,7 @@ final class OpenForm {
     private boolean unreadable;
     private boolean refreshing;
     private int urgentRefreshes;
+    private int deferrals;
     /* In polls: the pause after the last refresh, and how much of it is left. */
     private int pause;
     private int remaining;
@@ -67,6 +70,12 @@ final class OpenForm {
     /** Notes the values that the tables have stored differently, after the commit of an edit. */
     synchronized void committed(NormalizedValues values) {
         normalized = values;
+        deferrals = 0;
+    }
+
+    /** Notes that a write has failed and will be repeated. Returns true once for several of them without a commit. */
+    synchronized boolean deferred() {
+        return ++deferrals == REPORTED_DEFERRALS;
     }
 
     /** Returns whether this poll may start a refresh. */

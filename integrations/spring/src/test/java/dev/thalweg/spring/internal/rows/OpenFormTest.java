@@ -75,6 +75,14 @@ class OpenFormTest {
     }
 
     @Test
+    void repeatedDeferralsAreReportedOnceUntilTheNextCommit() {
+        for (int round = 0; round < 2; round++) {
+            assertThat(IntStream.rangeClosed(1, 9).filter(each -> form.deferred())).containsExactly(3);
+            form.committed(NormalizedValues.NONE);
+        }
+    }
+
+    @Test
     void aFormIsUnreadableUntilAReadSucceeds() {
         form.readFailed();
         form.allowRevocation();
