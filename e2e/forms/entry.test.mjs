@@ -94,6 +94,8 @@ const CAREFUL_TABLE = {
     "an arrow key in a select": [[{ type: "choose", browsing: true }], "editing"],
     "a choice": [[{ type: "choose" }], "stored,writeChoice"],
     "a suggestion after a new value": [[refresh("new"), finish("choose")], `changed changed${" stored,writeChoice".repeat(4)}`],
+    "a first key in a value that has just arrived": [["escape", refresh("new"), { type: "type", mixed: true }, finish("leave")], "changed"],
+    "a first key that replaces such a value": [["escape", refresh("new"), "type", finish("leave")], "editing,write"],
     "typing into an outdated page": [[{ type: "type", rendered: "older" }, finish("leave")], "changed"],
     "a rejection": [[{ type: "notice", problem: INVALID }], "="],
 };

@@ -24,5 +24,6 @@ test("only insertions at one place can be joined", () => {
     const joined = (...texts) => mergeWords(...texts, true);
     assert.equal(joined("Call.", "Call. Today.", "Call. Ask for Kim."), "Call. Ask for Kim. Today.");
     assert.equal(joined("", "mine", "theirs"), "theirs mine");
+    assert.equal(joined("Call.", "Call. Today. Now.", "Call. Today."), undefined);
     assert.equal(joined("a red door", "a blue door", "a green door"), undefined);
 });

@@ -24,6 +24,8 @@ export interface EntryState {
     readonly stored: unknown;
     /** The stored value that the controls have last shown. For a rejected value, those before each edit that was pending. */
     readonly seen: readonly unknown[];
+    /** What `seen` was before the controls showed the stored value. */
+    readonly seenBefore: readonly unknown[];
     /** The text that was waiting when another user created the field's object, or changed the field. */
     readonly own: string | undefined;
     /** Whether the field's object is missing. */
@@ -71,6 +73,15 @@ export interface Finished extends Findings {
     readonly type: "leave" | "submit" | "enter";
 }
 
+/** The user has changed the text. */
+interface Typed {
+    readonly type: "type";
+    /** The outdated value that the control had, if they have begun before the binding. */
+    readonly rendered?: string | undefined;
+    /** Whether they have edited a value that had arrived while they were in the control. They may have meant the previous one. */
+    readonly mixed?: boolean;
+}
+
 /** A control has reported a choice. The findings are those of a text that the user was typing before. */
 interface Choose extends Findings {
     readonly type: "choose";
@@ -92,8 +103,7 @@ export type EntryEvent =
     | Finished
     | Choose
     | Rejected
-    /** `rendered` is the outdated value that the control had if the user has begun before the binding. */
-    | { readonly type: "type"; readonly rendered?: string | undefined }
+    | Typed
     /** `blur` is the window's loss of the focus, and `hide` a hidden or ending page. */
     | { readonly type: "escape" | "blur" | "hide" }
     /** The user is back at the text that the controls showed before. */
@@ -125,7 +135,9 @@ const held = (problem: Problem): Entry => ({ kind: "held", problem });
 const to = (state: EntryState, entry: Entry, ...effects: Effect[]): Transition => [{ ...state, entry }, effects];
 const isBlank = (value: unknown) => value === false || String((value as string | undefined) ?? "") === "";
 
-export const INITIAL: EntryState = { entry: STORED, careful: false, enabled: true, stored: undefined, seen: [], own: undefined, missing: false };
+export const INITIAL: EntryState = {
+    entry: STORED, careful: false, enabled: true, stored: undefined, seen: [], seenBefore: [], own: undefined, missing: false,
+};
 
 /** Whether the stored value is one that the controls have not shown. */
 export const isOutdated = ({ seen, stored }: EntryState): boolean => !seen.some((each) => sameJson(each, stored));
@@ -163,7 +175,7 @@ export function next(state: EntryState, event: EntryEvent): Transition {
     const { entry } = state;
     switch (event.type) {
         case "type":
-            return [state.careful && event.rendered !== undefined ? { ...typing(state), seen: [event.rendered] } : typing(state), []];
+            return type(state, event);
         case "choose":
             return choose(state, event);
         case "rejected":
@@ -204,6 +216,11 @@ export function next(state: EntryState, event: EntryEvent): Transition {
 function typing(state: EntryState): EntryState {
     const seen = questionOf(state) === CHANGED ? [...state.seen, state.stored] : state.seen;
     return { ...state, own: undefined, seen, entry: problemIn(state) === CHANGED ? { kind: "editing", notice: CHANGED } : EDITING };
+}
+
+function type(state: EntryState, { rendered, mixed }: Typed): Transition {
+    const seen = rendered !== undefined ? [rendered] : mixed && state.entry.kind === "stored" ? state.seenBefore : [];
+    return [state.careful && seen.length > 0 ? { ...typing(state), seen } : typing(state), []];
 }
 
 function choose(state: EntryState, event: Choose): Transition {
@@ -300,7 +317,7 @@ function read(before: EntryState, { value, missing, isList, text }: Read): Trans
 
 function compare(state: EntryState, { result, changed, pinned, text }: Compared): Transition {
     const { entry } = state;
-    const current = { ...state, seen: [state.stored] };
+    const current = { ...state, seen: [state.stored], seenBefore: changed ? state.seen : state.seenBefore };
     const show: Effect = { type: "showStored", changed };
     switch (entry.kind) {
         case "stored":

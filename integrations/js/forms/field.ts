@@ -14,7 +14,7 @@ import type { Answer, Problem } from "./options.js";
 import { BLOCKED, CHANGED, isDoubt, UNFINISHED, withoutEnter } from "./problems.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 import type { Scope } from "./scope.js";
-import { keepingSelection } from "./selection.js";
+import { hasMixed, keepingSelection } from "./selection.js";
 import { SentValues } from "./sent.js";
 import { snapshot, type Slot } from "./sources.js";
 import type { Interrupted } from "./unsaved.js";
@@ -312,7 +312,7 @@ export abstract class Field {
 
     /** Call it when the user begins to change the text, with the value of the HTML if they have not seen the stored one. */
     protected beginTyping(rendered?: string): void {
-        this.#handle({ type: "type", rendered });
+        this.#handle({ type: "type", rendered, mixed: hasMixed(this.element) });
     }
 
     /** Call it when the user has changed the text. */

@@ -49,7 +49,7 @@ export function wordAround(text: string, position: number): [number, number] {
 /**
  * Returns a text with the changes of both versions, or undefined if two different changes overlap or touch.
  *
- * @param joins whether two insertions at one place follow each other, first theirs
+ * @param joins whether two insertions at one place follow each other, first theirs. They do not if the user's contains theirs
  */
 export function mergeWords(base: string, mine: string, theirs: string, joins = false): string | undefined {
     const units = unitsOf(base);
@@ -60,7 +60,7 @@ export function mergeWords(base: string, mine: string, theirs: string, joins = f
         if (!last || change.from > last.to) {
             merged += units.slice(last?.to, change.from).join("") + change.text;
         } else if (change.from !== last.from || change.to !== last.to || change.text !== last.text) {
-            if (!joins || change.from !== change.to || last.from !== last.to) {
+            if (!joins || change.from !== change.to || last.from !== last.to || change.text.includes(last.text)) {
                 return undefined;
             }
             merged += (/\S$/.test(last.text) && /^\S/.test(change.text) ? " " : "") + change.text;

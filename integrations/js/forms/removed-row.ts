@@ -35,9 +35,11 @@ function focusAfter(path: Path): void {
 /** Shows the notice, whose box begins with what the user had typed into the row. When they leave it, its text is a returned value. */
 function showNotice(scope: Scope, typed: Kept, path: Path): void {
     const { unsaved } = scope.page;
+    const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
     const notice = Object.assign(document.createElement("dialog"), { className: "thalweg-removed", open: true, tabIndex: -1 });
-    const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}`, textContent: scope.describe(ROW_REMOVED) });
-    const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret });
+    const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
+    const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
+    message.textContent = scope.describe(ROW_REMOVED, around);
     const hasNews = () => box.value.trim() !== typed.text.trim();
     let stopWaiting: Unsubscribe | undefined;
     const closed = new AbortController();
@@ -83,9 +85,9 @@ function showNotice(scope: Scope, typed: Kept, path: Path): void {
     [notice, box].forEach((each) => each.setAttribute("aria-labelledby", message.id));
     notice.style.cssText = "position: fixed; inset: 1em 1em auto; margin: auto; max-width: 30em; z-index: 2147483647";
     box.style.cssText = "display: block; box-sizing: border-box; width: 100%; margin-bottom: 1em";
-    notice.append(message, box, button(scope.describe(DISMISS), goOn));
+    notice.append(message, box, button(scope.describe(DISMISS, around), goOn));
     // Outside a modal dialog, nothing can have the focus.
-    (path.find(({ element }) => element.isConnected && element.matches("dialog, [role=dialog]"))?.element ?? document.body).append(notice);
+    (around.closest("dialog, [role=dialog]") ?? document.body).append(notice);
     box.focus();
     box.setSelectionRange(box.value.length, box.value.length);
 }

@@ -96,7 +96,8 @@ export abstract class Scope {
         }
     }
 
-    describe(problem: Problem): string {
-        return this.options.describe?.(problem) || wording.translate?.(problem, (this as { root?: Element }).root) || problem.reason;
+    /** @param element has the language */
+    describe(problem: Problem, element = (this as { root?: Element }).root): string {
+        return this.options.describe?.(problem) || wording.translate?.(problem, element) || problem.reason;
     }
 }

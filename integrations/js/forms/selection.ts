@@ -4,6 +4,8 @@ import { isActive } from "../internal/focus.js";
 import { changedWords } from "./merge.js";
 import { isDate, isTyping } from "./values.js";
 
+type TextElement = HTMLInputElement | HTMLTextAreaElement;
+
 /* After these, the selection is the user's own again. */
 const USER_EVENTS = ["keydown", "beforeinput", "pointerdown", "pointerup", "focusout"];
 
@@ -29,6 +31,28 @@ export function followSelection(before: string, after: string, start: number, en
     return start === end ? [caret, caret] : [follow(start, "start"), follow(end, "end")];
 }
 
+/* Inputs for numbers and e-mail addresses reveal only the selected text. */
+function selectedIn(control: TextElement): number {
+    const { selectionStart: start, selectionEnd: end } = control;
+    return start === null ? String(control.ownerDocument.getSelection()).length : end! - start;
+}
+
+/* The controls whose next key edits a value that the user may not have seen, each with the end of that time. */
+const unnoticed = new WeakMap<Element, AbortController>();
+
+/* A user who leaves the control or moves the selection has looked at it. */
+function markUnnoticed(control: TextElement): void {
+    const stateOf = () => [control.selectionStart, selectedIn(control), control.value].join();
+    const [state, ended] = [stateOf(), new AbortController()];
+    const options = { capture: true, signal: ended.signal };
+    unnoticed.set(control, ended);
+    control.addEventListener("beforeinput", () => stateOf() === state || ended.abort(), options);
+    ["focusout", "pointerdown"].forEach((type) => control.addEventListener(type, () => ended.abort(), options));
+}
+
+/** Returns whether the latest key has mixed the user's text with a value that had arrived just before it. */
+export const hasMixed = (control: Element | undefined): boolean => control !== undefined && unnoticed.get(control)?.signal.aborted === false;
+
 /* Ends the wait for a framework that has yet to render a value. */
 let endWait: (() => void) | undefined;
 
@@ -39,10 +63,8 @@ export function keepingSelection(control: Element | undefined, change: () => voi
     }
     endWait?.();
     const { value, selectionStart: start, selectionEnd: end, selectionDirection, scrollTop } = control;
-    // Inputs for numbers and e-mail addresses reveal only the selected text.
-    const selected = start === null ? String(control.ownerDocument.getSelection()).length : end! - start;
     // Keys for an empty input are a whole value, but those for an empty textarea must not delete another user's paragraph.
-    const isFull = selected >= value.length && (value !== "" || control.localName === "input");
+    const isFull = selectedIn(control) >= value.length && (value !== "" || control.localName === "input");
     const ended = new AbortController();
     const restore = () => {
         if (!ended.signal.aborted && control.value !== value && isActive(control)) {
@@ -53,6 +75,10 @@ export function keepingSelection(control: Element | undefined, change: () => voi
                 control.setSelectionRange(...followSelection(value, control.value, start, end!), selectionDirection ?? undefined);
             }
             control.scrollTop = scrollTop;
+            unnoticed.get(control)?.abort();
+            if (!isFull || control.localName === "textarea") {
+                markUnnoticed(control);
+            }
         }
     };
     const stop = endWait = () => {

@@ -38,7 +38,10 @@ class StrayKeysIT extends OrderForms {
         control(ada, "title").press("End");
         ada.keyboard().press("ArrowLeft");
         arrive("theirs.title = 'Old Tools for Ulm'", control(ada, "title"), "Old Tools for Ulm");
-        keys("-set\t");
+        keys("-set\n");
+        // She may have meant the earlier title, so the careful form asks.
+        assertEquals("Old Tools for Ulm", ada.evaluate("order.title"));
+        keys("\n");
         awaitStored(Order::title, "Old Tool-sets for Ulm");
     }
 
@@ -74,8 +77,8 @@ class StrayKeysIT extends OrderForms {
     void keysForARemovedRowSurviveAReload() throws IOException {
         show("bindForm");
         control(ada, "article").last().click();
-        ada.evaluate("theirs.lines.removeAt(2)");
-        assertThat(notice()).isVisible();
+        ada.evaluate("document.forms[0].lang = 'de', theirs.lines.removeAt(2)");
+        assertThat(notice()).containsText("Diese Zeile wurde entfernt.");
         Axe.findsNothingSerious(ada, "removed row");
         keys("<b>Pliers");
         ada.onDialog(Dialog::accept);
