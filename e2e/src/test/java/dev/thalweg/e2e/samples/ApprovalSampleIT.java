@@ -146,6 +146,25 @@ class ApprovalSampleIT {
         assertThat(ada.getByLabel("Price", EXACT).last()).hasValue("0.00");
         enter(grace.getByLabel("Price", EXACT).last(), "118.90");
         assertThat(ada.locator("#total")).hasText("Total: €1,437.90");
+        askOnAPhone(ada, grace);
+    }
+
+    private static void askOnAPhone(Page ada, Page grace) {
+        ada.setViewportSize(390, 720);
+        Locator price = ada.getByLabel("Price", EXACT).first();
+        price.fill("1290.00");
+        enter(grace.getByLabel("Price", EXACT).first(), "1090.00");
+        assertThat(ada.locator("#total")).hasText("Total: €1,337.90");
+        price.press("Enter");
+        assertThat(button(ada, "Discard my value")).isVisible();
+        ada.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/approval-question.png")));
+        assertThat(ada.evaluate("document.documentElement.scrollWidth")).isEqualTo(390);
+        assertThat(ada.locator("#request").evaluate("form => form.scrollWidth - form.clientWidth")).isEqualTo(0);
+        button(ada, "Discard my value").click();
+        enter(price, "1190.00");
+        assertThat(grace.locator("#total")).hasText("Total: €1,437.90");
+        ada.setViewportSize(1180, 720);
     }
 
     private static void editBeforeTheDocumentIsOpen(Page ada, Page grace) {
