@@ -305,7 +305,8 @@ class FormsRandomIT {
 
     private Value newValue(String key) {
         // The rule rejects the ending 3, and the form a letter in a number.
-        return new Value(key, (isNumber(key) ? "" : "t") + ++typed + List.of("5", "5", "5", "7", "3", "x").get(random.nextInt(6)));
+        return new Value(key,
+                (isNumber(key) ? "" : "t") + ++typed + List.of("5", "5", "5", "7", "3", "x").get(random.nextInt(6)));
     }
 
     /** Replaces a value, and perhaps that of the next control. After the first click, the user does not look at the page. */
@@ -348,7 +349,8 @@ class FormsRandomIT {
         perform(acts, starts.get(random.nextInt(values.size())), gap -> {
             if (isDisturbed) {
                 log(user, "is disturbed before act " + gap);
-                disturb(user, values.get(gap < starts.getLast() ? 0 : values.size() - 1).key(), gap > 0 && !starts.contains(gap));
+                disturb(user, values.get(gap < starts.getLast() ? 0 : values.size() - 1).key(),
+                        gap > 0 && !starts.contains(gap));
             }
         });
     }
