@@ -2,6 +2,7 @@
 
 import { Editor, Extension, type Extensions } from "@tiptap/core";
 import { Plugin, TextSelection } from "prosemirror-state";
+import type { EditorView } from "prosemirror-view";
 import { anchorsOf } from "../comments/shared.js";
 import { CommentHighlights } from "../comments/tiptap.js";
 import { BaseElement } from "../elements/base.js";
@@ -23,6 +24,19 @@ import type { EditorProperties } from "./types.js";
 
 /* In pixels. The toolbar stays at the top of the window, and must not cover the caret. */
 const CLEARANCE = { top: 64, right: 5, bottom: 24, left: 5 };
+/* Signs at the start of a line begin these blocks. Inside a line they stay text, as in "20 * 30 * 40". */
+const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horizontalRule", "orderedList", "taskItem"];
+/* Default values are not stored. With Tiptap's, a letter that is typed in a link would lack that link's target and relation. */
+const LINKS = { openOnClick: false, defaultProtocol: "https", HTMLAttributes: { target: null, rel: null } };
+
+/* A reader stays in the document, whatever the link's target is. */
+function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
+    const link = (event.target as Element).closest("a");
+    if (!editable && link?.getAttribute("href") && dom.contains(link)) {
+        event.preventDefault();
+        window.open(link.href, "_blank", "noreferrer");
+    }
+}
 
 export class EditorElement extends BaseElement implements EditorProperties {
     static override readonly properties = ["container", "text", "comments", "suggestions", "upload"];
@@ -64,13 +78,15 @@ export class EditorElement extends BaseElement implements EditorProperties {
         const editor = new Editor({
             element,
             injectCSS: false,
+            enableInputRules: TYPED_BLOCKS,
+            enablePasteRules: ["link"],
             extensions: this.#extensions(container, text),
             editorProps: {
                 attributes: { "aria-multiline": "true", "tabindex": "0" },
                 scrollMargin: CLEARANCE,
                 scrollThreshold: CLEARANCE,
                 ...pasteProps,
-                handleDOMEvents: { keydown: (_, event) => toolbar.pressedInText(event) },
+                handleDOMEvents: { click: openLink, keydown: (_, event) => toolbar.pressedInText(event) },
             },
         });
         const toolbar: Toolbar = new Toolbar(editor);
@@ -106,7 +122,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
         const suggestions = this.suggestions && suggesters.get(this.suggestions)?.string === text ? this.suggestions : undefined;
         const name = [container.user["name"], container.user["id"]].find((each) => typeof each === "string") ?? this.#texts.unknownUser;
         return [
-            WordKit.configure({ starterKit: { link: { openOnClick: false, defaultProtocol: "https" } } }),
+            WordKit.configure({ starterKit: { link: LINKS } }),
             ...FURTHER_NODES,
             Collaboration.configure({ text, container, suggestions, user: { name } }),
             ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),

@@ -3,7 +3,8 @@
 import { Fragment, Slice, type Node } from "prosemirror-model";
 import type { EditorProps } from "prosemirror-view";
 
-const COMMENTS_AND_DELETIONS = "[style*='mso-element:comment'], .MsoCommentReference .msocomanchor, .msoDel, del[cite], del[datetime]";
+const COMMENTS = "[style*='mso-element:comment'], [style*='mso-special-character:comment'], .msocomanchor";
+const DELETIONS = ".msoDel, del[cite], del[datetime]";
 /* Browsers and Google Docs write these for text that has no colour. Stored, they would be wrong on a dark page. */
 const PLAIN = {
     "color": /^(?:black|windowtext|rgb\(0, 0, 0\))$/,
@@ -12,6 +13,18 @@ const PLAIN = {
 const NUMBER = /^\(?(?:(\d{1,9})|[a-z]{1,5})[.)]$/i;
 /* Such as "4.1", which no list can show. */
 const LABEL = /[\p{L}\p{N}].|\p{N}/u;
+
+/* Word hides text directly, or by a named style. Browsers would drop its property from a rule, unless that is a custom one. */
+function hiddenElements(root: DocumentFragment): Element[] {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync([...root.querySelectorAll("style")].map((each) => each.textContent).join("").replaceAll("mso-hide", "--mso-hide"));
+    const selectors = [...sheet.cssRules]
+        .flatMap((rule) => (rule instanceof CSSStyleRule && rule.style.getPropertyValue("--mso-hide") === "all" ? rule.selectorText : []));
+    return [
+        ...root.querySelectorAll(["[hidden]", "[style*='mso-hide:all']", ...selectors].join()),
+        ...[...root.querySelectorAll<HTMLElement>("[style]")].filter(({ style }) => style.display === "none"),
+    ];
+}
 
 /* In Word, an item is a paragraph with a level, and its bullet is text. */
 function restoreLists(root: DocumentFragment): void {
@@ -51,7 +64,7 @@ function cleanHtml(html: string): string {
     // The content of a template loads nothing and runs nothing.
     const template = Object.assign(document.createElement("template"), { innerHTML: html });
     const all = (selector: string) => template.content.querySelectorAll<HTMLElement>(selector);
-    all(COMMENTS_AND_DELETIONS).forEach((each) => each.remove());
+    [...all(COMMENTS), ...all(DELETIONS), ...hiddenElements(template.content)].forEach((each) => each.remove());
     restoreLists(template.content);
     all("[id^=docs-internal-guid] [dir=ltr]").forEach((each) => each.removeAttribute("dir"));
     // Google Docs puts a sublist beside its item.

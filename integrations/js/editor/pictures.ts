@@ -12,12 +12,17 @@ import type { EditorProperties } from "./types.js";
 /** Its message is for the user. */
 class Refusal extends Error {}
 
+/* A file's type comes from its name, so it counts only for formats that imageType does not know, such as SVG. */
+const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp|avif)$)/;
+
+const typeOf = async (picture: Blob) => imageType(new Uint8Array(await picture.slice(0, 12).arrayBuffer()));
+
 /* A picture in pasted HTML has neither a name nor a type. */
 async function asFile(picture: Blob): Promise<File> {
     if (picture instanceof File) {
         return picture;
     }
-    const type = imageType(new Uint8Array(await picture.slice(0, 12).arrayBuffer())) ?? "application/octet-stream";
+    const type = await typeOf(picture) ?? "application/octet-stream";
     return new File([picture], type.startsWith("image/") ? type.replace("/", ".") : "image", { type });
 }
 
@@ -27,6 +32,9 @@ export function pictures(container: Container, host: EditorProperties, texts: ()
         const file = await asFile(picture);
         if (!host.upload) {
             throw new Refusal(texts().editorNoPictures);
+        }
+        if (!OTHER_FORMAT.test(file.type) && !await typeOf(file)) {
+            throw new Refusal(`${file.name}: ${texts().editorPictureFailed}`);
         }
         try {
             const url: unknown = await host.upload(file);

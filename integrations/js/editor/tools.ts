@@ -68,9 +68,13 @@ function alignment(label: TextKey, side: string, icon: string): Action {
         { icon, active: (editor) => (present(editor) ?? start(editor)) === side });
 }
 
+/* None of these endings is a top-level domain. */
+const FILE_NAME = /^[^/?#]+\.(?:html?|php|aspx?|jsp|pdf|docx?|xlsx?|png|jpe?g)(?:[?#]|$)/i;
+
 /* Users type "example.org", which would be a relative address. */
 function completed(address: string): string {
     return /^[^\s/@:]+@[^\s/@]+$/.test(address) ? `mailto:${address}`
+        : FILE_NAME.test(address) ? address
         : /^[\p{L}\p{N}-]+(?:\.[\p{L}\p{N}-]+)+(?::\d+)?(?:[/?#]|$)/u.test(address) ? `https://${address}` : address;
 }
 

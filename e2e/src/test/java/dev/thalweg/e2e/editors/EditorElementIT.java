@@ -30,6 +30,7 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -55,6 +56,7 @@ class EditorElementIT {
             <pre><code>PUMP-4</code></pre><hr><p>Last words</p>""";
     private static final String PICTURE = "<svg xmlns='http://www.w3.org/2000/svg' width='240' height='80'>"
             + "<rect width='240' height='80' fill='steelblue'/></svg>";
+    private static final byte[] PNG_SIGNATURE = {(byte) 0x89, 'P', 'N', 'G'};
     private static final DocumentType<SharedString> TYPE = DocumentType.of(parts -> {
         parts.object("fields", SharedMap.TYPE);
         parts.object("comments", SharedMap.TYPE);
@@ -225,8 +227,7 @@ class EditorElementIT {
     void picturesGoToTheApplicationAndAFailureLosesNoTyping() throws IOException {
         open(SHORT);
         caretBehind("motor");
-        page.waitForFileChooser(tool("Picture")::click)
-                .setFiles(new FilePayload("pump.png", "image/png", new byte[] {1}));
+        chooseFile("pump.png", "image/png", PNG_SIGNATURE);
         assertThat(page.getByLabel("Uploading a picture")).isVisible();
         assertThat(page.locator("thalweg-status")).not().hasText("Saved");
         caretBehind("Quiet");
@@ -293,6 +294,67 @@ class EditorElementIT {
                 "<p><a href=\"https://example.org/\">Shop</a> now <span style=\"color: red\">red</span></p>"
                         + "<div><img src=\"/pictures/shop.png\" alt=\"Shop\"></div>"
                         + "<table><tr><td><p>Cell</p></td></tr></table>");
+    }
+
+    @Test
+    void pastingLeavesOutWhatWordHides() {
+        open("<p></p>");
+        String anchor = "<a class=msocomanchor href='#_msocom_1'>[AB1]</a>";
+        assertPasted("<html><head><style><!-- p.Advice, span.Aside {color:blue; display:none; mso-hide:all;}"
+                + " p.MsoNormal {margin:0} --></style></head><body><p class=Advice>Name the period.</p>"
+                + "<p class=MsoNormal>Ten<span class=Aside> or 20</span> days<span style='display:none;mso-hide:all'> at least</span>"
+                + anchor + " net<span class=MsoCommentReference>" + anchor
+                + "<span style='mso-special-character:comment'>&nbsp;</span></span><span hidden>?</span>.</p></body></html>",
+                "<p>Ten days net.</p>");
+    }
+
+    @Test
+    void typedAndPastedSignsStayAsTheyAre() {
+        open("<p></p>");
+        String signs = "2 * 3 * 4 __init__ **a** _b_ ~~c~~ ==d== `e` ![f](g)";
+        text(page).click();
+        page.keyboard().type(signs + "\n- Hose");
+        awaitHtml("<p>" + signs + "</p><ul><li><p>Hose</p></li></ul>");
+        assertPasted("<p>" + signs + " https://example.org/</p>",
+                "<p>" + signs + " <a href=\"https://example.org/\">https://example.org/</a></p>");
+    }
+
+    @Test
+    void typingInALinkKeepsItWhole() {
+        String link = "<p><a href=\"/pictures/%s\"%s>%s</a></p>";
+        open(link.formatted(1, " target=_blank", "Hose") + link.formatted(2, "", "Clamp")
+                + link.formatted(3, " target=_blank rel='noopener noreferrer nofollow'", "Filter") + "<p>Lid</p>");
+        for (String start : List.of("Ho", "Cl", "Fi")) {
+            caretBehind(start);
+            press("x");
+        }
+        select("Lid");
+        press("ControlOrMeta+k");
+        page.keyboard().type("lid.html\n");
+        awaitHtml(link.formatted(1, " data-target=\"_blank\"", "Hoxse") + link.formatted(2, "", "Clxamp")
+                + link.formatted(3, " data-target=\"_blank\" data-rel=\"noopener noreferrer nofollow\"", "Fixlter")
+                + "<p><a href=\"lid.html\">Lid</a></p>");
+
+        backend.lock(id).join();
+        assertReadOnly();
+        page.context().route("**/pictures/*", route -> route.fulfill(new Route.FulfillOptions().setBody("Clamps")));
+        Page tab = page.context().waitForPage(text(page).getByText("Clxamp")::click);
+        assertThat(tab.getByText("Clamps")).isVisible();
+        assertThat(tab.evaluate("opener")).isNull();
+        assertThat(text(page)).isVisible();
+    }
+
+    @Test
+    void aFileThatIsNoPictureIsNotUploaded() {
+        open(SHORT);
+        select("motor");
+        Map.of("manual.pdf", "application/pdf", "renamed.png", "image/png").forEach((name, type) -> {
+            chooseFile(name, type, "%PDF-1.7".getBytes(StandardCharsets.UTF_8));
+            assertThat(alert()).hasText(name + ": A picture could not be added.");
+        });
+        chooseFile("pump.svg", "image/svg+xml", PICTURE.getBytes(StandardCharsets.UTF_8));
+        answer(0, "resolve('/pictures/' + uploads[0].file.name)");
+        awaitHtml("<p>Quiet motor</p><div><img src=\"/pictures/pump.svg\"></div><p>Steel housing</p>");
     }
 
     @Test
@@ -450,6 +512,10 @@ class EditorElementIT {
     private void choose(String menu, String item) {
         tool(menu).click();
         page.getByRole(AriaRole.MENU).getByText(item).click();
+    }
+
+    private void chooseFile(String name, String type, byte[] content) {
+        page.waitForFileChooser(tool("Picture")::click).setFiles(new FilePayload(name, type, content));
     }
 
     private void select(String words) {
