@@ -120,6 +120,69 @@ class KeptMarkupTest {
     }
 
     @Test
+    void typingInALinkKeepsTheAttributesThatTiptapDoesNotStore() {
+        String typed = "<p><a href=/a target=_blank>o</a><a href=/a>Q</a><a href=/a target=_blank>ne</a></p>";
+        String column = edit("<p><a class=b href=/a target=_blank>one</a></p>", typed);
+        assertThat(column).isEqualTo("<p><a class=b href=/a target=_blank>oQne</a></p>");
+        assertThat(edit(column, typed.replace("Q", "QR"))).isEqualTo(column.replace("Q", "QR"));
+        assertThat(edit(column, typed.replace("/a>Q", "/b>Q").replace("=/a", "=/b")))
+                .isEqualTo("<p><a class=\"b\" href=\"/b\" target=\"_blank\">oQne</a></p>");
+        check("""
+                <p><a href=/a target=_blank rel="noopener noreferrer nofollow">one</a></p>
+                <p><a href=/a target=_blank rel="noopener noreferrer nofollow">one</a><a href=/a>s</a><a href=/b>!</a></p>
+                <p><a href=/a target=_blank rel="noopener noreferrer nofollow">ones</a><a href="/b">!</a></p>
+
+                <p><a href=/a target=_blank>one</a></p>
+                <p><a href=/a>one</a></p>
+                <p><a href="/a">one</a></p>
+
+                <p><a href=/a target=_blank>one</a><a href=/a>two</a></p>
+                <p><a href=/a target=_blank>oXne</a><a href=/a>tYwo</a></p>
+                <p><a href=/a target=_blank>oXne</a><a href=/a>tYwo</a></p>
+
+                <p><a href=/a target=_blank>one</a><a href=/a>two</a></p>
+                <p><a href=/a target=_blank>one</a><a href=/a>tYwo</a></p>
+                <p><a href=/a target=_blank>one</a><a href=/a>tYwo</a></p>
+                """);
+    }
+
+    @Test
+    void undoingAJoinGivesNoBlockTheClassOfAnotherKind() {
+        String joined = edit("<p class=a id=i>one two</p><h2 class=b>three</h2>", "<p>one twothree</p>");
+        assertThat(edit(joined, "<p>one two</p><h2>three</h2>")).isEqualTo("<p class=a id=i>one two</p><h2>three</h2>");
+        joined = edit("<h2 class=b>one</h2><p class=a>two</p>", "<h2>onetwo</h2>");
+        assertThat(edit(joined, "<h2>one</h2><p>two</p>")).isEqualTo("<h2 class=b>one</h2><p>two</p>");
+    }
+
+    @ParameterizedTest
+    @CsvSource(textBlock = """
+            <p class=a><strong>Mo|re</strong> x</p>, </strong></p><p><strong>
+            <p><i>one| two</i></p>, </i></p><p><i>
+            <p><i>one |two</i></p>, </i></p><p><i>
+            <p><span class=a id=b>1|2</span></p>, </p><p>
+            <ul><li>a <a id=b class=c href=/a><b>li|n</b>k</a></li></ul>, </b></a></li><li><a href=/a><b>
+            """)
+    void undoingEnterJoinsTheInlineElementsAgain(String withCaret, String enter) {
+        String column = withCaret.replace("|", "");
+        String split = edit(column, withCaret.replace("|", enter));
+        assertThat(split).isNotIn(column, "refused");
+        assertThat(edit(split, column)).isEqualTo(column);
+    }
+
+    @Test
+    void aJoinKeepsDifferentInlineElementsApart() {
+        check("""
+                <p><b class=a>one</b></p><p><b class=b>two</b></p>
+                <p><b>onetwo</b></p>
+                <p><b class=a>one</b><b class=b>two</b></p>
+
+                <p><b>one</b></p><p><b id=a>two</b></p>
+                <p><b>onetwo</b></p>
+                <p><b>one</b><b id=a>two</b></p>
+                """);
+    }
+
+    @Test
     void noEditAddsCode() {
         check("""
                 <p id=a class=b onclick=go() data-hx-get=/c><a href=javascript:go() onfocus=go()>xy</a></p>

@@ -67,6 +67,9 @@ final class BlockContent {
         boolean blank = unit.isSpace() || unit.isLineBreak();
         skipped.inside(leaf.index, frames, (afterSpace || blank) && !chosen.preservesSpace(), previous == null);
         skipped.pass(leaf);
+        if (previous != null && !old.part.equals(previous.part)) {
+            out.rejoin(frames, chosen.frames());
+        }
         previous = leaf;
         boolean respelled = blank && !leaf.text.isEmpty() && leaf.preserved != chosen.preservesSpace();
         if (respelled || leaf.text.equals(" ")) {

@@ -164,6 +164,9 @@ final class BlockFrames {
         Object copyFor = matching.isHeir(part) ? null : part;
         if (part.isAtom()) {
             frames.addAll(isNew ? List.of() : List.of(Frame.of(own)));
+        } else if (renamed && copyFor != null) {
+            // The class of a paragraph is not meant for a heading that is split off it, as by the undo of a join.
+            frames.add(exported(part));
         } else if (isNew
                 ? !sameKind || part.block.isAtom() || !own.hasText() || own.is("figure, figcaption, caption, legend")
                 : !sameKind && !renamed) {

@@ -44,8 +44,8 @@ final class Equivalence {
         boolean marked = !found.part.block.isAtom() && !wanted.part.block.isAtom();
         return found.key.equals(wanted.key) && found.values.equals(wanted.values)
                 && (!marked ? found.marks.has("link") == wanted.marks.has("link")
-                        : Attributes.without(found.marks, "textStyle")
-                                .equals(Attributes.without(wanted.marks, "textStyle"))
+                        : Attributes.without(found.completedMarks, "textStyle")
+                                .equals(Attributes.without(wanted.completedMarks, "textStyle"))
                                 && includes(Attributes.object(found.marks, "textStyle"),
                                         Attributes.object(wanted.marks, "textStyle")));
     }

@@ -1,9 +1,12 @@
 package dev.thalweg.richtext.internal.markup;
 
+import dev.thalweg.richtext.internal.markup.ColumnFormat.Inherited;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jsoup.nodes.Element;
 
@@ -16,6 +19,8 @@ final class Output {
     private final List<Token> endTags = new ArrayList<>();
     private final Set<Element> usedElements = new HashSet<>();
     private final BitSet usedLeaves = new BitSet();
+    /* By the inline frames that are written as a part of an earlier one. */
+    private final Map<Frame, Frame> continued = new HashMap<>();
 
     Output(ParsedHtml column) {
         this.column = column;
@@ -24,13 +29,30 @@ final class Output {
     /** Closes and opens elements, so that exactly some frames are open. */
     void enter(List<Frame> outer, List<Frame> inner) {
         List<Frame> frames = new ArrayList<>(outer);
-        frames.addAll(inner);
+        inner.forEach(frame -> frames.add(continued.getOrDefault(frame, frame)));
         int shared = Frame.shared(open, frames);
         while (open.size() > shared) {
             open.removeLast();
             tokens.add(endTags.removeLast());
         }
         frames.subList(shared, frames.size()).forEach(this::open);
+    }
+
+    /** Makes the inline frames after a join continue the open ones, as far as Enter would have made them of these. */
+    void rejoin(List<Frame> outer, List<Frame> inner) {
+        for (int i = 0; i < inner.size() && outer.size() + i < open.size(); i++) {
+            Frame first = open.get(outer.size() + i);
+            if (!isRepetition(inner.get(i).look(), first.look())) {
+                return;
+            }
+            continued.put(inner.get(i), first);
+        }
+    }
+
+    private boolean isRepetition(Element second, Element first) {
+        return second.nameIs(first.normalName())
+                && Token.startTag(second).equals(Token.startTag(Safety.repeated(first)))
+                && column.rules.inside(second, Inherited.NOTHING).equals(column.rules.inside(first, Inherited.NOTHING));
     }
 
     private void open(Frame frame) {

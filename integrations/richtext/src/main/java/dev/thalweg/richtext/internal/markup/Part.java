@@ -22,7 +22,9 @@ final class Part {
         final Part part;
         /** Equal for two units of which an edit can make one from the other. */
         final String key;
-        final JsonObject marks;
+        JsonObject marks;
+        /** The marks with the {@link LinkDefaults} that the rest of its link has. */
+        JsonObject completedMarks;
         /** The attributes of an image. */
         final JsonObject values;
         /** Null if the reader has made it up, such as the line break between two elements in code. */
@@ -36,6 +38,7 @@ final class Part {
             this.part = part;
             this.key = key;
             this.marks = marks;
+            completedMarks = marks;
             this.values = values;
         }
 
@@ -89,6 +92,7 @@ final class Part {
                                 point -> units.add(new Unit(this, Character.toString(point), marks, JsonObject.EMPTY)));
             }
         }
+        LinkDefaults.complete(units);
     }
 
     private void addObject(String kind, JsonObject values, JsonObject marks) {

@@ -23,6 +23,7 @@ final class Rewrite {
     private Rewrite(ParsedHtml column, ParsedHtml export, List<Part> parts) {
         this.column = column;
         matching = new Matching(column.parts, parts);
+        parts.forEach(part -> LinkDefaults.adopt(part.units));
         blockFrames = new BlockFrames(column, export, new Models(parts, matching), matching);
         out = new Output(column);
         skipped = new SkippedLeaves(column, out);
