@@ -264,7 +264,7 @@ class AssistantSampleIT {
         assertThat(threadsOf(carl).threads()).hasCount(2);
         assertThat(carl.locator("[data-staff]:visible, .thalweg-internal")).hasCount(0);
         assertThat(threadsOf(carl).threads().getByText("Apply")).isDisabled();
-        assertThat(carl.locator("#toolbar")).containsText("Add rowDelete rowDelete table");
+        assertThat(carl.locator("#toolbar")).containsText("Add rowAdd columnDelete rowDelete columnDelete table");
         check(carl, "customer");
     }
 
