@@ -93,8 +93,10 @@ public final class ChangeList {
         List<Span> spans = PlainText.read(text);
         Predicate<String> unwritten = theirs.and(id -> !written.contains(id));
         // A redline never has struck words as if they were agreed.
-        Predicate<Span> struckOffer = span -> span.isDeleted() && span.tracked().insertion() instanceof By by
-                && theirs.test(by.id());
+        Predicate<Span> struckOffer = span -> {
+            By insertion = span.tracked().insertion();
+            return span.isDeleted() && insertion != null && theirs.test(insertion.id());
+        };
         Predicate<Span> listed = struckOffer.negate().and(
                 span -> span.kind() == Kind.WORDS || (span.kind() == Kind.REFERENCE && span.isOfSuggestion(unwritten)));
         // An untracked "not" is not shown by a tracked "notice" in its clause.
