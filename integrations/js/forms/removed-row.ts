@@ -11,6 +11,8 @@ import { button } from "./marks.js";
 import { afterPress } from "./press.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
 import type { Scope } from "./scope.js";
+import { selectedIn } from "./selection.js";
+import { isTyping } from "./values.js";
 
 /** An element and its ancestors, each with the element that followed it. */
 type Path = readonly { readonly element: Element; readonly next: Element | null }[];
@@ -32,14 +34,19 @@ function focusAfter(path: Path): void {
     }
 }
 
-/** Shows the notice, whose box begins with what the user had typed into the row. When they leave it, its text is a returned value. */
-function showNotice(scope: Scope, typed: Kept, path: Path): void {
+/**
+ * Shows the notice, whose box begins with what the user had typed into the row. When they leave it, its text is a returned value.
+ *
+ * @param replaces whether the next keys were to replace that text, and so are a value of their own
+ */
+function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): void {
     const { unsaved } = scope.page;
     const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
     const notice = Object.assign(document.createElement("dialog"), { className: "thalweg-removed", open: true, tabIndex: -1 });
     const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
     const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
     message.textContent = scope.describe(ROW_REMOVED, around);
+    box.value += replaces && box.value !== "" ? "\n" : "";
     const hasNews = () => box.value.trim() !== typed.text.trim();
     let stopWaiting: Unsubscribe | undefined;
     const closed = new AbortController();
@@ -118,11 +125,12 @@ export class RemovedRows {
             return;
         }
         const typed = focused ? field.detached(field.typed ? field.kept().text : "") : { name: field.name, text: "" };
+        const replaces = element !== undefined && isTyping(element) && selectedIn(element) > 0;
         // By then the page has rendered. It may have given the focus to another element, or this control to another row.
         queueMicrotask(() => {
             const active = activeElement();
             if (focused ? !active || active === element : !active && path[0]?.element.isConnected === false) {
-                showNotice(scope, typed, path);
+                showNotice(scope, typed, path, replaces);
             }
         });
     }

@@ -31,8 +31,8 @@ export function followSelection(before: string, after: string, start: number, en
     return start === end ? [caret, caret] : [follow(start, "start"), follow(end, "end")];
 }
 
-/* Inputs for numbers and e-mail addresses reveal only the selected text. */
-function selectedIn(control: TextElement): number {
+/** Returns the length of a control's selection. Inputs for numbers and e-mail addresses reveal only the selected text. */
+export function selectedIn(control: TextElement): number {
     const { selectionStart: start, selectionEnd: end } = control;
     return start === null ? String(control.ownerDocument.getSelection()).length : end! - start;
 }
