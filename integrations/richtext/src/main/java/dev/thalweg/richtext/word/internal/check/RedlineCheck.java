@@ -129,8 +129,10 @@ public final class RedlineCheck {
             Function<Span, Span.@Nullable By> change = span -> inserts ? span.tracked().insertion()
                     : span.tracked().deletion();
             for (String name : new TreeSet<>(names)) {
-                Predicate<Span> isOwn = span -> change.apply(span) instanceof Span.By by && by.author().equals(name)
-                        && !doubtful.contains(by.id());
+                Predicate<Span> isOwn = span -> {
+                    Span.By by = change.apply(span);
+                    return by != null && by.author().equals(name) && !doubtful.contains(by.id());
+                };
                 // A suggested column replaces its table, and a redline leaves out new words that are struck.
                 String known = Stream.of(base.spans.stream().filter(isOwn.or(span -> inTables.contains(name))),
                         suggested.stream().filter(isOwn),
