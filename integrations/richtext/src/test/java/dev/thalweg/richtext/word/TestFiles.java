@@ -68,7 +68,8 @@ final class TestFiles {
     static byte[] edited(byte[] file, String... replacements) {
         Map<String, String> parts = parts(file);
         for (int i = 0; i < replacements.length; i += 2) {
-            Pattern pattern = Pattern.compile(replacements[i]);
+            // A number means words. Digests, ids and dates have digits, too, which differ from run to run.
+            Pattern pattern = Pattern.compile(replacements[i].replaceFirst("^\\d+$", "$0(?=[^<>]*</w:(?:t|delText)>)"));
             String replacement = replacements[i + 1];
             if (parts.values().stream().noneMatch(pattern.asPredicate())) {
                 throw new AssertionError("the file lacks " + pattern);
