@@ -23,16 +23,63 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Call {@code export} and {@code set} on the thread of the document. {@link RichTexts} describes how a text is set,
  * the limits and the exceptions.
+ *
+ * <p>These rules apply to both HTML and Markdown:
+ *
+ * <ul>
+ * <li>CRLF, CR and a byte order mark make no difference.
+ * <li>An image that is alone in its paragraph becomes a block. One among text or in a link becomes an inline image.
+ * <li>An export shows an unknown block as a paragraph if it has text, and leaves out other unknown content.
+ * </ul>
  */
 public final class RichTextFormat {
-    /** An HTML fragment, as in {@link RichTexts#toHtml}. The input may also be a whole page. */
+    /**
+     * An HTML fragment, as in {@link RichTexts#toHtml}. The input may also be a whole page.
+     *
+     * <p>The input may be incomplete, and its white space collapses as in a browser. It is read like this:
+     *
+     * <ul>
+     * <li>The HTML of Tiptap and Quill keeps its lists, tasks, code blocks and formats.
+     * <li>Lists and tasks of Notion, Confluence and Google Docs keep their ticks and nesting.
+     * <li>From word processors, emphasis, colours, fonts and alignment are read, and so are Word's lists. The numbers
+     *     of headings, and numbers such as 4.1, stay text.
+     * <li>Links from Google Docs lose their redirect.
+     * <li>A new clause gets the formats of the last clause at its level, unless it names its own. Other new content
+     *     inherits nothing. The same holds for {@link #JSON}.
+     * </ul>
+     */
     public static final RichTextFormat HTML = new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.STANDARD);
-    /** CommonMark with GitHub's extensions, as in {@link RichTexts#toMarkdown}. */
+    /**
+     * CommonMark with GitHub's extensions, as in {@link RichTexts#toMarkdown}.
+     *
+     * <p>The input may contain common HTML tags in lower case. Other tags stay text, as in {@code List<String>}. Bare
+     * URLs and mail addresses become links. A list with both tasks and other items is divided.
+     *
+     * <p>Setting a text keeps these things, although the export lacks them:
+     *
+     * <ul>
+     * <li>underlines, colours and fonts
+     * <li>alignment, direction and indentation
+     * <li>empty paragraphs, and spaces at the ends of lines
+     * <li>the sizes of images and columns, and a table's lack of a header row
+     * <li>the {@code target}, {@code rel} and {@code class} of links
+     * <li>a mention, as long as its label and the at sign before it stay
+     * </ul>
+     *
+     * <p>New words get the font and size of their neighbours. A new paragraph also gets the indentation and
+     * justification of the one before it, and a new clause those of the last clause at its level.
+     */
     public static final RichTextFormat MARKDOWN = new RichTextFormat(Format.MARKDOWN, Schema.STANDARD,
             InputLimits.STANDARD);
     /**
      * The JSON of Tiptap and ProseMirror, whose root has the type {@code doc}. Unlike the other formats, it includes the
      * nodes, marks and attributes of an application's own extensions.
+     *
+     * <p>Names such as {@code code_block} and {@code strong} are read, and exported as Tiptap's {@code codeBlock} and
+     * {@code bold}. Attributes with the value null count as absent.
+     *
+     * <p>A node of an application's own is stored as a container if it has children, unless the document shows that
+     * these are inline. It shows that if their type occurs in a text, or if one of them has marks and none has content.
      */
     public static final RichTextFormat JSON = new RichTextFormat(Format.JSON, new Schema(Set.of(), true),
             InputLimits.STANDARD);
@@ -42,6 +89,25 @@ public final class RichTextFormat {
 
     /**
      * Something in the input that the text does not have, or has only in part.
+     *
+     * <p>Each kind is reported for these things:
+     *
+     * <ul>
+     * <li>{@code image}: an unsafe URL, SVG, and the files that office programs save beside a page. The text has the
+     *     alternative text, and the URL if it is relative.
+     * <li>{@code link}: an unsafe or empty URL, a link without text or in code, and an unused definition. The text has
+     *     the words of the link.
+     * <li>{@code comment}: the margin comments of Word, LibreOffice and Google Docs, and HTML comments.
+     * <li>{@code deletion}: a tracked deletion of Word, or a {@code del} with {@code cite} or {@code datetime}. Any
+     *     other {@code del} is a strikethrough. Tracked insertions become ordinary text.
+     * <li>{@code front matter}: YAML or TOML at the start of Markdown.
+     * <li>{@code footnote}: each footnote of Markdown, by its label. The label is raised, in the text and before the
+     *     note.
+     * <li>{@code element}: scripts, frames, form fields and hidden elements, which are left out. Other elements that
+     *     the schema lacks, such as {@code abbr}, leave their content. In Markdown, unknown tags stay as text.
+     * <li>{@code attribute}: one that the schema lacks or refuses, such as {@code onclick} or the target of a link
+     *     within the page. The element stays without it.
+     * </ul>
      *
      * @param kind    {@code image}, {@code link}, {@code comment}, {@code footnote}, {@code front matter},
      *                {@code deletion}, {@code element} or {@code attribute}. Later versions may add kinds.
@@ -88,7 +154,11 @@ public final class RichTextFormat {
         return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses, exact);
     }
 
-    /** Returns this format without limits for the size of the input. Use it for your own exports and databases. */
+    /**
+     * Returns this format without limits for the size of the input. Use it for your own exports and databases.
+     *
+     * <p>The limits for nesting, and for the marks and attributes of one node, still apply.
+     */
     public RichTextFormat withoutSizeLimits() {
         return new RichTextFormat(format, schema, InputLimits.NONE, addresses, exact);
     }

@@ -31,7 +31,12 @@ import java.util.stream.Collectors;
 public final class RichTexts {
     private RichTexts() {}
 
-    /** Returns the tree of blocks, whose root has the type {@code doc}. Every text has one, even a plain text. */
+    /**
+     * Returns the tree of blocks, whose root has the type {@code doc}. Every text has one, even a plain text.
+     *
+     * <p>The tree is what an editor with the standard schema shows. So it hides other marks beside {@code code}, which
+     * exports include.
+     */
     public static RichTextNode read(CollaborativeText text) {
         return TreeWriter.write(BlockReader.read(Schema.STANDARD, text.contents()));
     }
@@ -40,13 +45,19 @@ public final class RichTexts {
      * Returns the text without formatting, for example for searching. {@code \n} separates blocks and lines. A mention
      * is its label after {@code @}, and an image is its alternative text. A raised number after another follows
      * {@code ^}, and a lowered one {@code _}. Clauses and references have their numbers, and notes theirs in brackets.
+     * A formula is its LaTeX.
      */
     public static String toPlainText(CollaborativeText text) {
         return BlockReader.read(Schema.STANDARD, text.contents()).stream().filter(block -> !block.isOrphan())
                 .map(Block::plainText).collect(Collectors.joining("\n"));
     }
 
-    /** Returns an HTML fragment. All text is escaped, and only links and images with safe URLs are included. */
+    /**
+     * Returns an HTML fragment. All text is escaped, and only links and images with safe URLs are included.
+     *
+     * <p>Videos and audio are written as their URL, without a frame. The {@code target}, {@code rel} and {@code class}
+     * of a link are written as {@code data-} attributes, which have no effect in a browser.
+     */
     public static String toHtml(CollaborativeText text) {
         return RichTextFormat.HTML.export(text);
     }
@@ -54,6 +65,9 @@ public final class RichTexts {
     /**
      * Returns CommonMark with GitHub's tables, task lists and strikethrough. What that syntax cannot represent, such as merged
      * cells, is included as HTML. Escaping and URLs are as in {@link #toHtml}.
+     *
+     * <p>HTML is used for raised, lowered and highlighted text, formulas, emojis, players, details, merged cells, cells
+     * with several blocks, and emphasis such as {@code <strong>Note:</strong>go}. Setting the text reads it back.
      */
     public static String toMarkdown(CollaborativeText text) {
         return RichTextFormat.MARKDOWN.export(text);

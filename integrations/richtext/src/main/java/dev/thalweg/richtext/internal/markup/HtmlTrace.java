@@ -6,7 +6,7 @@ import java.util.List;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
 
-/** Is told from which nodes the reader of HTML makes its blocks. */
+/** A listener to which the HTML reader reports the source nodes of each block and container that it creates. */
 public interface HtmlTrace {
     HtmlTrace NONE = new HtmlTrace() {};
 
