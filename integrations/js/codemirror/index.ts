@@ -27,7 +27,13 @@ const plugins = Facet.define<ViewPlugin<Connection>>();
  * Returns the extension that makes an editor show and edit a text, with the cursors of other users and with undo of this
  * user's edits.
  *
- * If the editor's `doc` differs from the text, the text replaces it in a microtask after the editor was created.
+ * If the editor's `doc` is missing or differs from the text, the text replaces it in a microtask after the editor was created.
+ * Changes that a program dispatches before that are replaced, too.
+ *
+ * The line separator is `\n`, and a stored `\r` stays a character. In pasted text, `\r\n` becomes `\n`. A stored `\r\n` is one line
+ * end: the caret passes it, and nothing is inserted inside it.
+ *
+ * U+FFFC and halves of surrogate pairs are removed from a change, and reported to `onRemoved`. Deleting one half deletes the pair.
  */
 export function collaboration(options: BindingOptions): Extension {
     const policy = new Policy(options);

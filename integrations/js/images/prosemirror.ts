@@ -157,6 +157,16 @@ function reasonOf({ message, status }: Error & { status?: number }): string {
 /**
  * Returns a plugin that stores pasted and dropped images as attachments of a document, and shows such images. The schema needs
  * a node `image` with the attribute `src`. Uploads continue when the editor is destroyed, as long as the document is open.
+ *
+ * - Pasted `data:` URLs are uploaded too. An image with a local address, such as `file:`, `blob:` or `cid:`, is left out and reported
+ *   to `onError`. Other addresses stay as they are.
+ * - During an upload, only the uploading user sees a `progress.thalweg-upload`, and the browser asks before the page is left. Undo
+ *   cancels the upload, without a redo.
+ * - Visible images are loaded first. The others follow, the nearest first and two at a time.
+ * - After a temporary failure, an `img` has `data-attachment="missing"` until a further attempt succeeds. The delays grow to 30
+ *   seconds. It is also `missing` if the browser cannot decode it, or a content security policy blocks it.
+ * - The clipboard gets the bytes of images, so pasting into another document, or after a reconnect, uploads them again. Images that
+ *   have not loaded are downloaded when they are copied or cut, and a paste in the same page waits for them.
  */
 export function attachedImages(options: ImageOptions): Plugin {
     return imagePlugin(options, true);

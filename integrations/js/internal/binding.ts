@@ -35,9 +35,21 @@ export interface EditedContainer {
 
 /** The options of all editor bindings. */
 export interface BindingOptions extends ContentOptions {
-    /** With `container`, pass the `SharedString` itself: its handle tells its cursors from those of other strings. */
+    /**
+     * With `container`, pass the `SharedString` itself: its handle tells its cursors from those of other strings. The editor also
+     * needs the string itself to catch up in batches.
+     *
+     * Of the changes that arrive at once, the editor shows the first 50 one by one, and the others in batches of up to 100. Each
+     * batch is one update, in which consecutive keys are one insertion. An incomplete batch follows in a microtask, before the user
+     * can type. Until then, a listener of the text or of the document finds the editor behind the text. Its edits are merged.
+     */
     readonly text: Text;
-    /** The service document of a `SharedString`. With it, the editor shows cursors and follows changes of the user's rights. */
+    /**
+     * The service document of a `SharedString`. With it, the editor shows cursors and follows changes of the user's rights.
+     *
+     * It also catches up faster after offline edits. The document then applies the missed changes in many short tasks, and without this
+     * option each of them begins with 50 single changes.
+     */
     readonly container?: EditedContainer | undefined;
     /**
      * For a string behind a handle, the initial object of `container` that leads to it. The editor is read-only if the token is
@@ -46,9 +58,19 @@ export interface BindingOptions extends ContentOptions {
     readonly part?: string | undefined;
     /** What `container` is for a service document, for a local-first text. */
     readonly session?: Pick<Session<unknown>, "state" | "setPresence" | "presence" | "on" | "onReadOnlyChanged"> | undefined;
-    /** The name and colour of this user's cursor. Without it, others see none. */
+    /**
+     * The name and colour of this user's cursor. Without it, others see none.
+     *
+     * A user has one selection in a document, in the editor that had the focus last. Each client chooses its own name, so other editors
+     * show it only as text.
+     */
     readonly user?: User | undefined;
-    /** Refuses edits even if the text accepts them. */
+    /**
+     * Refuses edits even if the text accepts them.
+     *
+     * An editor that was read-only for lack of rights gets its focus back when it becomes editable again, unless the user has clicked
+     * or moved the focus meanwhile.
+     */
     readonly readOnly?: boolean | undefined;
 }
 
@@ -109,7 +131,15 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
         || (suggester ? !suggester.writable() : part !== undefined && container?.canEdit?.(part) === false);
 }
 
-/** Connects one editor to a text. */
+/**
+ * Connects one editor to a text.
+ *
+ * While an input method composes a word, the edits of others wait, for at most five seconds at a time. If an edit arrives near the
+ * unfinished word, the editor shows that edit and all later ones only when the word is complete. Other users see the unfinished word.
+ *
+ * If other users change a text while it is dragged, a drop outside its editor has no effect, and the user has to drag it again. For the
+ * text of a bound input or textarea, no drop has an effect in that case.
+ */
 export class TextBinding {
     readonly text: CollaborativeText;
     readonly #isReadOnly: () => boolean;

@@ -40,7 +40,11 @@ export function followDrag(last: Drag | undefined, view: EditorView | undefined,
     return { ...drag, node: remains ? NodeSelection.create(tr.doc, start.pos) : undefined };
 }
 
-/** Lets a drop move what its source has now. Returns whether it has cancelled the drop, because nothing is left. */
+/**
+ * Lets a drop move what its source has now. A drop that copies keeps the content from the start of the drag.
+ *
+ * @returns whether it has cancelled the drop, because nothing is left
+ */
 export function prepareDrop(drag: Drag | undefined, view: EditorView, event: DragEvent): boolean {
     const { dragging } = view;
     // A program can let the user drag something else than the selection.

@@ -34,6 +34,22 @@ export interface CollaborationOptions extends BindingOptions {
  * const plugins = [collaboration({ text, session, user: { name: "Ada" } }), keymap({ "Mod-z": undo, "Mod-y": redo })];
  * new EditorView(element, { state: EditorState.create({ schema, plugins }) });
  * ```
+ *
+ * The schema is handled as follows:
+ *
+ * - Types are stored under Tiptap's names: `code_block` as `codeBlock`, `strong` as `bold`, `em` as `italic`.
+ * - An unknown block is shown as a paragraph. Unknown containers, marks, inline nodes and attributes are hidden, and stay stored. A
+ *   hidden inline node is deleted only with the text on both sides of it.
+ * - Attributes are validated with their `validate` and the type of their default. An invalid one gets its default.
+ * - Tables are always shown rectangular, so `fixTables` has nothing to do.
+ *
+ * A remote edit keeps the decorations and node views that the same command keeps locally. Where it changes more than text, its step has
+ * a map of only the positions that differ. The range of a step covers whole code blocks, so that `CodeBlockLowlight` highlights them
+ * again. The cursors of other users are hidden while they touch the unfinished word of an input method.
+ *
+ * An error while a remote change is shown is reported like that of any listener, and the view is built again from the text in a
+ * microtask. If a plugin throws again, the states of all plugins can be reset. If that fails too, the editor logs the error, refuses
+ * edits, and tries again at the next change.
  */
 export function collaboration(options: CollaborationOptions): Plugin {
     const suggester = options.suggestions && suggesters.get(options.suggestions);
@@ -189,7 +205,15 @@ function typeAcrossBlocks(view: EditorView, event: InputEvent): boolean {
     return true;
 }
 
-/** Undoes this user's last step. What others have written stays. */
+/**
+ * Undoes this user's last step. What others have written stays.
+ *
+ * It skips transactions with the meta `addToHistory: false`. Undoing a new row or column keeps the cells in which other users have
+ * written while the editor was open. Undo and redo of an attribute leave the attributes of other users alone.
+ *
+ * While the user makes suggestions, the editor has an undo stack of its own. `document.undo()` then treats an undo of the editor as an
+ * ordinary edit, and clears the editor's stack.
+ */
 export const undo: Command = (state, dispatch) => {
     const connection = key.getState(state)?.connection();
     return connection !== undefined && (uploadsOf(state)?.undo(!dispatch) || (dispatch ? connection.revert(false) : connection.binding.canUndo));
@@ -222,7 +246,8 @@ function requirePosition(position: number, length: number): number {
 /**
  * Returns the position in the text for one in an editor with the plugin {@link collaboration}.
  *
- * @returns undefined if the state does not have the present text: it is an earlier one, or an input method delays changes
+ * @returns undefined if the state does not have the present text: it is an earlier one, an input method delays changes, or the
+ *     editor is catching up
  */
 export function toTextPosition(state: EditorState, position: number): number | undefined {
     return mirrorOf(state)?.toText(requirePosition(position, state.doc.content.size));

@@ -34,6 +34,30 @@ const connected = new WeakSet<Quill>();
 /**
  * Makes an editor show and edit a text, with the cursors of other users and with undo of this user's edits. The text
  * replaces the editor's contents. Changes of others have the source `api`.
+ *
+ * Formats are stored under these names:
+ *
+ * - `bold`, `italic`, `underline`, `strike`, `code` and `link` are the marks of those names. `script` is `subscript` or `superscript`.
+ * - `color`, `background`, `font` and `size` are `color`, `backgroundColor`, `fontFamily` and `fontSize` of the mark `textStyle`.
+ * - `header` is the block `heading`, and `blockquote` is the container of that name. Adjacent lines of `code-block` are one
+ *   `codeBlock`.
+ * - `list` and its `indent` are nested containers of the types `bulletList`, `orderedList` or `taskList`.
+ * - `align`, `direction` and the `indent` of other lines are the block's attributes `textAlign`, `dir` and `indent`.
+ * - `image` is an inline `image`.
+ * - Your own inline format is a mark of its name, with the value `true` or `{ value }`. Your own block attributor is a block attribute
+ *   of its name.
+ * - `formula` and your own inline embeds are embeds of their names, with the attribute `value`.
+ *
+ * Content that Quill lacks stays stored, and is shown like this:
+ *
+ * - A mention, a rule, a line break inside a paragraph and an unknown embed are the embed `thalweg`, with the class `thalweg-embed`. It
+ *   can be deleted, copied and pasted.
+ * - A table is one paragraph for each block in its cells. Deleting the line break between two cells joins their text in one cell.
+ * - An unknown block is a paragraph. The further paragraphs of a list item are indented paragraphs.
+ * - A heading or code inside a list or quote, and a list inside a quote, are shown without what surrounds them.
+ * - Text with an unknown mark is plain. What is typed inside it gets the mark.
+ *
+ * Other users see the caret at the end of a selection, because Quill's selections have no direction.
  */
 export function collaboration(quill: Quill, options: BindingOptions): Collaboration {
     if (connected.has(quill)) {

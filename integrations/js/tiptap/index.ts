@@ -36,6 +36,18 @@ const adapt = (command: Command) => () => ({ editor, tr, dispatch }: CommandProp
  * const extensions = [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text, session, user: { name: "Ada" } })];
  * new Editor({ element, extensions });
  * ```
+ *
+ * It affects these extensions:
+ *
+ * - `Link`: links may have its `protocols`, besides those of the option `schemes`.
+ * - `TrailingNode` adds its paragraph only after an edit of this user. Opening a document or clicking into it writes nothing, unless an
+ *   extension dispatches an edit of its own, for example in `onCreate`.
+ * - `UniqueID` and `TableOfContents` dispatch such an edit for blocks without ids, such as those that a backend has written. While the
+ *   user suggests, no extension or command can change the ids of existing blocks, so these get their ids when a writer opens the text.
+ *   If lists or tables need ids too, that waits until suggested changes of their structure are decided. Until then, the entries in a
+ *   reviewer's table of contents have `pos` and `dom`, but no `id`.
+ *
+ * See also `collaboration` and `undo` of `thalweg/prosemirror`, on which it is built.
  */
 export const Collaboration = Extension.create<CollaborationOptions>({
     name: "thalweg",
