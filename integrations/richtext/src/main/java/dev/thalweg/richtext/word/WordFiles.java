@@ -108,6 +108,8 @@ public final class WordFiles<T> {
     /**
      * A change in a returned file at a place that another user has changed since the export.
      *
+     * <p>A comment on its suggestion says what it has replaced. Redlines and exports leave that comment out.
+     *
      * @param suggestion its id, or null if nothing could be suggested, for example because the words are gone
      * @param before     the exported words that it deletes or formats
      * @param after      the words that the file has in their place
@@ -116,6 +118,9 @@ public final class WordFiles<T> {
 
     /**
      * What the other side has answered.
+     *
+     * <p>A declined suggestion that you leave pending is tracked again in the next redline. A repeated upload returns
+     * the same decisions, and applying them again changes nothing.
      *
      * @param decisions about the tracked changes of the file that they got. Nothing applies them to the text by itself
      */
@@ -144,6 +149,19 @@ public final class WordFiles<T> {
     /**
      * A tracked change that the other side has accepted or declined as a whole.
      *
+     * <p>If they accept a change and then edit some of its words, it is accepted, and their edit becomes a suggestion.
+     * If they reject a chain of offers and counter-offers, each is declined. Other words in the place of all that you
+     * have inserted are a counter-offer, and no decision.
+     *
+     * <p>A change that they have decided only in part, or in both ways, is no decision either. Omissions of the kind
+     * {@code decision} have its words. After a redline, a suggestion of the sender takes the declined part back. A
+     * direct edit without words, such as a paragraph break, is not listed.
+     *
+     * <p>Their own changes are those that {@code create} and {@code receive} have added, whereas those from
+     * {@code review} count as yours. If they decline one of their own, it is listed. If they accept one, it is not, so
+     * that your application does not accept it, too. Nor is your offer that it replaces. The exception is a new
+     * paragraph of theirs that you have struck, if only its break is left.
+     *
      * @param suggestion its id, or null for a direct edit. If they have declined that, a new suggestion takes it back
      * @param before     the words that it deletes or formats
      * @param after      the words that it puts in their place
@@ -153,13 +171,25 @@ public final class WordFiles<T> {
     /**
      * The adjacent open changes of one author in one clause.
      *
+     * <p>Changes are listed in the order of the file, and the untracked ones last. A move is a deletion and an
+     * insertion. An insertion that the other side has struck is listed for both authors, and apart from words that were
+     * struck before it.
+     *
+     * <p>In the words, {@code [drawing]} stands for a picture. A format has its words before and after, or none if it
+     * is that of a paragraph, a table or a section. An untracked format adds its value, such as {@code [level 2]} or
+     * {@code [struck through]}.
+     *
      * @param kind   {@code text} for a tracked insertion, deletion or replacement, {@code format} for a tracked format, or
      *               {@code untracked} for a pending suggestion of the other side that their file has without tracking.
      *               Later releases can add kinds
-     * @param clause its full number, such as {@code 4.1(a)}; the first words of a paragraph without one; or a place such as
-     *               {@code footnote 2} or {@code footer}
+     * @param clause its full number with all changes accepted, such as {@code 4.1(a)}, or the first words of a
+     *               paragraph without one. Other places are {@code footnote 2}, {@code endnote i}, {@code header},
+     *               {@code footer}, {@code text box}, {@code styles} and {@code numbering}
      * @param author the name in the file, which Word can have replaced
-     * @param side   {@code ours}, {@code theirs} or {@code unknown}, whatever the name is
+     * @param side   {@code ours}, {@code theirs} or {@code unknown}, whatever the name is. It is unknown for what the
+     *               text lacks, such as a footer or the number in a reference, and for an insertion of words that the
+     *               text already had. It is also unknown for what the sender of a received file has suggested in the
+     *               page. Other users of the page count as ours
      * @param before the words that it deletes or formats, with {@code \n} for the end of a paragraph
      * @param after  the words that it puts in their place
      */
@@ -201,8 +231,9 @@ public final class WordFiles<T> {
     }
 
     /**
-     * Returns these files with comments: exports have the threads of the text, and the comments of a file are stored.
-     * To keep your threads private but receive a reviewer's, export without this and review with it.
+     * Returns these files with comments: exports and redlines have the threads of the text, also resolved ones, and the
+     * comments of a file are stored. To keep your threads private but receive a reviewer's, export without this and
+     * review with it. No file has internal threads.
      */
     public WordFiles<T> withComments(Function<? super T, Comments> comments) {
         Objects.requireNonNull(comments, "comments");
@@ -211,15 +242,18 @@ public final class WordFiles<T> {
     }
 
     /**
-     * Returns these files with other users for the names in a file. Anybody can enter any name there, so by default the
-     * id is {@code word:} and the name.
+     * Returns these files with other users for the names in a file. A reviewer can enter any name there, so by default
+     * the id is {@code word:} and the name.
      */
     public WordFiles<T> withAuthors(Function<String, Author> authors) {
         return with(settings.comments(), Objects.requireNonNull(authors, "authors"), settings.suggestions(),
                 settings.template());
     }
 
-    /** Returns these files with exports that lack the pending suggestions. Imports and reviews still make suggestions. */
+    /**
+     * Returns these files with exports that lack the pending suggestions. A redline has only those that are tracked
+     * changes of its base. Imports and reviews still make suggestions.
+     */
     public WordFiles<T> withoutSuggestions() {
         return with(settings.comments(), settings.authors(), false, settings.template());
     }
@@ -228,8 +262,15 @@ public final class WordFiles<T> {
      * Returns these files with the styles, page size, margins, headers and footers of a template. Use the same one for an
      * export and its review.
      *
+     * <p>Exports get the page setup of its last section. If its styles number the headings, so does an export, unless
+     * the text has a typed number for at least every second heading.
+     *
+     * <p>Exports use the styles Normal, Heading 1 to 6, List Paragraph, List Continue, Quote, Source Code, Verbatim
+     * Char, Horizontal Line, Table Contents, Table Heading, Table Grid and Hyperlink. They add those that the template
+     * lacks.
+     *
      * @param template a {@code .docx} or {@code .dotx} that you trust. Its text is ignored
-     * @throws IllegalArgumentException if it cannot be read
+     * @throws IllegalArgumentException if it cannot be read, or has the format Strict Open XML
      */
     public WordFiles<T> withStyles(byte[] template) {
         return with(settings.comments(), settings.authors(), settings.suggestions(), new Template(template));
@@ -239,6 +280,9 @@ public final class WordFiles<T> {
      * Returns these files for a negotiation with the other side's own file. The received and the sent files are stored
      * where only the scope {@code doc:manage} reads them, so the client needs that scope. Clause numbers, references and
      * notes are computed instead of being typed, which an editor must be able to show.
+     *
+     * <p>If a file exceeds the limit of attachments or a quota, the call fails with the code 413 or 429 before it
+     * changes the text. An export still works with a full quota, but its review then needs the properties of the file.
      */
     public WordFiles<T> withOriginals() {
         return new WordFiles<>(type, new Settings(settings.type(), settings.text(), settings.comments(),
@@ -250,6 +294,8 @@ public final class WordFiles<T> {
      * as {@linkplain dev.thalweg.jvm.comments.InternalThreads internal threads}, also the replies to shared threads. If it
      * cannot, it fails before it changes the text. The suggestions of the file stay visible to all readers, and so do the
      * comments of {@link #create} and {@link #receive}. The latter refuses a file whose comments are internal.
+     *
+     * <p>If a file is uploaded again, the comments that no internal thread has are added, so a deleted one returns.
      *
      * <p>The client needs the scope {@code doc:internal} or {@code doc:manage}, and must be a moderator if the internal
      * comments have their rule.
@@ -271,13 +317,24 @@ public final class WordFiles<T> {
      * pictures become attachments. If the service refuses the content, the document stays empty. {@link #withOriginals}
      * also stores the file as the base of redlines.
      *
+     * <p>If the text has exactly the characters of the file but no base, as after an erasure, the call only stores the
+     * file.
+     *
      * @return what could not be kept, each thing once; fails with the code 409 if the document already has a text
      */
     public CompletableFuture<List<Omission>> create(ThalwegClient client, String id, byte[] file) {
         return CompletableFuture.supplyAsync(() -> FileImport.run(settings, client, id, file), THREADS);
     }
 
-    /** Exports the text with all edits that the service has stored. The file has the tracking of changes switched on. */
+    /**
+     * Exports the text with all edits that the service has stored. The file has the tracking of changes switched on.
+     *
+     * <p>Without a template, it has A4 pages with page numbers. Mentions become text. Adjacent quotes become one, and
+     * so do adjacent lists with bullets.
+     *
+     * <p>A JPEG photo is turned as its Exif data says. An image at a URL becomes a link or its alternative text. A
+     * missing attachment or an AVIF image becomes a grey box.
+     */
     public CompletableFuture<Export> export(ThalwegClient client, String id) {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
         return export(client, id, file).thenApply(done -> new Export(file.toByteArray(), done.point, done.omissions));
@@ -317,6 +374,10 @@ public final class WordFiles<T> {
      * tracked change. The result is stored, too, so that a review can compare with it. If accepting or rejecting its
      * changes would give wrong words, it has omissions of the kind {@code difference}.
      *
+     * <p>A suggestion is the other side's if it came from a received file, or if the sender of such a file has made it
+     * in the page. If the history no longer has its beginning, an omission of the kind {@code difference} quotes its
+     * words that the base lacks.
+     *
      * @param author gets the direct edits, also those inside a suggestion of the other side, which the history tells.
      *               Otherwise, pending suggestions keep their authors
      * @return also fails with the code 404 if there is no such file, and with 422 if it is damaged
@@ -344,6 +405,10 @@ public final class WordFiles<T> {
      * Returns the file for signing: the next {@link #redline} without tracked changes, comments and Thalweg's properties.
      * It stores nothing, and leaves the suggestions of the text pending.
      *
+     * <p>Open changes include tracked ones in any part of the file, such as a footer, and your edits that the other
+     * side has not answered. The copy has the tracking of changes switched off. It keeps the hidden text and the other
+     * properties of their file.
+     *
      * @param confirmed the open changes that the file is to accept: none, or the whole list of a {@link #preview} or of a
      *                  refusal for the same author
      * @return fails with an {@link OpenChangesException} if there are open changes and they differ from that list, and
@@ -362,6 +427,13 @@ public final class WordFiles<T> {
      * thus go to them, so pass the files of your own side to {@link #review(ThalwegClient, String, byte[], Author)}
      * instead. After a failure, the call can be repeated. Changed words that the result would not tell otherwise
      * are omissions of the kind {@code difference}.
+     *
+     * <p>Each file that it takes becomes the base, also your own redline. If you upload an older answer again, it
+     * becomes the base, and an omission of the kind {@code base} warns you. After a wrong upload, upload the right
+     * file: the result is the same as without the mistake.
+     *
+     * <p>If two of their reviewers return copies of one file, pass both. The later one is the base, and the next
+     * redline tracks the changes of the other in that reviewer's name.
      *
      * @param sender becomes the author of the changes that were not tracked. With {@link #withOriginals}, those next to a
      *               tracked one are part of its suggestion
@@ -389,6 +461,13 @@ public final class WordFiles<T> {
      * <p>{@link #withOriginals} also permits a redline, and a file without properties that resembles a stored one. The
      * base of redlines stays as it is.
      *
+     * <p>Tracked changes and comments keep their authors and times. New numbers of computed clauses are no change. A
+     * picture that the reviewer inserts, deletes or moves becomes a suggestion.
+     *
+     * <p>Other changes of pictures and restarts of numbers are omissions, at each upload of the file. Examples are
+     * {@code exchanged or compressed: Floor plan} and {@code starts at 5: Pay the deposit}. The reviewer's decisions
+     * about suggestions and threads are omissions too, so these stay as they are.
+     *
      * @param sender becomes the author of the changes that were not tracked. With {@link #withOriginals}, those next to a
      *               tracked one are part of its suggestion
      * @return also fails with an {@link IllegalArgumentException} if the file is no export of this document, and with the
@@ -401,6 +480,9 @@ public final class WordFiles<T> {
 
     /**
      * Like {@link #review(ThalwegClient, String, byte[], Author)}, for a file whose properties were removed.
+     *
+     * <p>Use the options of the export, to which you may add {@link #withComments}. The result quotes none of your
+     * comments.
      *
      * @param point the {@link Export#point} that you have stored. Never take it from a user: the result can quote the text
      *              at that point. It is ignored if the text has an original

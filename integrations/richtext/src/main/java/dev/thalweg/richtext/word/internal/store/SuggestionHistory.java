@@ -97,7 +97,7 @@ public final class SuggestionHistory {
         return incomplete.test(id);
     }
 
-    /** Returns whether somebody else than the author of a suggestion has given a character its tag. */
+    /** Returns whether a user other than the author of a suggestion has given a character its tag. */
     public boolean isFromOthers(int at, String id) {
         return at < letters.size() && !letters.get(at).authored.contains(id);
     }
