@@ -25,6 +25,16 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  *
  * <p>By default an agent only proposes: it suggests changes of rich texts, comments, and proposes values for fields.
+ *
+ * <p>Its changes have the id of its user, and a name such as "Assistant for Ada". Words that Ada types beside a
+ * suggestion of her agent become a suggestion under her own name.
+ *
+ * <p>A replacement of words that another user has suggested is a counter-offer. Where Bob has suggested 90 days instead
+ * of 30, the agent can name either number. A change inside a phrase that he has struck suggests the whole phrase again,
+ * with that change. In a paragraph that he has struck, it is refused.
+ *
+ * <p>If the agent has a pending suggestion of its own, naming the original words replaces that suggestion. Naming the
+ * suggested words adds one that builds on it.
  */
 public final class AgentTools {
     /**
@@ -53,7 +63,8 @@ public final class AgentTools {
     /**
      * Returns the tools for a type.
      *
-     * @param name      ends the names of the tools: 1 to 50 ASCII letters, digits, {@code _} and {@code -}
+     * @param name      ends the names of the tools: 1 to 50 ASCII letters, digits, {@code _} and {@code -}. It must be
+     *                  unique in the application
      * @param type      agents see only the parts that it declares
      * @param documents selects the documents of this type by their ids
      * @throws IllegalArgumentException if the name is invalid, or the type has only the schema of a container
@@ -66,13 +77,17 @@ public final class AgentTools {
                 new Layout(type, null, Set.of(), Set.of()), null);
     }
 
-    /** Returns a copy that tells the model what these documents are, and what else it should know about them. */
+    /**
+     * Returns a copy that tells the model what these documents are, and what else it should know about them. A
+     * description of their type is added to the text.
+     */
     public AgentTools describe(String text) {
         return new AgentTools(name, documents, text.strip(), layout, finder);
     }
 
     /**
-     * Returns a copy whose agents read and write comments, and propose values in them.
+     * Returns a copy whose agents read and write comments, and propose values in them. Without it, they do
+     * neither. In a map or a cell, a proposal is for the whole entry.
      *
      * @param part the one that {@link dev.thalweg.jvm.comments.Comments#in} declares
      * @throws IllegalArgumentException if the type has no such map
@@ -84,6 +99,13 @@ public final class AgentTools {
 
     /**
      * Returns a copy whose agents read some texts as Markdown, and suggest changes of them. Other strings are plain text.
+     *
+     * <p>Suggested words have the font of their neighbours. Computed numbers, references and notes stay computed. A
+     * replacement can delete a reference, but is refused if it would put the label of that reference in its place as
+     * ordinary text.
+     *
+     * <p>An agent can write into an empty text, and doing so again replaces its earlier suggestion. A field without a
+     * handle has no text yet, and only {@link #mayEdit} lets an agent create one.
      *
      * @param fields each is a part that is a string, or leads to handles of strings: the part and the stored keys of the
      *               fields, with points between them, and without the indexes of lists and the keys of maps
@@ -97,6 +119,9 @@ public final class AgentTools {
     /**
      * Returns a copy whose agents directly edit the fields, lists and plain texts of some parts, if their users may.
      * Instructions in a document can make a model do that, so permit only what rules protect or people can take back.
+     *
+     * <p>A new value must be one that the type can read. It has no identifiers and no handles: rows get new
+     * identifiers, and a string in place of a rich text becomes a new text. A row can move only within its part.
      *
      * @throws IllegalArgumentException if the type lacks one of the parts
      */

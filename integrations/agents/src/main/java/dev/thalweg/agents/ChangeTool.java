@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tool that changes. It edits a draft of the version that the agent has read, and merges it. So paths stay valid
  * while people insert rows, and rules learn that the edit is concurrent.
+ *
+ * <p>If a text has been edited since, its changes are tried in the latest state, and must have the same effects there.
+ * So a replacement is refused if its words now occur twice in a rich text, and a term if it has another number of
+ * places.
  */
 final class ChangeTool {
     static final int MAX = 100;

@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Finds the later edits that an agent would overwrite. A merged draft wins against newer values, and its edits of
  * removed rows have no effect.
  *
+ * <p>An entry of a map counts as one field. So does the same field in all rows of a list without identifiers.
+ *
  * @param edits those after the state on which the agent works
  */
 record Conflicts(List<StoredEdit> edits) {

@@ -16,7 +16,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Describes the suggestions and threads of a text, with enough words to tell their places from all others. */
+/**
+ * Describes the suggestions and threads of a text, with enough words to tell their places from all others.
+ *
+ * <p>If the words of a suggestion do not identify its place, {@code giving} quotes that place with all suggestions
+ * accepted, or {@code after} quotes the words before it.
+ */
 final class Notes {
     /** @param position in the string; the largest integer for a thread whose words are gone */
     record Note(int position, boolean thread, Supplier<String> line) {}

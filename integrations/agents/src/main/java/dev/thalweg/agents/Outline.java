@@ -14,7 +14,11 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** The headings and clauses of a rich text. Many Word files have only typed numbers and bold lines, so these count too. */
+/**
+ * The headings and clauses of a rich text. Many Word files have only typed numbers and bold lines, so these count too.
+ *
+ * <p>Numbered items also begin sections. The id of a section is its place in this list, so it is valid for one version.
+ */
 final class Outline {
     /**
      * A heading or clause with all that is below it.

@@ -23,7 +23,13 @@ import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The tool that reads. Each object has a line with its path, so that a model never counts rows. */
+/**
+ * The tool that reads. Each object has a line with its path, so that a model never counts rows.
+ *
+ * <p>A path has the part, and the stored keys and indexes below it. In a key, {@code %}, {@code /} and control
+ * characters are percent-encoded. Comments, values and unusual names are JSON strings. A table that Markdown cannot
+ * express is one line of HTML, which all its suggestions follow.
+ */
 final class ReadTool {
     private final Call call;
     private final Page page;

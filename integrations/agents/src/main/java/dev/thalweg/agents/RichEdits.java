@@ -24,6 +24,10 @@ import java.util.stream.Collectors;
 /**
  * Suggests all changes of one call in one rich text. Whatever their number, there is at most one pass each for pending
  * words, for words of the base, and for terms.
+ *
+ * <p>A replacement searches the exact Markdown, then the Markdown with all suggestions accepted, and then both in any
+ * spelling. The last works only if the changed words have no markup in them. Otherwise, or if the words occur several
+ * times, the error shows their places.
  */
 final class RichEdits {
     sealed interface Request {}

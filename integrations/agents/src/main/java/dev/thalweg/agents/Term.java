@@ -11,7 +11,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Whole words that are replaced everywhere. They are not Markdown, so neither links nor computed labels change. */
+/**
+ * Whole words that are replaced everywhere. They are not Markdown, so neither links nor computed labels change.
+ *
+ * <p>They match across formats. The new words get the format of the first character that they replace.
+ */
 record Term(String find, String with) {
     private static final int MAX_LENGTH = 1000;
     private static final int MAX_PLACES = 2000;
