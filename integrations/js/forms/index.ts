@@ -10,7 +10,14 @@ import { isTextControl } from "./text.js";
 
 export type { Answer, BoundField, FieldOptions, Format, FormOptions, FormValue, InputOptions, Problem } from "./options.js";
 
-/** Call it to end the binding. A typed value is then written if it is valid and the form is not `careful`, or else returned in the status. */
+/**
+ * Call it to end the binding. A typed value is then written if it is valid and the form is not `careful`, or else returned in the
+ * status. When a container is replaced, end the binding and bind the new container in the same turn, so that what the user is typing
+ * stays.
+ *
+ * The browser can still ask the user before they leave the page. It asks about pending edits until their container is closed, and about
+ * returned values that are in no store until the user corrects or dismisses them.
+ */
 export interface FormBinding {
     (): void;
     /** Asks the option `editable` again. That happens by itself after each change of the document. */
@@ -31,11 +38,36 @@ function bindingOf(form: Form): FormBinding {
 }
 
 /**
- * Binds the controls inside an element to the fields of a tree node or to the keys of a map, by their `name`. Controls that are
- * added later are bound, too.
+ * Binds the controls inside an element to the fields of a tree node or to the keys of a map, by their `name`. Controls that are added
+ * later are bound, too, and so are those elsewhere in the page that have the attribute `form`.
  *
- * A value is written when the user has finished it and it is valid. A field with the handle of a `SharedString` is written with
- * each keystroke, so that several users can type in it.
+ * A value is written when the user has finished it and it is valid. A field with the handle of a `SharedString` is written with each
+ * keystroke, so that several users can type in it. Such a field needs a control that {@link bindInput} accepts.
+ *
+ * The binding changes some of the browser's behaviour:
+ *
+ * - A form without `action` and `method` is not submitted.
+ * - Resetting the form shows the stored values in bound controls, and gives the others their default values. On a page that also uses
+ *   `useField`, a control without a name is reset only if it has `data-unbound` or is for a secret.
+ * - Controls get `autocomplete="off"`, because browsers would otherwise restore outdated values after Back. A control with its own
+ *   `autocomplete` keeps that until the page is left. Write `<form autocomplete="off">` to cover the time before the binding, too.
+ * - In a control without a `SharedString`, undo and redo affect only the typing in that control, also with `useField`. Undo goes back to
+ *   the moment at which the binding last changed the text, and brings back a text that Escape has discarded. The browser's menu offers
+ *   no Redo, so users need the keys.
+ *
+ * Escape discards a typed value, unless that key closes a list of suggestions. A control that has `disabled` in the HTML is never
+ * enabled. Other users appear with the names in their tokens, and `--thalweg-editor-color` is the default colour of the first one.
+ *
+ * A double click on a button acts once, unless the button adds or moves a row and stays under the pointer. Undoing the removal of a
+ * row in `thalweg-status` inserts a copy with the same values and identifier. For a button that takes back stored values and rows,
+ * use the container's `undo`.
+ *
+ * A button with `data-set` has `aria-busy` while it waits for the service to accept earlier edits, and does nothing if one of these is
+ * rejected. Like submitting the form, it writes a held value unless that would replace a value that the user has not seen.
+ *
+ * A control with the same name as a password input is not bound, so a button can safely reveal the password. The console warns about a
+ * name that the node lacks, a custom element, a select or checkbox of a component library, and a value that a script has changed without
+ * an event. Other users see who is in a field only while its own control has the focus, and not a widget that replaces it.
  *
  * @param element a `form`, or another element such as a row of a table. Bindings can be nested
  */

@@ -1,4 +1,5 @@
-// Keeps values that are not in the document on the device, so that they outlast their page.
+// Keeps values that are not in the document on the device, so that they outlast their page. A store gets them
+// immediately. The storage of a tab, and a store on an insecure origin, get them when the page is hidden or ends.
 
 import { randomId } from "../internal/hash.js";
 import { isMultiTenant, storagePrefixOf, tenantOf } from "../internal/hooks.js";

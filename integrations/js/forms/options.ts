@@ -7,12 +7,20 @@ import type { TreeNode } from "../thalweg-tree.js";
 export type FormValue = TreeNode | SharedMap | SharedDirectory | Directory | TypedMap<unknown>;
 
 /**
- * What a field contains beyond its type. Dates and times are strings as in ISO 8601, and an `instant` has an offset or `Z`. A
- * `decimal` is a string with a point. An array lists the possible values.
+ * What a field contains beyond its type. Dates and times are strings as in ISO 8601, and an `instant` has an offset or `Z`. A `decimal`
+ * is a string with a point. An array lists the possible values.
+ *
+ * In a text input, users can type a number with a point or a comma, and with full-width digits: `12,50` is 12.50, and `0,125` is 0.125.
+ * They can group its digits as in `1,250.50`, `1.250,50`, `1 250,50` or `1'250.50`. What `1.250` means depends on the page's `lang`. In
+ * an input of the type `number`, the browser decides what can be typed.
  */
 export type Format = "integer" | "decimal" | "date" | "time" | "datetime" | "instant" | "month" | readonly string[];
 
-/** Why a value is not in the document, or another text of a form. */
+/**
+ * Why a value is not in the document, or another text of a form. The text of an error is also the custom validity of its control. A
+ * rejection appears at the controls whose edit was taken back, at the field that the rule has named, or else at the end of the form.
+ * Without `thalweg-status`, a bound `form` shows each returned value in a `<p class="thalweg-returned">`.
+ */
 export interface Problem {
     /** In English, unless it comes from a rule or from the browser. */
     readonly reason: string;
@@ -21,12 +29,22 @@ export interface Problem {
      * control, `not-saved` if the edit is impossible, `unfinished` for a value that the user has yet to confirm, and `incomplete`
      * while its object lacks other values. `returned` introduces a value that has lost its control, and `dismiss` is its button.
      * `year`, `ambiguous`, `changed` and `confirm` are questions, and `save`, `discard` and `both` their answers. `removed` says that
-     * the row in which the user was is gone.
+     * the row in which the user was is gone. `confirm` is asked for an empty `data-thalweg-confirm`.
      */
     readonly code?: string | undefined;
 }
 
-/** What the user can reply if a field asks about a value. */
+/**
+ * What the user can reply if a field asks about a value. A form shows the answers in a `<span class="thalweg-answers">`. Leaving the
+ * control or submitting the form answers nothing.
+ *
+ * - `year`, `unfinished` and `changed` offer to save or to discard the value.
+ * - In a `textarea`, `changed` is asked if both users have changed the same place, or the merged text exceeds `maxlength`. If both have
+ *   only added words there, it also offers to keep both. If the user types on instead of answering, the other value stays visible until
+ *   they have finished.
+ * - `ambiguous` offers the meaning in the page's language, and then the other one. The answer is saved without zeros at the end of its
+ *   decimals, so that 25 does not go on looking like `25.000`. A number that a component has converted is never questioned.
+ */
 export interface Answer {
     readonly label: string;
     readonly choose: () => void;
@@ -34,7 +52,10 @@ export interface Answer {
 
 /** The options of both kinds of binding. */
 export interface CommonOptions {
-    /** The document, or a draft. */
+    /**
+     * The document, or a draft. The controls are disabled while a draft is merged. Its `merge` also fails if a form had an invalid value
+     * when it was unbound, until the user corrects or dismisses that value.
+     */
     readonly container: Container;
     /** For a data structure behind a handle, the initial object that leads to it. Its rights then apply. */
     readonly part?: string | undefined;
@@ -43,19 +64,45 @@ export interface CommonOptions {
 }
 
 export interface FormOptions extends CommonOptions {
+    /**
+     * The node or map. In a map, an empty control removes its key.
+     *
+     * If a name such as `address.city` leads into an optional object that is missing, the form creates that object as soon as all its
+     * required fields have values. An empty string counts as a value. Until then, and after a rejection, the entered values stay in
+     * their controls. If two users create the object concurrently, it gets the fields, rows and ticked choices of both, and the later
+     * value of a field wins. If another user creates it first, a waiting value is marked as not saved. It is written when the user
+     * leaves its control, or with Enter if the field now has a value.
+     */
     readonly value: FormValue;
     /**
-     * Writes only values that the user has finished. Asks before a typed value replaces one that has arrived during the typing,
-     * and if a number has two meanings. It is recommended, but false by default.
+     * Writes only values that the user has finished. Asks before a typed value replaces one that has arrived during the typing, and if a
+     * number has two meanings. It also asks if the user's first key edits a value that has just arrived in their control. It is
+     * recommended, but false by default.
+     *
+     * An unwritten value is marked as not saved after a reload, and if another user writes its field while a lock or another window
+     * interrupts the typing. A careful form writes such a value only as the answer to its question. Other forms write it when the user
+     * presses Enter or edits it, and after a reload also when they leave its control. Escape discards it.
      */
     readonly careful?: boolean | undefined;
     /**
-     * Returns false for a field or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway.
+     * Returns false for a field or a list of rows that a rule does not let the user edit. Locks and tokens apply anyway. It is asked
+     * again after each edit, and after `refresh` of the binding.
      *
      * @param owner the option `value`, or the node of a row
      */
     readonly editable?: ((name: string, owner: FormValue) => boolean) | undefined;
-    /** Returns the content of the row that a button with `data-add` appends to the array with this name. With `data-new-row`, only the fields without a control. */
+    /**
+     * Returns the content of the row that a button with `data-add` appends to the array with this name. With `data-new-row`, it needs
+     * only the fields without a control.
+     *
+     * A list can have one element with `data-new-row`, if the page's schema declares one type for its rows. Its controls start with the
+     * values of their HTML, and get these again after each added row. Until the row is added, their values count as unsaved, and other
+     * users do not see them. Submitting the form, a `data-set` button and the merge of a draft neither check nor save them. They are
+     * returned as text if the page is reloaded, the binding ends, or another user removes the parent row.
+     *
+     * A rejected row returns to these controls, with the reason at the named field or the first one. If the user has begun another row
+     * by then, `thalweg-status` shows it instead.
+     */
     readonly newRow?: ((name: string) => unknown) | undefined;
     /** By the names of controls. They count before the static member `formats` of a node's class, which generated schemas have. */
     readonly formats?: { readonly [name: string]: Format } | undefined;
@@ -74,18 +121,37 @@ export interface BoundField<T = unknown> {
     readonly value: T;
     /** The same for a text input: never undefined, with the decimal separator of the page, and an instant in the user's time zone. */
     readonly text: string;
-    /** A value that the user is typing is written when they leave the input or press Enter, and any other at once. */
+    /**
+     * A value that the user is typing is written when they leave the input or press Enter, and any other at once. A date with a segment
+     * for each part is written when they leave all segments. A value that only repeats the stored one is no edit, so a component may
+     * report what it was given.
+     */
     readonly setValue: (value: unknown) => void;
     /** Why the value is not in the document. */
     readonly error: string | undefined;
-    /** If the error is a question, show a button for each of these. Enter in an input chooses the first one. */
+    /**
+     * If the error is a question, show a button for each of these. Enter in an input chooses the first one, but it does not answer in a
+     * `textarea`, and some phones lack that key.
+     */
     readonly answers?: readonly Answer[];
     /** The names of the other users who are in this field. */
     readonly editors: readonly string[];
+    /** Whether the user may not edit the field. */
     readonly disabled: boolean;
-    /** Call it when the control gets the focus, so that others see the user in this field before they type. */
+    /**
+     * Call it when the control gets the focus, so that others see the user in this field before they type. Without it:
+     *
+     * - a number or date input does not notice an unfinished value;
+     * - a held choice is not written when the user leaves its checkbox or select;
+     * - text that a component passes on only after Enter or when the user leaves it, as Vuetify's `v-date-input` and `v-combobox
+     *   multiple` do, does not count as `unsaved`, and is not returned after a reload.
+     */
     readonly onFocus: () => void;
-    /** The `ref` of the control or of an element around it. With it, users can start threads on the field, and the option `comments` marks it. */
+    /**
+     * The `ref` of the control or of an element around it. With it, users can start threads on the field, and the option `comments`
+     * marks it. In Vue, write `:ref="title.controlRef"`. Angular's directive needs no ref. For threads on a row of such controls, also
+     * bind the row's element with `useForm`.
+     */
     readonly controlRef?: (control: unknown) => void;
 }
 

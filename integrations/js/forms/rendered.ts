@@ -1,4 +1,8 @@
 // The values that the HTML of a page has, and what the user has changed in them before the document was open.
+//
+// A change is written if the stored value is still that of the HTML, or if a text fills an empty field, unless the page is revisited.
+// Otherwise a text is held, and a choice or the text of a SharedString is returned; a removed tick comes back. If the control of a
+// text still has the focus, the user goes on editing. A change in a row that is gone, or that has no identifier, is always returned.
 
 import { isChoice, isSelect, isTyping, type Control } from "./values.js";
 import { formModel } from "./widgets.js";

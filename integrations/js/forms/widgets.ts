@@ -1,4 +1,7 @@
 // Supports widgets that draw a control themselves, such as searchable selects and date pickers.
+//
+// A widget that hides its input, as flatpickr does on phones and with altInput, is created after the binding, because hiding makes an
+// early change look like the rendered value. After a reload, flatpickr may show an unfinished text as another date, marked as not saved.
 
 import type { Unsubscribe } from "../stores/store.js";
 import type { Control } from "./values.js";

@@ -35,6 +35,31 @@ export function useInput(options: InputOptions): (element: HTMLInputElement | HT
 /**
  * Binds one field of a tree node or a map, for a controlled component such as those of MUI. Give the component no `name`.
  *
+ * In these examples, `due`, `country`, `budget` and `title` are results of this hook:
+ *
+ * ```tsx
+ * // MUI's date picker, for a field with the format "date"
+ * const date = useMemo(() => (due.value ? dayjs(due.value) : null), [due.value]);
+ * <DatePicker value={date} onChange={(next) => due.setValue(next?.toDate() ?? null)} disabled={due.disabled}
+ *   slotProps={{ textField: { onFocus: due.onFocus, helperText: due.error } }} />;
+ *
+ * // MUI's Autocomplete
+ * <Autocomplete options={["France", "Italy"]} value={country.value ?? null} onChange={(_, next) => country.setValue(next)}
+ *   onFocus={country.onFocus} disabled={country.disabled}
+ *   renderInput={(input) => <TextField {...input} helperText={country.error} />} />;
+ *
+ * // react-number-format
+ * <NumericFormat thousandSeparator valueIsNumericString value={budget.value ?? ""}
+ *   onValueChange={({ value }) => budget.setValue(value)} onFocus={budget.onFocus} disabled={budget.disabled} />;
+ *
+ * // react-hook-form, whose useForm returns register and setValue
+ * useEffect(() => setValue("title", title.text), [setValue, title.text]);
+ * <input {...register("title", { onChange: (event) => title.setValue(event.target.value) })}
+ *   onFocus={title.onFocus} disabled={title.disabled} />;
+ * ```
+ *
+ * The validation of react-hook-form does not prevent a write. Use attributes such as `required` for that, or a rule.
+ *
  * @typeParam T is not checked at run time
  */
 export function useField<T = unknown>(options: FieldOptions): BoundField<T> {
