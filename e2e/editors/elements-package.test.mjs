@@ -16,6 +16,9 @@ const bundle = (contents, loader = "js") =>
     buildSync({ stdin: { contents, loader, resolveDir: "." }, bundle: true, minify: true, write: false, metafile: true, preserveSymlinks: true });
 const [script] = bundle('import "thalweg/elements"').outputFiles;
 
+// The script has both languages. When it is minified, the threads are 37 % of it, the history 17 %, the texts 14 %, and the status with
+// the connected users 10 %. The rest is shared code, much of it the stores for the status and returned work. A bundle that already has
+// thalweg/forms and thalweg/comments grows by 56 kB.
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;

@@ -2,19 +2,31 @@ import type { Comments } from "../comments/index.js";
 import type { Suggestions } from "../suggestions/index.js";
 import type { Container } from "../thalweg.js";
 
-/** The properties of `thalweg-editor`. */
+/**
+ * The properties of `thalweg-editor`. A new value of any but `upload` starts a new editor, which keeps the caret but not the undo steps.
+ * Name the text with `aria-label` or `aria-labelledby`, and not with a `label` around the element.
+ *
+ * While the user may not edit the text, "Read-only" replaces the toolbar.
+ *
+ * The toolbar is one tab stop, in which the arrows, Home and End move. Tab and Shift+Tab change the level in a list and the cell in a
+ * table, and Ctrl+K edits the link. Details are always open, and the classes of a linked column have no effect in the editor.
+ */
 export interface EditorProperties {
-    /** The document. Its token has the name at the user's cursor. The element shows its children until it has this and `text`. */
+    /**
+     * The document. The `name` in its token, or else the `id`, appears at the user's cursor. The element shows its children until it has
+     * this and `text`.
+     */
     container?: Container | null | undefined;
     /** The name of a `SharedString` among the initial objects. Also an attribute. */
     text?: string | undefined;
-    /** The value that `thalweg-threads` gets. The editor highlights those that belong to its text. */
+    /** The value that `thalweg-threads` gets. The editor highlights those that belong to its text and container. */
     comments?: Comments | readonly Comments[] | undefined;
     /** They are ignored unless they belong to the text. */
     suggestions?: Suggestions | undefined;
     /**
-     * Stores a picture that the user has chosen, pasted or dropped, and returns its URL. The user sees the message of an error.
-     * Without this function, users cannot add picture files.
+     * Stores a picture that the user has chosen, pasted or dropped, and returns its URL, which is relative or has `http` or `https`. The
+     * user sees the message of an error. Without this function, users cannot add picture files. Pictures that pasted HTML names by such
+     * a URL keep it.
      */
     upload?: ((file: File) => Promise<string>) | undefined;
 }

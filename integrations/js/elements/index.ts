@@ -39,8 +39,12 @@ declare global {
     }
 
     interface HTMLElementEventMap {
-        /** The user has chosen a point in `thalweg-history`, or none any more. */
+        /**
+         * The user has opened an entry of `thalweg-history`, or chosen a change to restore. Pass the number to `openAt` for a preview.
+         * It is undefined when the entry closes, as it does after a restore.
+         */
         "thalweg-preview": CustomEvent<{ readonly sequenceNumber: number | undefined }>;
+        /** The user has selected another item in `thalweg-threads`, or none any more. The event bubbles. */
         "thalweg-select": CustomEvent<{ readonly id: string | undefined }>;
     }
 }

@@ -6,7 +6,10 @@ export interface Person {
 
 /** The properties of all elements. */
 export interface CommonProperties {
-    /** Returns the URL of a user's picture. Without one, the avatar shows initials. */
+    /**
+     * Returns the URL of a user's picture. Without one, the avatar shows initials. An agent has a robot instead, and is a separate
+     * author in the filter of threads. The elements recognize it by its name, which begins with "Assistant for" in all languages.
+     */
     avatarOf?: ((user: Person) => string | undefined) | undefined;
 }
 

@@ -1,18 +1,43 @@
 import type { Container, Handle, StoredChange, ThalwegClient } from "../../thalweg.js";
 import type { CommonProperties } from "../types.js";
 
-/** The properties of `thalweg-history`. */
+/**
+ * The properties of `thalweg-history`.
+ *
+ * The element takes the names of fields and choices from the labels of a bound form, or else from their keys. It names a row by its
+ * present title, or by its number if it was deleted or has no identifier. It shortens quotations to 120 characters, and shows a
+ * placeholder for an attached image. Its buttons are not printed.
+ *
+ * A comparison offers the named versions, the loaded entries and the present. It shows each changed field with both values, added and
+ * removed rows, and each changed text with its deleted and inserted words, also without the property `text`.
+ */
 export interface HistoryProperties extends CommonProperties {
-    /** The client that has opened the container. */
+    /**
+     * The client that has opened the container.
+     *
+     * The first 20 periods take three requests: for the periods, the named versions and the changes. Each further page takes two. The
+     * changes of a page are loaded for its latest 3,000 operations, and those of other periods when the user opens them. A comparison
+     * loads all changes between its versions, and takes one more request for each changed text.
+     *
+     * While the element is visible, it asks for what is new after a pause of one second in the edits, and every 15 seconds during
+     * continuous editing. A version that another user names appears with the next edit, or when the element becomes visible again.
+     */
     client?: Pick<ThalwegClient, "history" | "namedVersions" | "changes" | "changesHtml" | "saveVersion" | "restore"> | undefined;
+    /** A service document. */
     container?: Container | undefined;
     /**
-     * Returns the words that follow the name of a change's author, such as "approved the request". The empty string hides the
-     * change, and undefined keeps the default description.
+     * Returns the words that follow the name of a change's author, such as "approved the request". The empty string hides the change,
+     * also in comparisons, and undefined keeps the default description.
      */
     describe?: ((change: StoredChange) => string | undefined) | undefined;
-    /** The parts that a restore changes, by default all except comments. With an empty list, users can neither restore nor name versions. */
+    /**
+     * The parts that a restore changes, by default all except comments. Only users who may edit all of them are offered a restore. With
+     * an empty list, users can neither restore nor name versions.
+     */
     parts?: readonly string[] | undefined;
-    /** A rich text whose changes are shown in their context: the name of a part, which can be an attribute, or a handle. */
+    /**
+     * A rich text whose changes are shown in their context: the name of a part, which can be an attribute, or a handle. Opening a period
+     * then takes one more request.
+     */
     text?: string | Handle | undefined;
 }

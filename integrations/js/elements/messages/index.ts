@@ -15,8 +15,10 @@ export type AllMessages = Messages & EditorMessages;
 type Translation = Partial<AllMessages>;
 
 /**
- * The texts by language. An element uses those of the nearest `lang` attribute: for `de-CH` first that entry, then `de`, then
- * `en`. Change or add texts before the elements get their properties.
+ * The texts by language. An element uses those of the nearest `lang` attribute: for `de-CH` first that entry, then `de`, then `en`.
+ * Change or add texts before the elements get their properties. `en` has all keys, and those of the editor once that is imported.
+ *
+ * Forms take their errors from here, too. Errors for attributes such as `required` come from the browser, in its own language.
  */
 export const messages: { en: Translation; de: Translation; [language: string]: Translation } = { en: { ...en }, de };
 
