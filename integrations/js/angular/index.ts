@@ -185,11 +185,21 @@ function injectBinding<E extends HTMLElement, O extends object>(
 }
 
 /**
- * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`. When the
- * options become undefined, the controls are reset and disabled.
+ * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `ngModel`.
+ *
+ * When the options become undefined, the controls are reset and disabled. To use them for something else, pass no element. Controls that
+ * were never bound accept early input only while the page's first document opens.
+ *
+ * A reactive form has these limits:
+ *
+ * - Give options a `value` instead of `ngValue`, and radio buttons `[attr.value]` beside `[value]`. A `select` with `multiple` cannot
+ *   have a `FormControl`. The binding warns about these controls.
+ * - Keep the default of `updateOn`.
+ * - If a new value selects none of a group's radio buttons, their `FormControl` keeps the previous one.
  *
  * @param settings with `reactive`, the controls may also belong to a reactive form, which then follows the document: a control sends
- *     `input` and `change` when the binding has changed its value, so your handlers also run for the edits of other users
+ *     `input` and `change` when the binding has changed its value. So it becomes `dirty`, and your handlers also run for the edits of
+ *     other users
  */
 export function injectForm(
     element: View<HTMLElement>, options: MaybeSignal<FormOptions | undefined>, settings: { readonly reactive?: boolean } = {},
@@ -207,7 +217,7 @@ export function injectForm(
     injectBinding(bindForm, rendered, options);
 }
 
-/** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */
+/** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. Undefined options act as in {@link injectForm}. */
 export function injectInput(element: View<HTMLInputElement | HTMLTextAreaElement>, options: MaybeSignal<InputOptions | undefined>): void {
     injectBinding(bindInput, element, options);
 }

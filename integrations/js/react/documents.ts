@@ -34,7 +34,10 @@ function useIsClient(): boolean {
     return useSyncExternalStore(constant, () => true, () => false);
 }
 
-/** Like `Suspense`, but a server renders only the fallback. */
+/**
+ * Like `Suspense`, but a server renders only the fallback, and so does hydration. Inside a plain `Suspense` the result is the same, but
+ * React logs an error. `useValue`, `useTree` and `useStatus` also render on a server, for a document that your code has opened there.
+ */
 export function ClientSuspense(props: { readonly fallback?: ReactNode; readonly children?: ReactNode }): ReactElement {
     return useIsClient() ? createElement(Suspense, { fallback: props.fallback }, props.children)
         : createElement(Fragment, null, props.fallback);
@@ -61,11 +64,15 @@ function useCached<T>(request: Request<T>): T {
 const NO_CLIENT = { open: () => Promise.reject(new Error("useDocument needs a <ThalwegProvider> with a client above it")) };
 
 /**
- * Opens or creates a service document, and suspends until it is open. Components that pass the same id and store share it,
- * with the schema and options of the first. It is closed when none of them is left and its work is saved.
+ * Opens or creates a service document, and suspends until it is open. Components that pass the same id and store share it, with the
+ * schema and options of the first.
  *
- * If the document must be loaded again, the component renders with the new container: see `Status.replaced`. If it
- * cannot be opened, the error goes to the nearest error boundary: see {@link useRetry}.
+ * It is closed a second after the last of them has unmounted, but stays open while it has edits, uploads or images on their way. It also
+ * stays open for returned work that is not dismissed, unless a store keeps that work and the page has no `thalweg-status`.
+ *
+ * If the document must be loaded again, the component renders with the new container: see `Status.replaced`. If it cannot be opened, the
+ * error goes to the nearest error boundary: see {@link useRetry}. Without that hook, this one tries again if the boundary is reset more
+ * than a second later, unless React is still waiting for another document.
  */
 export function useDocument<S extends ContainerSchema>(id: string, schema: S, options: DocumentOptions<S> = {}): Container<S> {
     return useCached(documentRequest(useContext(ClientContext) ?? NO_CLIENT, id, schema, options)) as Container<S>;
@@ -81,11 +88,12 @@ export function useText(name: string, options: Omit<TextOptions, "signal">): Ope
 }
 
 /**
- * Returns a function that opens a document again, for example after a new login. In the fallback of an error boundary, this hook
- * also repeats an opening that has failed for a temporary cause, and lets `thalweg-status` explain the failure.
+ * Returns a function that opens a document again, for example after a new login. In the fallback of an error boundary, this hook also
+ * lets `thalweg-status` explain the failure. If the error is `retryable`, it repeats the opening after up to 16 seconds, and when the
+ * browser goes online.
  *
- * @param failed the error that {@link useDocument} or {@link useText} has thrown, or their document, which an error may close.
- *     With other errors, the function does nothing
+ * @param failed the error that {@link useDocument} or {@link useText} has thrown, or their document, which an error may close. With
+ *     other errors, the function does nothing
  * @param onOpened is called when the document of an error is open. It should reset the boundary
  */
 export function useRetry(failed: unknown, onOpened?: () => void): () => void {

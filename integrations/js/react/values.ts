@@ -39,6 +39,7 @@ export function useValue<T>(array: TreeNode & readonly T[]): readonly T[];
 /**
  * Returns what a function reads from a source, and renders the component again only if that changes.
  *
+ * @param source a tree node, data structure, typed view or text, or a document or its `audience`
  * @param select must not edit. Return what is shown: a node or data structure in the result is compared by identity, so
  *     its edits do not render the component
  * @param equal by default, plain arrays and objects are compared by their contents

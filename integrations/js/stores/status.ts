@@ -22,8 +22,12 @@ export interface Status {
      * during an upload, and while a bound control has a value that the document lacks.
      */
     readonly stored: boolean;
+    /** Whether edits throw, because the user may only read. */
     readonly readOnly: boolean;
-    /** Whether the document is locked. If it is also `readOnly` and `dirty`, it differs from the locked one. */
+    /**
+     * Whether the document is locked, wholly or except for some parts. If it is also `readOnly` and `dirty`, it differs from the locked
+     * one.
+     */
     readonly locked?: boolean;
     /** The latest edit that the service has rejected. Each rejection is a new object. See `Container.onRejectedEdit`. */
     readonly rejected?: RejectedEdit | undefined;
@@ -31,7 +35,10 @@ export interface Status {
     readonly deferred?: DeferredEdit | undefined;
     /** The tenant's quota for which an edit, an upload or the connection waits, or because of which the last upload failed. */
     readonly full?: FullQuota | undefined;
-    /** Typed values that could not be written and have lost their control, for example with its row. A bound `form` shows them. */
+    /**
+     * Typed values that could not be written and have lost their control, for example with its row. A bound `form` shows them. `unsaved`
+     * and `stored` leave them out. The text of several choices has a line for each.
+     */
     readonly returnedValues?: readonly ReturnedValue[];
     /** Why the document was closed, for example with the status 403 after access was withdrawn. */
     readonly closed: { readonly status: number; readonly reason: string } | undefined;

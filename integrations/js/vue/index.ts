@@ -170,14 +170,16 @@ function useBinding<E extends HTMLElement, O extends object>(bind: (element: E, 
 }
 
 /**
- * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `v-model`. When the
- * options become undefined, the controls are reset and disabled.
+ * Binds the controls inside an element to a tree node or a map, as `bindForm` does. Give them a `name`, and no `v-model`.
+ *
+ * When the options become undefined, the controls are reset and disabled. To use them for something else, pass no element. Controls that
+ * were never bound accept early input only while the page's first document opens.
  */
 export function useForm(element: Maybe<HTMLElement>, options: Maybe<FormOptions>): void {
     useBinding(bindForm, element, options);
 }
 
-/** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. */
+/** Binds an `input` or a `textarea` to a `SharedString`, as `bindInput` does. Undefined options act as in {@link useForm}. */
 export function useInput(element: Maybe<HTMLInputElement | HTMLTextAreaElement>, options: Maybe<InputOptions>): void {
     useBinding(bindInput, element, options);
 }
