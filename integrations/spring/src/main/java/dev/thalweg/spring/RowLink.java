@@ -30,6 +30,8 @@ import org.springframework.security.core.Authentication;
  *
  * <p>Options return a copy. They name components by paths without indexes, such as {@code pets.name}. An unknown path, or
  * a component that cannot be mapped, stops the start of the application. Thread-safe.
+ *
+ * <p>Edits of the backend are written like those of users. So is the restore of a version.
  */
 public final class RowLink {
     /**
@@ -43,6 +45,11 @@ public final class RowLink {
          * Checks and completes an edit in its transaction, with the author's {@code Authentication}. An exception rolls
          * the transaction back. One edit can take several transactions, so send mails only after the commit. The
          * edit does not wait for what runs then, and stays saved if that fails.
+         *
+         * <p>Listeners that run after the commit need {@code REQUIRES_NEW} to write, and their exceptions are logged.
+         * Those of consecutive edits can overlap. Each holds one of the link's connections, so slow ones delay the
+         * edits and polls of all documents. If one is still running after one or two seconds, the log shows its stack,
+         * and the health is {@code DEGRADED} until it ends.
          *
          * @param entity the locked root, as the table has it
          * @param edit   changes the entities and flushes them. Run it once on the calling thread, or throw
@@ -62,6 +69,24 @@ public final class RowLink {
      * Links a record to a JPA entity. Each component stands for the attribute with its name: a list of records for a
      * one-to-many association, a nested record for an embeddable, a key for a reference to another entity, a list of keys
      * for a many-to-many association, and a list of values for an element collection.
+     *
+     * <ul>
+     * <li>A collection can be a list or a set. Children are sorted by {@code @OrderColumn}, by {@code @OrderBy} or by
+     * key.
+     * <li>The {@code @Identifier} of a child is not its key, so the row keeps its focus and comments when the database
+     * assigns a key. A child that is moved to the same list of another parent keeps its key and its unmapped columns.
+     * <li>A list of keys or values is a set, on either side of a {@code @ManyToMany}. Only the additions and removals
+     * of an edit are written. They never conflict, and delete no entity. Other elements keep their order and
+     * duplicates.
+     * <li>An optional embeddable is absent if all its columns are {@code NULL}. In a new row, an absent value leaves
+     * the entity's default.
+     * <li>A day is written as its midnight in the JVM's time zone. In a column without a zone, a time in the repeated
+     * hour at the end of summer time can shift by an hour.
+     * <li>Decimals are compared by value. The next refresh brings what a setter, a hook or the database has made of a
+     * value. It also adds the optional components of a later release.
+     * <li>The link calls setters where they exist, and entity listeners run. An edit of a child also raises the
+     * {@code @Version} of its root. That protects the child only from code that also changes or merges the root.
+     * </ul>
      *
      * @param prefix the id of a document is this text followed by the key of its row. No other document may begin with it
      * @param type   has one tree whose root is the record, and may have further parts, such as comments
@@ -86,6 +111,23 @@ public final class RowLink {
      * Lets users write together in a column with plain text, or with the source of Markdown. Each edit writes the whole
      * column, so give pages a {@code typingInterval}.
      *
+     * <ul>
+     * <li>If other code changes the column, only the words that differ are replaced, so comments and suggestions on the
+     * others stay. Edits wait for that refresh, and both changes are kept, also of the same word.
+     * <li>After the database or the documents are restored from a backup, the column wins. If a version is restored in
+     * which the text was empty, the text stays as it is, and is reported in {@code omitted}.
+     * <li>If a hook or a constraint of any attribute refuses a burst of typing, its words are returned to the user,
+     * with the keys that continue it until the user pauses for a second.
+     * <li>If a hook removes or replaces words, editors show that at the first poll after a pause of two seconds. The
+     * history keeps the typed words.
+     * <li>If a hook trims, escapes, inserts or appends, editors keep what was typed. That lasts until other code writes
+     * the column, the service loads the document again, or another instance refreshes it.
+     * <li>{@code NULL} is read as an empty text, and CRLF as LF. An emptied text writes an empty string.
+     * <li>When a release adds a text, the next refresh adds the part, or replaces its content. Raise the release of the
+     * type, so that earlier instances defer edits of a new part.
+     * <li>Each poll reads the texts of all open documents.
+     * </ul>
+     *
      * @param name of a {@code SharedString} in the document's type, and of a {@code String} attribute of the root entity
      */
     public RowLink text(String name) {
@@ -95,6 +137,8 @@ public final class RowLink {
     /**
      * Like {@link #text}, for rich text in a column with HTML. Edits write no scripts, event handlers or unsafe URLs. A
      * value with {@linkplain #unsupportedHtml unsupported markup} is read-only, unless you call {@link #keepMarkup}.
+     *
+     * <p>A hook that adds unsupported markup needs {@link #keepMarkup} or {@link #allowSimplifying}.
      *
      * @throws IllegalStateException without the dependency {@code thalweg-richtext}
      */
@@ -111,9 +155,14 @@ public final class RowLink {
      * is moved, or deleted and brought back, has only the standard markup. Spaces that a browser would collapse are not
      * written. A colour, font or alignment that a whole block inherits can be replaced, but not removed.
      *
-     * <p>An edit that cannot be applied in this way is rejected, such as one inside a MathML formula. A value is read-only
-     * if it cannot be written back unchanged, or if browsers might parse it in another way. Only {@code canEdit} of the
-     * document tells that. With {@link #allowSimplifying}, both are written in the standard markup instead.
+     * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
+     * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in
+     * another way. Only {@code canEdit} of the document tells that. With {@link #allowSimplifying}, both are written in
+     * the standard markup instead.
+     *
+     * <p>A new paragraph, item or cell repeats the class and style of a neighbour of its kind. An emptied text still
+     * has its comments, frames and scripts. The block comments of WordPress do not follow when users split, join or
+     * change blocks, and its paragraphs that only blank lines separate are shown as one.
      */
     public RowLink keepMarkup(String... names) {
         return with(copy -> {
@@ -139,12 +188,23 @@ public final class RowLink {
         return new HtmlText().losses(Objects.requireNonNullElse(html, ""));
     }
 
-    /** Rejects edits of some components. For a list or a nested record, that includes everything in it. */
+    /**
+     * Rejects edits of some components. For a list or a nested record, that includes everything in it.
+     *
+     * <p>In a new row, such a component must be absent, empty, zero, {@code false}, or the value that the row gets
+     * anyway.
+     */
     public RowLink readOnly(String... paths) {
         return with(copy -> copy.readOnly.addAll(List.of(paths)));
     }
 
-    /** Lets edits delete the rows of some lists. To delete a row that has children, their list must allow it, too. */
+    /**
+     * Lets edits delete the rows of some lists. To delete a row that has children, their list must allow it, too.
+     *
+     * <p>A deletion follows the cascades of the entities and tables, also to children that the record lacks. H2 cannot
+     * protect a child that another transaction is inserting at that moment. A deletion that was made offline includes
+     * the children that were added since. Undo inserts a row with a new key, and with defaults in its unmapped columns.
+     */
     public RowLink allowDeleting(String... paths) {
         return with(copy -> copy.deletable.addAll(List.of(paths)));
     }
@@ -157,6 +217,8 @@ public final class RowLink {
     /**
      * Lets edits change a reference to another JPA entity, or a list of such keys. Both are otherwise read-only.
      *
+     * <p>The check gets each entity that an edit adds, but none that it removes.
+     *
      * @param check returns whether the author may choose or add an entity. It runs in the transaction of the edit, with the
      *              author's {@code Authentication}. Users can send any key, also that of another customer's row
      */
@@ -168,6 +230,16 @@ public final class RowLink {
      * Runs the application's code around each write of a JPA link, for example to check the state of a workflow or to
      * compute a total. Forms receive its changes with the next refresh. A further hook runs inside the earlier ones.
      *
+     * <ul>
+     * <li>The hook is not called if the table already has the edit.
+     * <li>Running the edit flushes it, so the hook's queries see it. Constraints must hold by then, and a root that the
+     * hook changes afterwards gets a second version.
+     * <li>Rows that the edit has added, moved or deleted must stay as it has placed them.
+     * <li>Only the root and the edited rows are locked. Other entities that the hook changes need a {@code @Version} or
+     * a lock.
+     * <li>The transaction puts nothing into Hibernate's second-level cache, and evicts what it writes.
+     * </ul>
+     *
      * @param entity the class of the root entity
      */
     public <E> RowLink around(Class<E> entity, Around<E> hook) {
@@ -176,11 +248,12 @@ public final class RowLink {
     }
 
     /**
-     * Gives each write an {@code Authentication} with the application's own kind of principal.
+     * Gives each write an {@code Authentication} with the application's own kind of principal. By default, the
+     * principal is the user's id.
      *
      * @param author gets one with the user's id as its name, and the authorities from the token. It runs before the
      *               transaction, inside the {@link #tenantScope}. For an edit of the backend's own client, that name is
-     *               {@code backend}, which is no user of the application
+     *               {@code thalweg.user}, by default {@code backend}, which is no user of the application
      */
     public RowLink author(Function<Authentication, Authentication> author) {
         return with(copy -> copy.author = Objects.requireNonNull(author, "author"));
@@ -189,6 +262,9 @@ public final class RowLink {
     /**
      * Limits each tenant to the JPA entities that have its id in an attribute. An application with a
      * {@link TenantResolver} needs this option or {@link #tenantScope}.
+     *
+     * <p>New children get the root's value, such as its {@code organization}, if they have that attribute. The check of
+     * {@link #allowReference} must compare the tenant itself, with {@code write.tenantId()}.
      *
      * @param attribute of the root entity, such as {@code tenant} or {@code organization.id}
      */
@@ -199,6 +275,9 @@ public final class RowLink {
     /**
      * Lets the application limit each transaction to a tenant, for example with a thread-local variable that selects a
      * schema.
+     *
+     * <p>Set the tenant, run the work, and reset the tenant. Polls have no {@code Authentication}. If both methods of
+     * your {@link Rows} filter by {@code tenantId()}, pass {@code (tenant, work) -> work.run()}.
      *
      * @param scope gets the id of the tenant and the transaction, which it must run on the calling thread
      */
@@ -217,6 +296,13 @@ public final class RowLink {
     /**
      * Creates or refreshes the document of a committed row, and waits for that. Call it before the backend opens the
      * document. For pages, the token endpoint does so.
+     *
+     * <p>Only the link creates documents with its prefix. One that no client has open stays outdated until a token,
+     * this method or {@link #refresh} asks for it. A locked document is refreshed after it is unlocked; its lock does
+     * not keep other code from writing the rows.
+     *
+     * <p>With open-in-view, this call needs a second connection. A request for a token does not, because it returns its
+     * connection first.
      *
      * @return the id of the document, or empty if there is no such row
      * @throws dev.thalweg.jvm.ServiceException if the rows cannot be read, or the document cannot be written
@@ -237,6 +323,10 @@ public final class RowLink {
     /**
      * Deletes the document of a row with its comments and history, and waits for that. The row is not changed. Call it
      * after a row was deleted for good: another row with the same key would otherwise get this document.
+     *
+     * <p>While the root row is missing, edits are rejected and forms close with 403. The link never deletes the
+     * document by itself, because a job may delete a row and insert it again. With open-in-view, this call needs a
+     * second connection.
      *
      * @throws dev.thalweg.jvm.ServiceException if the document may still exist; call it again then
      */

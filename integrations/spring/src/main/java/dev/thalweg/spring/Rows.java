@@ -21,6 +21,12 @@ public interface Rows<K, R> {
      * Writes what differs between two records. The link has already checked its options and looked for conflicts. An
      * exception rolls the transaction back, and rejects the edit unless it is a transient failure of the database.
      *
+     * <p>Writing all columns of a locked row reverts nothing, because both records are based on what was just loaded.
+     * To refuse a value, throw {@link Write#rejection}.
+     *
+     * <p>In PostgreSQL, the transaction is {@code REPEATABLE READ}, so a query after a lock misses what was committed
+     * during the wait. A check of other rows therefore needs a constraint, or must update the row that it locks.
+     *
      * @param before what {@link #load} has returned in this transaction
      * @param after  the same with the edit. A row is new if {@code before} lacks its identifier; do not insert its
      *               read-only components. A row that has another parent was moved
