@@ -6,7 +6,7 @@ import type { TokenProvider } from "../thalweg.js";
 export interface BackendRequestOptions {
     /**
      * Replaces the global `fetch`, for example to add an `Authorization` header, or to send cookies to another origin.
-     * It must keep the headers of `init`.
+     * It must keep the headers of `init`. For such cookies, add `credentials: "include"`.
      */
     readonly fetch?: (url: string, init: RequestInit) => Promise<Response>;
 }
@@ -58,7 +58,13 @@ class BackendError extends Error {
  * ```
  *
  * With `<link rel="preload" as="fetch" crossorigin href="/thalweg/service">`, and the same for `/thalweg/token?document=ID`,
- * the browser makes these requests while it downloads the scripts.
+ * the browser makes these requests while it downloads the scripts. Each response is used once, within 30 seconds, unless you pass
+ * `fetch`. If a public page preloads these routes, Spring Security's default request cache does not redirect the user to them after
+ * the login. It does redirect to a protected route of your own that the page preloads.
+ *
+ * A response of 401 or a redirect to the login counts as the status 401. Open documents then close with it, and their stores keep
+ * the edits. While the backend is unreachable, they keep trying. A resource server's 403 with `insufficient_scope` counts as a refusal;
+ * for another origin, expose the header `WWW-Authenticate`.
  *
  * @param base the URL below which the backend has the routes `service` and `token`; absolute outside of browsers
  * @throws an error with `status` and `retryable`; the status is 401 if the user has to log in first
@@ -94,6 +100,9 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
 
 /**
  * Returns a provider that requests tokens from the backend, for pages that know the address of the service.
+ *
+ * Use it in code that cannot wait for {@link backendOptions}, such as the factory of `provideThalweg`. Create the client with the
+ * service's absolute `url`, the `tenant`, and this provider as `tokenProvider`.
  *
  * @param base the URL below which the backend has the route `token`; absolute outside of browsers
  */

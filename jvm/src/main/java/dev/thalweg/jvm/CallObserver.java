@@ -11,6 +11,17 @@ package dev.thalweg.jvm;
  *
  * <p>It is used by many threads, and for each keystroke in a document with rules. It must neither block nor throw: an
  * exception counts as one of the observed call.
+ *
+ * <p>Without Spring, name each rule with {@code rule(name, rule)} of the builder. In Spring Boot, a rule has the name
+ * of its bean, and the starter's observer is a bean that you can pass to your own projections. It puts the values of a
+ * {@link Call} into the MDC, as {@code thalweg.kind}, {@code thalweg.name}, {@code thalweg.tenant},
+ * {@code thalweg.document} and {@code thalweg.user}. Spring's structured logs include them. For a text log, set for
+ * example {@code logging.pattern.level=%5p [%X{thalweg.document}]}.
+ *
+ * <p>The starter makes each call of a projection or listener a Micrometer observation, and each review event is a call
+ * of its own. Its span has the three ids, and is the parent of your own spans. Rules run for each keystroke, so they
+ * have spans only with {@code thalweg.embedded.trace-rules=true}. A span does not continue a trace of the page, because
+ * edits are combined and can arrive days later.
  */
 @FunctionalInterface
 public interface CallObserver {

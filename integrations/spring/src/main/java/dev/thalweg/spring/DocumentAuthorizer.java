@@ -22,6 +22,11 @@ import org.springframework.security.core.GrantedAuthority;
  *
  * <p>It is called on the thread of a request when a page opens a document, and again before each token expires. To apply a
  * change at once, call the {@link AccessRevoker}.
+ *
+ * <p>In an application without Spring Security's filters, the {@code Authentication} wraps the principal of the request
+ * and has no authorities, unless a filter has put one into {@code SecurityContextHolder}. In a resource server, a token
+ * expires no later than the bearer token for which it was issued. A user with the id in {@code thalweg.user} gets no
+ * tokens.
  */
 @FunctionalInterface
 public interface DocumentAuthorizer {

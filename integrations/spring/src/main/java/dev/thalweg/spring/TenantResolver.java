@@ -16,6 +16,20 @@ import org.springframework.security.core.Authentication;
  * </pre>
  *
  * <p>It is called on the thread of a request, before the {@link DocumentAuthorizer}.
+ *
+ * <p>The routes {@code service} and {@code token} then need a login. They accept the parameter {@code tenant}, which an
+ * application without a resolver ignores, and otherwise use {@link #tenantOf}. The response of {@code service} also has
+ * {@code "multiTenant": true}.
+ *
+ * <ul>
+ * <li>If the user has no tenant, or the tenant was never created or was deleted, both routes respond with 403. Open
+ * documents close as after a withdrawn role.
+ * <li>If {@link #permits} refuses the tenant, {@code service} responds with 403 and {@code token} with 401. Open
+ * documents close, and their stores keep the pending edits.
+ * <li>If the tenant is suspended, {@code service} responds with 200 and {@code token} with 503. Open documents keep
+ * their edits and try to reconnect. A page cannot open a document that it has not stored, so check
+ * {@code Tenant.isSuspended()} and show a notice of your own.
+ * </ul>
  */
 @FunctionalInterface
 public interface TenantResolver {

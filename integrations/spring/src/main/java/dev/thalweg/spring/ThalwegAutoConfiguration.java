@@ -12,6 +12,30 @@ import org.springframework.context.annotation.Import;
  * {@link dev.thalweg.jvm.events.DocumentEdited} as application events. The properties below {@code thalweg} select an
  * embedded or a remote service. With a {@link TenantResolver}, {@link dev.thalweg.embedded.ThalwegTenants} replaces the
  * client and the revoker.
+ *
+ * <ul>
+ * <li><b>Key.</b> Without {@code thalweg.key}, a service with a folder keeps a random key in the file
+ * {@code tenant.key} there.
+ * <li><b>Routes.</b> The routes for pages need no CSRF token, and their responses are never cached. The service accepts
+ * tokens and no cookies, so it permits pages of all origins unless {@code thalweg.embedded.origins} lists some.
+ * <li><b>Shared port.</b> All other paths below {@code thalweg.path} belong to the embedded service, which receives no
+ * cookies. {@code server.ssl} and {@code server.compression} apply, and an idle connection takes no thread. In
+ * {@code http.server.requests}, these requests have a {@code uri} without ids.
+ * <li><b>Schema.</b> A {@code currentSchema} in the service's URL is ignored if it is that of
+ * {@code spring.datasource.url}, or if the schema has other tables. If the service's tables are already there, they
+ * remain in use.
+ * <li><b>Events.</b> With an embedded service, listeners run on one thread, or on up to
+ * {@code thalweg.embedded.listener-threads}. With a remote one, they run on the thread of the webhook's request, in one
+ * instance of the application. Webhooks of all types are also published as {@code WebhookEvent}.
+ * <li><b>Cluster.</b> Only the instance that owns a document publishes its events. Locks, revocations and projections
+ * are in the database, so they hold for all instances. With {@code thalweg.embedded.cluster.enabled=true}, the
+ * application does not start without {@code thalweg-service-cluster}.
+ * <li><b>Actuator.</b> {@code management.health.thalweg.enabled=false} removes the health component. The endpoints
+ * {@code env} and {@code configprops} hide the key, the webhook's secret and the database's password, also with
+ * {@code show-values}.
+ * <li><b>Shutdown.</b> The web server and the executors stop first, and then an embedded service. Beans are destroyed
+ * after that, so {@code @PreDestroy} methods cannot use the client.
+ * </ul>
  */
 @AutoConfiguration
 @Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class, AgentBeans.class})
