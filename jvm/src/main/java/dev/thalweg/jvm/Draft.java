@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A draft has no connection. Nobody sees its presence, and {@link #synced} waits for the merge. It cannot upload
  * attachments, or edit queues, registers, claims, pacts and tasks.
  *
+ * <p>A client logs a warning when 100 drafts are open.
+ *
  * @param <T> the data types in it
  */
 public final class Draft<T> extends ContainerDocument<T> {

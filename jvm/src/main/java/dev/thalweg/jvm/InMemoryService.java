@@ -143,6 +143,8 @@ public final class InMemoryService implements AutoCloseable {
      * Completes when everything is delivered that is not held back, including the edits that listeners make in response.
      * It does not wait for other threads, for stores, or for what clients delay, such as summaries.
      *
+     * <p>Clients also delay their presence, and their reconnection after a pause of many seconds.
+     *
      * @throws IllegalStateException if the service is closed
      */
     public CompletableFuture<@Nullable Void> settled() {

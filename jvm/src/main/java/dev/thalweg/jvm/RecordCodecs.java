@@ -36,6 +36,18 @@ import java.util.Set;
  * <p>Decoding ignores unknown members, and {@link Codec#encodeUpdate} keeps them at all levels, by the rules of
  * {@link dev.thalweg.schema.TypedNode#update}. Decoding fails if a component is missing that is not optional, or if
  * the constructor of a record throws. Decoded collections cannot be modified. All errors name the position in the value.
+ *
+ * <p>The classes of {@code java.time} that are stored as strings are {@code Instant}, {@code LocalDate},
+ * {@code LocalTime}, {@code LocalDateTime}, {@code OffsetTime}, {@code OffsetDateTime}, {@code ZonedDateTime},
+ * {@code YearMonth}, {@code MonthDay}, {@code Duration}, {@code Period}, {@code ZoneId} and {@code ZoneOffset}. Their
+ * form is ISO 8601, apart from the names of zones. For the limit of 1,000 characters, a {@code BigDecimal} counts as if
+ * it had no exponent.
+ *
+ * <p>{@code @Nullable} can come from any library that keeps it at run time, such as JSpecify. A JSON null is read as an
+ * empty component, except for a {@link JsonValue}. A null element of a collection is stored as a JSON null.
+ *
+ * <p>Unlike a derived codec, an object codec from {@code Codecs} keeps only its own unknown members in an update, and
+ * not those inside its fields.
  */
 public final class RecordCodecs {
     /* Each record is added before its components are examined, so that a recursive one finds itself. */

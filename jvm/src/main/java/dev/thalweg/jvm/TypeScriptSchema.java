@@ -23,6 +23,13 @@ import java.util.List;
  * <pre>{@code
  * TypeScriptSchema.of(Board.TYPE).check(Path.of("page/schema.ts"));
  * }</pre>
+ *
+ * <p>Named lists and maps of a tree have classes, too. A typed map, directory or cell with {@link RecordCodecs} gets a
+ * {@code Codec} and a type for each record. {@code Codecs.STRING}, {@code NUMBER} and {@code BOOL} become the same
+ * codecs. Other codecs become {@code Codec.json()}, and so do handles, nullable elements, and a record within itself.
+ *
+ * <p>{@code addMissing} and {@code undoAll} are options of {@code open} in JavaScript, and not part of the module. All
+ * modules export the name {@code schema}, so a page that imports two must rename one.
  */
 public final class TypeScriptSchema {
     private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE] [--formats], such as "
@@ -67,6 +74,18 @@ public final class TypeScriptSchema {
      * Returns a copy whose module also tells at run time what strings and numbers stand for. It exports an array with the
      * values of each enum. Each class and codec of a record has the member {@code formats}, which marks its enums, dates,
      * decimals and integers, and which {@code thalweg/forms} uses. The stored schemas stay the same.
+     *
+     * <p>A component, or a list of such components, has one of these formats:
+     *
+     * <ul>
+     * <li>the array of its values for an enum
+     * <li>{@code decimal} for {@code BigDecimal}
+     * <li>{@code integer} for {@code int}, {@code long}, {@code short}, {@code byte}, {@code BigInteger} and
+     * {@code Year}
+     * <li>{@code date} for {@code LocalDate}, {@code time} for {@code LocalTime}, {@code datetime} for
+     * {@code LocalDateTime}, and {@code month} for {@code YearMonth}
+     * <li>{@code instant} for {@code Instant}, {@code OffsetDateTime} and {@code ZonedDateTime}
+     * </ul>
      */
     public TypeScriptSchema withFormats() {
         return new TypeScriptSchema(parts, release, module, true, typed);

@@ -75,6 +75,9 @@ public final class RowLink {
      * key.
      * <li>The {@code @Identifier} of a child is not its key, so the row keeps its focus and comments when the database
      * assigns a key. A child that is moved to the same list of another parent keeps its key and its unmapped columns.
+     * <li>Let the binding of a page create the rows of a list. If a child has a required column that the record lacks,
+     * set it in a field initializer or a {@code @PrePersist} method, which can read the parent and the author's
+     * {@code Authentication}.
      * <li>A list of keys or values is a set, on either side of a {@code @ManyToMany}. Only the additions and removals
      * of an edit are written. They never conflict, and delete no entity. Other elements keep their order and
      * duplicates.
@@ -125,6 +128,8 @@ public final class RowLink {
      * <li>{@code NULL} is read as an empty text, and CRLF as LF. An emptied text writes an empty string.
      * <li>When a release adds a text, the next refresh adds the part, or replaces its content. Raise the release of the
      * type, so that earlier instances defer edits of a new part.
+     * <li>Without a {@code typingInterval}, each key is an edit. A longer interval saves transactions, but a rejection
+     * takes back more words. Keys that wait count as unsaved, and a store keeps them across a reload.
      * <li>Each poll reads the texts of all open documents.
      * </ul>
      *
@@ -140,7 +145,10 @@ public final class RowLink {
      *
      * <p>A hook that adds unsupported markup needs {@link #keepMarkup} or {@link #allowSimplifying}.
      *
-     * @throws IllegalStateException without the dependency {@code thalweg-richtext}
+     * <p>In a Tiptap of your own, leave the option {@code inline} of {@code Image} off, because it hides each image
+     * that is alone in its paragraph.
+     *
+     * @throws IllegalStateException without the dependency {@code thalweg-richtext}, which the starter includes
      */
     public RowLink html(String name) {
         return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"),
@@ -163,6 +171,9 @@ public final class RowLink {
      * <p>A new paragraph, item or cell repeats the class and style of a neighbour of its kind. An emptied text still
      * has its comments, frames and scripts. The block comments of WordPress do not follow when users split, join or
      * change blocks, and its paragraphs that only blank lines separate are shown as one.
+     *
+     * <p>The element {@code thalweg-status} names a text that is read-only. A hook that sanitizes the column removes
+     * the kept markup at the first edit, unless its rules allow that markup.
      */
     public RowLink keepMarkup(String... names) {
         return with(copy -> {
