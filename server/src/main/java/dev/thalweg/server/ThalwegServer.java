@@ -295,6 +295,8 @@ public final class ThalwegServer implements AutoCloseable {
      *
      * <p>Close the client before the service. The result counts as a token that is issued now: it ends when its user is
      * {@linkplain #revoke(String, String) revoked}.
+     *
+     * <p>In a cluster, the client also opens documents that another node owns.
      */
     public Function<Platform, ServiceFactory> access(DocumentAccess access) {
         ProgramAccess revocable = new ProgramAccess(authority, listener.connections(), System.currentTimeMillis());

@@ -133,6 +133,13 @@ public final class EmbeddedService implements AutoCloseable {
      * Returns a new client that reads, edits and manages all documents, without a socket and a token. It has a thread, so keep
      * it or close it. It is closed with the service at the latest.
      *
+     * <p>Connecting as a writer adds a join and a leave to the log of a document. So this client opens it as a reader,
+     * and reconnects as a writer with its first edit. It is a writer from the start if it creates the document, has a
+     * store, or finds tasks, pacts or queues in it.
+     *
+     * <p>If the client falls behind, for example because a function blocks, the service disconnects it. It then
+     * reconnects and catches up.
+     *
      * @param user the id and name that other clients and listeners see
      * @throws IllegalStateException if the service is closed
      */
@@ -141,7 +148,8 @@ public final class EmbeddedService implements AutoCloseable {
     }
 
     /**
-     * Like {@link #client(String)}, with other permissions or more properties of the user.
+     * Like {@link #client(String)}, with other permissions or more properties of the user. With
+     * {@link Builder#multiTenant()}, the access can be for any tenant.
      *
      * @throws IllegalArgumentException if the access is for another tenant, and the service has only one
      */
@@ -160,6 +168,10 @@ public final class EmbeddedService implements AutoCloseable {
      * thread of its own, and may block and open documents. Edits that are made while it is busy become one event for
      * each document. If it throws, that is logged and the event is not repeated. Events that are waiting when the
      * process is killed are lost.
+     *
+     * <p>Opening a document, presence, summaries and the initial content of a new service document are not edits.
+     * Documents are served in the order of their first waiting edit, and tenants take turns. An event can also be lost
+     * if the database fails during a write, so that the service does not learn its result.
      *
      * @return ends the calls
      * @throws IllegalStateException if the service is closed
@@ -196,7 +208,13 @@ public final class EmbeddedService implements AutoCloseable {
      */
     public record Health(boolean up, String message) {}
 
-    /** Returns its state without blocking. A full disk or a lost database is noticed when it is next used. */
+    /**
+     * Returns its state without blocking. A full disk or a lost database is noticed when it is next used.
+     *
+     * <p>The service is down while its writes fail or wait, after a fatal error such as {@code OutOfMemoryError}, and
+     * once it is being closed. An instance of a cluster also checks its database every two seconds. {@code GET /health}
+     * on the port of the service has the status of the storage, too.
+     */
     public Health health() {
         Throwable fatal = observers.fatal();
         String ofNode = node == null ? null : node.problem();
@@ -276,6 +294,13 @@ public final class EmbeddedService implements AutoCloseable {
      * <p>On the thread of one of its clients, this returns before that is done, and errors are logged. A listener that
      * closes the service receives the remaining edits after its call. Further calls wait until the service has stopped,
      * except on the threads of its clients and listeners.
+     *
+     * <p>A warning names the documents whose events remain after ten further seconds.
+     *
+     * <p>Some versions of Netty 4.2 keep the classes of a stopped web application in memory until the Flight Recorder
+     * is initialized. If another class loader than that of the class path has loaded such a version, this method
+     * initializes the recorder, without starting a recording. The JDBC drivers in a WAR stay registered; Tomcat removes
+     * them with a warning.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
      */
@@ -431,6 +456,10 @@ public final class EmbeddedService implements AutoCloseable {
          * Stores the documents in the schema {@code thalweg} of the application's PostgreSQL database. The application
          * needs {@code org.flywaydb:flyway-database-postgresql}.
          *
+         * <p>Each transaction sets the schema and durable commits for itself, which costs further round trips for each
+         * write. The timeouts of the pool apply, and a pool that the application exhausts delays edits. The source must
+         * not take part in the transactions of the application.
+         *
          * @param source a pool with at least four connections, of which the service keeps one. They are returned
          *               unchanged, and the pool is not closed
          */
@@ -556,7 +585,10 @@ public final class EmbeddedService implements AutoCloseable {
             return this;
         }
 
-        /** Also accepts tokens that were signed with another key, while that is being replaced. */
+        /**
+         * Also accepts tokens that were signed with another key, while that is being replaced. This applies to all
+         * tenants, because their keys are derived from that of the builder.
+         */
         public Builder previousKey(String other) {
             if (other.isEmpty()) {
                 throw new IllegalArgumentException("the previous key must not be empty");
@@ -689,7 +721,8 @@ public final class EmbeddedService implements AutoCloseable {
         }
 
         /**
-         * Starts the service, and waits until it listens. Tables are created or updated.
+         * Starts the service, and waits until it listens. Tables are created or updated; in PostgreSQL, they have a
+         * Flyway history of their own. If a dependency is missing, the error names it.
          *
          * @throws IllegalStateException without a tenant, a place for the documents, Vert.x 5 or Netty 4.2
          * @throws ServerException if the port, the folder or the database cannot be used. Nothing is left open

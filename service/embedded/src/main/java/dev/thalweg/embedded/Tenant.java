@@ -194,6 +194,10 @@ public final class Tenant {
      * document is in the state that it has when its turn comes, so suspend the tenant before a final export. Attachments
      * that the storage has lost are left out and logged; {@link #exportTo(OutputStream, BiConsumer)} also reports them.
      *
+     * <p>Users can work meanwhile. The export leaves out the documents that they delete, and can fail if the history of
+     * a document is erased while it is being read. Each service document is buffered in a temporary file, which not
+     * even a killed process leaves behind.
+     *
      * @param zip is flushed, but not closed
      * @throws IOException if a document cannot be read or the file cannot be written; the file is incomplete then
      */
@@ -222,6 +226,14 @@ public final class Tenant {
      * Adds the documents that {@link #exportTo(OutputStream)} has written, for any tenant of any installation. Rules and the quota do not
      * apply. Each document is added completely or not at all, and another call continues after a failure.
      *
+     * <p>An export that was unpacked and compressed again is accepted, with or without its folder. A file that is cut
+     * off or lacks a document is refused before anything is stored. If the process is killed while the file is being
+     * copied, {@code thalweg-import*.zip} stays in the temporary folder.
+     *
+     * <p>After a failure, keep the tenant suspended until the next call, because an edited document counts as another
+     * one. Projections receive the imported documents. With a folder as storage, the edits of all tenants wait while a
+     * service document is being added.
+     *
      * @param zip is copied to a temporary file, and not closed
      * @throws IOException if the file cannot be read or is damaged, or a document cannot be stored
      * @throws ServiceException with the code 409 if the tenant has another document with the id of one, which is kept
@@ -249,6 +261,16 @@ public final class Tenant {
      * notified of each one. Returns when that is done, which takes at least a second. If the call fails or the process
      * ends after the deletion has begun, the service completes it in the background. Further calls wait for that.
      * If a bucket keeps versions of its attachments, {@link EmbeddedService#warnings()} and the log say so.
+     *
+     * <p>It waits up to 30 seconds until the projections have seen the deletions, and then removes the feeds and
+     * revocations of the tenant. A projection that is stopped or failing is notified later, and the ids of the
+     * documents remain until then. Apart from these, the service keeps only the id and the quota of the tenant, and
+     * hashes that prevent devices from uploading its local-first documents again.
+     *
+     * <p>A new tenant with the same id refuses the tokens of the deleted one, and the pending edits that devices have
+     * of its documents. The exception is a local-first document that never reached the deleted tenant: if its author is
+     * admitted to the new one, the device uploads it when the author opens it. Documents that are imported from an
+     * export of the deleted tenant are the same ones again, so devices send their pending edits of these.
      *
      * @throws IllegalStateException for the tenant of the builder, which always exists
      */

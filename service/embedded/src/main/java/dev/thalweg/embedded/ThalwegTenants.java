@@ -33,6 +33,10 @@ import org.jspecify.annotations.Nullable;
  * <p>Methods that use the storage block. If it fails, they throw a retryable {@link ServiceException}, and can be called
  * again.
  *
+ * <p>In a cluster, a change of a tenant takes half a second, in which the other instances read it. Many changes can be
+ * made concurrently. They are not part of the transactions of the application. The logger {@code audit} records each
+ * change, export and import.
+ *
  * @see EmbeddedService.Builder#multiTenant()
  */
 public final class ThalwegTenants {
