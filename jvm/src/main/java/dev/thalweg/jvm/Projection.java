@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
  * service stores the progress under the name of the projection, so it continues after a crash. A new name starts with all
  * documents. Of several processes with the same name, one is active at a time.
  *
+ * <p>If the active process is killed, another one continues after about six seconds. If both may have handled a
+ * document, the active one handles it once more.
+ *
  * @param <T> the data types in its documents
  */
 public final class Projection<T> {
@@ -60,6 +63,14 @@ public final class Projection<T> {
          * no longer counts among the four; see also {@link Projection#withTimeLimit}. Up to four further calls are
          * made for tenants that have none running.
          *
+         * <p>Up to 60 such slow calls can run at a time, and at most eight calls of one tenant; its other documents
+         * then wait. Tenants with pending documents take turns.
+         *
+         * <p>The first delay after a failure is half a second. It doubles with each further failure, unless the
+         * document changes. A document that cannot be opened with the type fails in the same way. After 20 failures in
+         * a row in one tenant, at most four of its calls a second are repeated, until any of them succeeds. New and
+         * edited documents are still tried at once.
+         *
          * @throws Exception to be called again for this document, after a delay that grows up to five minutes
          */
         void project(State<T> state) throws Exception;
@@ -80,7 +91,11 @@ public final class Projection<T> {
         /** Returns whether the document has been deleted. The handler may never have seen it. */
         boolean deleted();
 
-        /** Returns the last sequence number that the state contains, or 0 if the document has been deleted. */
+        /**
+         * Returns the last sequence number that the state contains, or 0 if the document has been deleted.
+         *
+         * <p>The numbering starts again after a deletion, and can go back when a backup is restored.
+         */
         int sequenceNumber();
 
         /**

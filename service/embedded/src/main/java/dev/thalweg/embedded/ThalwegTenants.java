@@ -143,12 +143,26 @@ public final class ThalwegTenants {
                 .toList();
     }
 
-    /** Like {@link ThalwegClient#project}, for the documents of all present and future tenants. */
+    /**
+     * Like {@link ThalwegClient#project}, for the documents of all present and future tenants.
+     *
+     * <p>It polls once for all tenants, and one instance is active for all of them. A projection that has run without
+     * further tenants keeps its progress and its event ids for the first tenant. The other tenants wait while an
+     * instance without tenants is the active one.
+     *
+     * <p>The backlog is the sum of all tenants. If the database has documents of a tenant that the application has not
+     * created, they count in the backlog, but are not handled.
+     */
     public RunningProjection project(Projection<?> projection) {
         return ofAll.project(projection);
     }
 
-    /** Like {@link ThalwegClient#migrate}, for the documents of all tenants. */
+    /**
+     * Like {@link ThalwegClient#migrate}, for the documents of all tenants.
+     *
+     * <p>It runs in four tenants at a time, including suspended ones, and {@code remaining()} counts only the tenants
+     * that have begun. A tenant that is created or imported meanwhile is left to the next call.
+     */
     public CompletableFuture<MigrationProgress> migrate(Migration<?> migration) {
         return ofAll.migrate(migration);
     }
