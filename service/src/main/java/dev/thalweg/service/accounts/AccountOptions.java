@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param proxies the number of reverse proxies in front of the service that add to {@code X-Forwarded-For}. With a
  *                wrong number, failed logins are not counted for the right address
  * @param sessionTime after which users log in again
- * @param tokenTime after which a document token expires. A user who was removed, or whose role changed, keeps the
- *                  former access that long
+ * @param tokenTime after which a document token expires, unless it is revoked earlier
  * @param providers where users can log in besides with a password; they need a public URL
  * @param redirects pages to which users can return after that, each exactly as it is requested
  */

@@ -135,7 +135,7 @@ final class DocumentRights {
         }
     }
 
-    /** Records the creator of a new service document. */
+    /** Records the creator of a new service document. One that a backend has created for other users has none. */
     void created(DocumentKey key, String userId) throws SQLException {
         // Otherwise a member could take over a local-first document by creating a service document with its id.
         if (canShare(key.documentId()) && (current(key) != null || accounts.user(userId) != null)

@@ -8,7 +8,13 @@ import dev.thalweg.server.auth.TokenSigner;
 import dev.thalweg.server.auth.internal.Credential;
 import java.util.List;
 
-/** Signs document tokens. */
+/**
+ * Signs document tokens.
+ *
+ * <p>A request for a token can name a {@code role} below that of its user. With the administrator key, it names a
+ * {@code user} of another system. A token has the user's name at that time, so others see a new name when the user's
+ * clients connect with new tokens.
+ */
 final class DocumentTokens {
     /** The scope with which a token lists all documents of its tenant. */
     static final String LIST = "tenant:list";

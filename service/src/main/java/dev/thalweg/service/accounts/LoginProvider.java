@@ -16,6 +16,15 @@ public sealed interface LoginProvider {
     /**
      * A provider that supports OpenID Connect with discovery.
      *
+     * <p>Logins use the authorization code with PKCE, and the scopes {@code openid} and {@code profile}. Each step can
+     * reach another node of a cluster. The issuer must equal that of the configuration, except for a slash at the end;
+     * the service checks this at its start, and logs a warning. ID tokens must be signed with RSA or ECDSA, or with
+     * HMAC and a secret of at least 32 bytes.
+     *
+     * <p>The name of a new user is the claim {@code name}, or else {@code given_name} and {@code family_name},
+     * {@code preferred_username} or {@code nickname}, from the ID token or the UserInfo endpoint. Such a user has no
+     * password to reset.
+     *
      * @param issuer for example {@code https://accounts.google.com}
      */
     record OpenId(String id, URI issuer, String clientId, String clientSecret) implements LoginProvider {
