@@ -50,6 +50,9 @@ export class CollaborativeText {
      * Cursors of a `SharedString` must not be stored. A client follows the 1,000 that it has used last. It can resolve another
      * one only until all clients have acknowledged an edit that was made after it.
      *
+     * Cursors of a local-first text can be stored. A cursor follows text that undo restores only in the client that has undone the
+     * deletion.
+     *
      * @param affinity whether it is attached to the character `before` (the default) or `after` it
      */
     cursor(position: number, affinity?: "before" | "after"): JsonValue;
@@ -58,6 +61,9 @@ export class CollaborativeText {
     /**
      * Delays the edits of others, for example while an input method composes a word. Keep it short: a service document
      * receives nothing meanwhile, and local edits may remain unacknowledged.
+     *
+     * A service document delays all its messages. A local-first text delays the edits from the service and from other tabs, presence,
+     * and calls of `merge`.
      *
      * @returns a function that ends this hold
      */
@@ -76,6 +82,8 @@ export class CollaborativeText {
  *
  * In a document with the option `undoAll`, the steps are those of the document: they include edits of other data structures,
  * and stay when this manager is closed.
+ *
+ * Such a document records an edit that has an origin only if the edit is made inside `edit`, or if a manager has that origin.
  */
 export class TextUndo {
     private constructor();

@@ -53,7 +53,7 @@ export interface ThreadTarget extends Target {
 }
 
 export interface CommentOptions {
-    /** Of these users, the comment mentions those whose `@name` is in its body: at most 50. */
+    /** Of these users, the comment mentions those whose `@name` is in its body, even if several have the same name: at most 50. */
     readonly mentions?: readonly Author[] | undefined;
 }
 
@@ -206,7 +206,12 @@ export class Comments {
         return anchor && this.#snapshot(anchor);
     }
 
-    /** Returns the present positions of the words of a thread in the text, or undefined if they are gone. */
+    /**
+     * Returns the present positions of the words of a thread in the text, or undefined if they are gone.
+     *
+     * `toTextPosition` and `toEditorPosition` of `thalweg/prosemirror` and `thalweg/tiptap` convert between these positions and those
+     * of an editor.
+     */
     range(threadId: string): TextRange | undefined {
         return this.#anchors instanceof Anchors ? this.#anchors.get(threadId)?.words(this.#anchors.characters) : undefined;
     }
@@ -279,7 +284,11 @@ export class Comments {
         return this.#addComment(threadId, { text, quote, ...(around && { around }) }, thread.comments.at(-1)![1].order + 1, body, options);
     }
 
-    /** Replaces a body. Without the option `mentions`, the comment keeps those whose names the new body has. */
+    /**
+     * Replaces a body. Without the option `mentions`, the comment keeps those whose names the new body has.
+     *
+     * Of concurrent edits of a comment, the last wins.
+     */
     edit(threadId: string, commentId: string, body: string, options: CommentOptions = {}): void {
         const [, stored] = this.#comment(threadId, commentId);
         const { mentions: _mentions, ...comment } = stored;
@@ -294,7 +303,7 @@ export class Comments {
         return this.#anchors instanceof Anchors ? remainingSurroundings(this.#anchors.characters, quotation) : undefined;
     }
 
-    /** Deletes one comment, or without `commentId` all of a thread. A thread ends with its last comment. */
+    /** Deletes one comment, or without `commentId` all of a thread. A thread ends with its last comment. A concurrent reply stays. */
     delete(threadId: string, commentId?: string): void {
         const { comments } = this.#stored(threadId);
         const deleted = commentId === undefined ? comments : [this.#comment(threadId, commentId)];

@@ -87,8 +87,10 @@ function corrected(state: EditorState, { sources, decorations }: Highlights, thr
  * Returns a plugin that highlights the words of open threads. The editor also needs the plugin `collaboration`.
  *
  * A highlight is a `span` with the class `thalweg-comment` and the id in `data-thread`. The CSS variable `--thalweg-comment`
- * sets its colour. A picture between paragraphs gets the class and the id itself. An internal thread also has the class
- * `thalweg-internal`, and the colour `--thalweg-internal`. It is not printed, and ends when the internal document is closed.
+ * replaces its yellow background. Highlights that overlap are nested. A picture between paragraphs gets the class and the id itself.
+ *
+ * An internal thread also has the class `thalweg-internal`, and the colour `--thalweg-internal`. It is not printed, and ends when the
+ * internal document is closed.
  */
 export function commentHighlights({ comments, internal, onSelect }: HighlightOptions): Plugin {
     const anchors = anchorsOf.get(comments);

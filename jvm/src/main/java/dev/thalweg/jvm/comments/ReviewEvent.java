@@ -18,7 +18,11 @@ public abstract class ReviewEvent {
         this.origin = origin;
     }
 
-    /** Returns a UUID that is the same whenever this event is delivered. Make it a unique key, and ignore repetitions. */
+    /**
+     * Returns a UUID that is the same whenever this event is delivered. Make it a unique key, and ignore repetitions.
+     *
+     * <p>The tenants of one application never share an id.
+     */
     public final String id() {
         return origin.id();
     }
@@ -171,7 +175,10 @@ public abstract class ReviewEvent {
             comment = null;
         }
 
-        /** Returns the user. Authors can name any id, so check that this one may read the document. */
+        /**
+         * Returns the user, who can be the author. Authors can name any id, so check that this one may read the
+         * document.
+         */
         public Author mentioned() {
             return mentioned;
         }
@@ -184,6 +191,7 @@ public abstract class ReviewEvent {
         /**
          * Returns the mention as {@code @label} with up to 100 characters of its block on each side, as plain text without
          * pending suggestions. An ellipsis stands for further words. For a mention in a comment, it is the whole body.
+         * The words are as they were at the delivery.
          */
         public String excerpt() {
             return excerpt;
@@ -248,7 +256,12 @@ public abstract class ReviewEvent {
         }
     }
 
-    /** A suggestion was begun. Its author may still extend it. */
+    /**
+     * A suggestion was begun. Its author may still extend it.
+     *
+     * <p>Words that the author adds offline to a suggestion that was decided meanwhile have the event id of that
+     * suggestion.
+     */
     public static final class Suggested extends ReviewEvent {
         private final TextReviews.Tag tag;
 
@@ -273,7 +286,7 @@ public abstract class ReviewEvent {
         }
     }
 
-    /** A suggestion was accepted or declined. */
+    /** A suggestion was accepted or declined. One that its author withdraws is reported as declined. */
     public static final class Decided extends ReviewEvent {
         private final TextReviews.Tag tag;
         private final boolean accepted;

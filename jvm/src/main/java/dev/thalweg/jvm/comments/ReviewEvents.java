@@ -23,6 +23,14 @@ import java.util.stream.Stream;
  * Restores cause none, and neither does the content with which a document is created or copied. What is deleted or undone
  * before its delivery is left out, unless its whole text was removed. An undo that brings something back can repeat its
  * event, with the same id.
+ *
+ * <p>Events are delivered in portions of about a second, between which other documents have their turn. The service
+ * stores the progress of a document when all its events have been handled. If the process stops before that, or another
+ * instance takes over, the events since the stored progress arrive again.
+ *
+ * <p>An erasure can delete edits whose events have not been delivered yet. The comments, resolutions and pending
+ * suggestions of the document are then reported again, with their usual ids and an empty {@link ReviewEvent#user()}.
+ * An edited comment also gets a {@link ReviewEvent.Edited}. Other erased events, including deletions, are lost.
  */
 public final class ReviewEvents {
     /**
@@ -96,7 +104,15 @@ public final class ReviewEvents {
         return on(ReviewEvent.Deleted.class, handler);
     }
 
-    /** Returns a copy that also handles mentions in comments and texts. A suggested one counts when it is accepted. */
+    /**
+     * Returns a copy that also handles mentions in comments and texts. A suggested one counts when it is accepted.
+     *
+     * <p>In a text, only a mention with the sign {@code @} causes an event. Removing a mention causes none.
+     *
+     * <p>A mention with a key that is moved to another text of its document causes no further event, but a copy does.
+     * For that, the projection remembers the last 50,000 keys in memory. So a move after a restart can cause a second
+     * event, with another id.
+     */
     public ReviewEvents onMention(Handler<? super ReviewEvent.Mentioned> handler) {
         return on(ReviewEvent.Mentioned.class, handler);
     }
