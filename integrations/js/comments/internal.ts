@@ -16,6 +16,9 @@ export interface InternalDocument<S extends ContainerSchema = ContainerSchema> {
     /**
      * Returns the internal threads on a text of the shared document, or without a text those on its fields and rows.
      * It first follows their words through the edits since they were last seen, which an editor should not wait for.
+     *
+     * Offline, and after the shared history was deleted, a thread is found by its quotation. One whose words were edited can then be
+     * orphaned.
      */
     comments(options?: Pick<CommentsOptions, "text" | "user">): Promise<Comments>;
     /** Closes only the internal document. */
@@ -84,6 +87,10 @@ function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Contai
 /**
  * Opens the internal document beside a service document, or creates it. Without a connection, it waits for one unless the
  * store has the document.
+ *
+ * Until the promise resolves, `thalweg-threads` lists the shared threads. If the internal document opens before a new thread is sent,
+ * that thread becomes internal. A user who may only read the internal document sees both kinds of threads. A user who has left the
+ * staff gets the customer's page after a reload.
  *
  * @param client the one that has opened `container`, with the options `url` and `tenant`
  * @param schema further objects, such as hidden fields. Their names must differ from those in `container`, and from `comments` and `places`

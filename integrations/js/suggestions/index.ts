@@ -47,6 +47,9 @@ export interface SuggestionsOptions {
      * Whether a writer who types in, over or deletes the words that another author has suggested makes a counter-offer, although
      * `suggesting` is false. By default, new words join that suggestion, and so have its author. It needs a user. Moved text keeps
      * its suggestions, and a deletion that also covers other text or the end of a block stays a direct edit.
+     *
+     * Typing in suggested rows, and pressing Enter in suggested words, also make counter-offers. Changes of formats and levels, and new
+     * words after a suggestion, stay direct edits.
      */
     readonly counterOffers?: boolean | undefined;
 }
@@ -55,6 +58,9 @@ export interface DecisionOptions {
     /**
      * Whether to decide only on the given suggestions. By default, accepting a counter-offer also accepts what it builds on, and a
      * declined replacement passes to its counter-offers.
+     *
+     * For example, accept the correction of a word alone to leave the suggested clause around it pending. The corrected word then
+     * remains even if the clause is declined later.
      */
     readonly alone?: boolean | undefined;
 }
@@ -160,7 +166,19 @@ export class Suggestions {
         return author !== undefined && (this.canEdit || this.canSuggest && author === this.#user!.id);
     }
 
-    /** Whether the edits in editors with these suggestions are only suggested. It is always true for a user who may only suggest. */
+    /**
+     * Whether the edits in editors with these suggestions are only suggested. It is always true for a user who may only suggest.
+     *
+     * While it is true, Backspace and Delete skip struck text, and act on the text beyond it. While it is false, the direct edits of a
+     * writer affect pending suggestions as follows:
+     *
+     * - Text that is typed in or over a suggested insertion, or that continues its last word, is accepted or declined with it. So is
+     *   text in any cell of a suggested row or column. The option `counterOffers` changes this.
+     * - A cell whose deletion is suggested stays if the writer types in it. A suggested cell stays if the writer moves text into it.
+     * - Text keeps its suggestions if it is dragged, or cut and pasted in the same tab.
+     * - A copy, and the result of an input rule, leave out struck words. Cut text counts as a copy if it is pasted a second time, in
+     *   another tab, or after a reload.
+     */
     get suggesting(): boolean {
         return this.#suggesting || !this.canEdit && this.canSuggest;
     }

@@ -25,7 +25,11 @@ export { clauseControls, clausesOf, type ControlTexts, type ListedClause } from 
 declare module "@tiptap/core" {
     interface Commands<ReturnType> {
         thalwegClauses: {
-            /** Numbers the selected paragraphs like the clause before them, or removes their numbers if all have one. */
+            /**
+             * Numbers the selected paragraphs like the clause before them, or removes their numbers if all have one.
+             *
+             * They also get the indentation of that clause. A new list has the levels 1., 1.1, (a), (i), (A) and (I).
+             */
             toggleClause: () => ReturnType;
             /** Moves the selected clauses one level down, as from 4 to 3.1. */
             sinkClause: () => ReturnType;
@@ -125,6 +129,25 @@ export interface WordKitOptions {
  * ```ts
  * new Editor({ element, extensions: [WordKit, Collaboration.configure({ text, container, user })] });
  * ```
+ *
+ * It changes editing as follows:
+ *
+ * - Enter adds a clause at the same level. In an empty clause, it moves that up a level, and then removes its number.
+ * - Words in a new paragraph or clause get the font and size of the one before it.
+ * - A clause whose words are all selected is cut, pasted and dragged as a whole, and keeps its references. A copy is a new clause.
+ * - Deleting a note also deletes its body. The body of a cut note waits for the paste, marked with `[?]`. The body of a moved note
+ *   stays at its place.
+ * - A note that is pasted into another document without its body gets an empty one. Clauses from another document keep their own list.
+ *
+ * Labels are printed, copied with the text, and exposed to screen readers. Cards of suggestions and comments show the labels of
+ * references and notes.
+ *
+ * The rules of a page can override the styles of the kit, which use these selectors:
+ *
+ * - `.thalweg-block[data-label]::before` is the label of a clause or of a note's body. It hangs in the padding of its block.
+ * - `.thalweg-reference` is a reference, and `.thalweg-note` the mark of a note. They have `data-dangling` if the target is missing.
+ * - `[data-thalweg-note]` is a block of a note's body.
+ * - `.thalweg-clause-controls` and `.thalweg-clause-picker` are the elements of `clauseControls`.
  */
 export const WordKit = Extension.create<WordKitOptions>({
     name: "thalwegWordKit",
