@@ -14,7 +14,10 @@ export interface Affected {
      * edits may have shifted.
      */
     readonly nodes: readonly TreeNode[];
-    /** What the user has written: each passage of a text, and the strings and numbers in other values, without identifiers. */
+    /**
+     * What the user has written: each passage of a text, and the strings and numbers in other values, without identifiers. A passage lacks
+     * the characters that its author has removed again. Accepted text between rejected characters begins a new passage.
+     */
     readonly words: readonly string[];
 }
 

@@ -42,7 +42,8 @@ async function sendOpen(client: ThalwegClient, signal: AbortSignal): Promise<voi
 
 /**
  * Lists the documents of a browser's store that have unsent edits, returned work or an edited draft, without opening them and
- * without a network. These are the documents because of which `clearStore` fails.
+ * without a network. These are the documents because of which `clearStore` fails; its message names one of them. The list covers all
+ * tenants of the store.
  */
 export async function unsentDocuments(client: ThalwegClient, options: UnsentOptions = {}): Promise<UnsentDocument[]> {
     return [...(await new StoredWork(client, options.store).list()).values()].map(({ document }) => document);
@@ -53,8 +54,12 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
  * work. It waits for the documents that this page has open. Other pages send their own edits, and signed
  * documents need to be opened.
  *
+ * Only the documents of the client's tenant are sent. Those of other tenants are returned with an error.
+ *
  * From then on, the client repeats this whenever a document reconnects, and `thalweg-status` reports what closed pages have left.
- * That ends when the store is cleared, and does not apply if the client has another store.
+ * That ends when the store is cleared, and does not apply if the client has another store. The event `online` also starts an attempt,
+ * once the client knows its user from `userId` or a token, or if the browser was offline during this call. A tab that has crashed, or that
+ * uses neither hooks, forms nor elements, is noticed only at the next reconnect. Dismissing a notice of the status keeps the work.
  *
  * @param client from the module, such as `thalweg/app`, with which the documents were edited
  * @param options `signal` ends the attempt, by default after 30 seconds, and the promise then resolves

@@ -412,6 +412,9 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * which the application can show or copy the work. With a store, both stay there until the listener has returned. If
      * you use both listeners, set this one first. Local-first documents have {@link #unsentTexts} instead.
      *
+     * <p>Without a store, the value does not show an edit of a tree that does not fit the schema to which another
+     * client has upgraded it.
+     *
      * @param listener also receives the work that was reported before it was set; runs on the client's thread
      */
     public final void onUnsentWork(Consumer<? super UnsentWork<T>> listener) {
@@ -463,6 +466,9 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * received, so that acknowledged edits may be gone. After a restore of the service, the document has been loaded
      * again, and the listener can repeat edits. If the document was deleted, it is closed after the call, even if
      * another one has its id now.
+     *
+     * <p>One {@linkplain #onUnsentEdit unsent edit} with the path {@code /} stands for all acknowledged edits that are
+     * gone. Whenever a document is loaded again, its earlier edits can no longer be undone.
      *
      * @param listener receives the previous value, which it can read but not edit; runs on the client's thread
      */
