@@ -15,7 +15,11 @@ export type { Attributes, Edit } from "./thalweg-local.js";
 export interface DuplicateOptions<S extends ContainerSchema> extends WaitOptions {
     /** The id of the new document. By default, the service chooses one. */
     readonly id?: string | undefined;
-    /** Changes the copy before it is created. It must not be async. If it throws, nothing is created. */
+    /**
+     * Changes the copy before it is created. It must not be async. If it throws, nothing is created.
+     *
+     * To change the comments of the copy, create a `Comments` here, with `copy` as its option `container` and with the option `user`.
+     */
     readonly edit?: ((initialObjects: Container<S>["initialObjects"], copy: Container<S>) => void) | undefined;
     /** Whether the copy gets the parts of the schema that the original lacks. */
     readonly addMissing?: boolean | undefined;

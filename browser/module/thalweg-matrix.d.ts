@@ -31,14 +31,20 @@ export class SharedMatrix extends SharedObject<MatrixEvents> {
     getCell(row: number, col: number): CellValue | undefined;
     /** @param value undefined clears the cell */
     setCell<V>(row: number, col: number, value: Exclude<JsonInput<V>, null> | undefined): void;
-    /** Sets a rectangle of `width` columns, row by row. Listeners are notified afterwards. */
+    /**
+     * Sets a rectangle of `width` columns, row by row. Listeners are notified afterwards. Each cell is an operation of its own, and
+     * outside of `edit` also an undo step.
+     */
     setCells(rowStart: number, colStart: number, width: number, values: readonly (CellValue | undefined)[]): void;
     insertRows(start: number, count: number): void;
     /** Removes rows with their cells. Rows that others insert among them concurrently stay. */
     removeRows(start: number, count: number): void;
     insertCols(start: number, count: number): void;
     removeCols(start: number, count: number): void;
-    /** Lets the first writer win, for all clients and for good, when this client's next write is sequenced. */
+    /**
+     * Lets the first writer win, for all clients and for good, when this client's next write is sequenced. A write is then accepted only
+     * if its author had seen the cell's latest write, or made it. Writes from before the change protect no cell.
+     */
     switchSetCellPolicy(): void;
 }
 

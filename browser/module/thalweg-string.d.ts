@@ -1,4 +1,4 @@
-/** Text in service documents. Programs import these names from `thalweg/full`. */
+/** Text in service documents. Programs import these names from `thalweg/app` or `thalweg/full`. */
 import { SharedObject, type JsonValue } from "./thalweg.js";
 import type { CollaborativeText } from "./thalweg-text.js";
 
@@ -21,7 +21,12 @@ export type SequencePlace = number | { readonly pos: number; readonly side: "bef
 
 /**
  * A feature that is always read, but written only on request. Fluid's clients close the document when they receive an
- * operation whose option they have not enabled.
+ * operation whose option they have not enabled. Their options are:
+ *
+ * - for `obliterate`: `mergeTreeEnableObliterate` and `mergeTreeEnableObliterateReconnect`
+ * - for `sidedObliterate`: also `mergeTreeEnableSidedObliterate`
+ * - for `annotateAdjust`: `mergeTreeEnableAnnotateAdjust`
+ * - for `intervalStickiness`: `intervalStickinessEnabled`
  */
 export type WriteOption = "obliterate" | "sidedObliterate" | "annotateAdjust" | "intervalStickiness";
 

@@ -1,4 +1,4 @@
-/** Trees in service documents. Programs import these names from `thalweg/full`. */
+/** Trees in service documents. Programs import these names from `thalweg/app` or `thalweg/full`. */
 import { SharedObject, type Emitter, type Handle, type JsonValue } from "./thalweg.js";
 
 // ------------------------------------------------------------------------------------------------------- schemas
@@ -23,6 +23,9 @@ export class SchemaFactory {
     /**
      * Returns the array type that is named after its element types. A later release can add types: a document that is
      * upgraded keeps the previous name. The same holds for maps.
+     *
+     * The upgraded document allows the added type in all arrays that had the same name, even if the release adds it to only one. If one
+     * field allows several unnamed arrays, they are found only by their names, so declare the previous name there.
      */
     array<const T extends AllowedTypes>(types: T): ArraySchema<string, T>;
     array<const N extends string | number, const T extends AllowedTypes>(name: N, types: T): ArraySchema<N, T>;
@@ -30,7 +33,10 @@ export class SchemaFactory {
     map<const T extends AllowedTypes>(types: T): MapSchema<string, T>;
     map<const N extends string | number, const T extends AllowedTypes>(name: N, types: T): MapSchema<N, T>;
 
-    // For types that contain themselves, written as `[() => Type]`. TypeScript cannot check these arguments.
+    /**
+     * The methods that end in `Recursive` declare types that contain themselves. Such a type refers to itself through a function, as in
+     * `sf.arrayRecursive("Items", [() => Group, Card])`. TypeScript cannot check these arguments.
+     */
     requiredRecursive<const T>(types: T, options?: FieldOptions): FieldSchema<"required", T>;
     optionalRecursive<const T>(types: T, options?: FieldOptions): FieldSchema<"optional", T>;
     objectRecursive<const N extends string | number, const F>(name: N, fields: F, options?: ObjectOptions): ObjectSchema<N, F>;
@@ -44,7 +50,7 @@ export interface FieldOptions {
 }
 
 export interface ObjectOptions {
-    /** Whether the view stays usable after another client has added optional fields to this type. */
+    /** Whether the view stays usable after another client has added optional fields. A generated schema with a `release` sets it. */
     readonly allowUnknownOptionalFields?: boolean;
 }
 
@@ -96,7 +102,10 @@ export type ImplicitFieldSchema = AllowedTypes | FieldSchema<"required" | "optio
 
 /** What is read from a field of these types. */
 export type NodeFromSchema<S> = ValueOf<TypesOf<S>> | (S extends { kind: "optional" } ? undefined : never);
-/** What can be put into a field of these types: a new node, or plain content that fits one of the types. */
+/**
+ * What can be put into a field of these types: a node that was made with `new`, or a plain object, array or `Map` that fits exactly one of
+ * the types. It is checked against the stored schema when it is inserted. A failure has the code `argument`.
+ */
 export type InsertableContent<S> = ValueOf<TypesOf<S>> | ContentOf<TypesOf<S>> | (S extends Omissible ? undefined : never);
 
 // With `infer` in place of indexed access, TypeScript compares recursive types without end.
@@ -229,12 +238,16 @@ export interface ViewOptions {
     readonly upgradeOnWrite?: boolean | undefined;
 }
 
+/**
+ * Check it after opening, and when the view reports `schemaChanged`. If no member is true, the document allows something that the view
+ * does not, and the page must load a newer program.
+ */
 export interface SchemaCompatibilityStatus {
-    /** The tree has no schema yet. */
+    /** The tree has no schema yet. Call {@link TreeView.initialize}. */
     readonly canInitialize: boolean;
-    /** `root` can be used. */
+    /** `root` can be used, because both schemas allow the same documents, or the view upgrades when it writes. */
     readonly canView: boolean;
-    /** The view's schema allows everything that the stored one does. */
+    /** The view's schema allows everything that the stored one does. Call {@link TreeView.upgradeSchema} if it allows more. */
     readonly canUpgrade: boolean;
     readonly isEquivalent: boolean;
 }
@@ -275,7 +288,12 @@ export class SharedTree extends SharedObject<TreeEvents> {
     private constructor();
     static type(): string;
     viewWith<S>(configuration: TreeViewConfiguration<S>, options?: ViewOptions): TreeView<S>;
-    /** Returns a view with whatever schema the tree has. When that changes, `root` returns new objects for the nodes. */
+    /**
+     * Returns a view with whatever schema the tree has. When that changes, `root` returns new objects for the nodes.
+     *
+     * Its nodes have the stored keys as properties, and take plain JSON as new content. If that fits several types, construct it with the
+     * class from {@link TreeView.nodeSchema}.
+     */
     view(): TreeView<LeafSchema<any>>; // oxlint-disable-line typescript/no-explicit-any -- unchecked, like JSON.parse
     /** Returns the content without types, with stored keys; undefined if there is no root. */
     toJson(): JsonValue | undefined;

@@ -53,7 +53,8 @@ public final class TypedNode<T> {
      *
      * <p>Elements of lists keep their nodes, also if they are reordered or moved to another list. They are recognized by
      * their identifier, or else by equality. An edited element without an identifier is recognized by a field whose value
-     * no other element has, or else by its position.
+     * no other element has, or else by its position. A value that moves into or out of a field or a map gets a new
+     * node.
      *
      * @param change gets the current value and returns the new one
      * @throws IllegalArgumentException if this is a leaf, if the new value has another type or identifier, or if it

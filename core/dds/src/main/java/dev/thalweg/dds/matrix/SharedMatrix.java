@@ -140,6 +140,9 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
     /**
      * Lets the first of concurrent writes to a cell win. The authors of the others get a {@link MatrixEvent.Conflict}.
      * It sends nothing: the policy changes for all clients, and for good, when this client's next write is sequenced.
+     *
+     * <p>A write is then accepted only if its author had seen the cell's latest write, or made it. Writes from before
+     * the change protect no cell.
      */
     public void switchSetCellPolicy() {
         kernel.switching = true;

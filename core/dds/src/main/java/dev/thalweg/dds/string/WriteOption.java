@@ -5,7 +5,10 @@ package dev.thalweg.dds.string;
  * when they receive an operation whose option they have not enabled, so enable it in all of them first.
  */
 public enum WriteOption {
-    /** Obliterates. Fluid's options are {@code mergeTreeEnableObliterate} and {@code …ObliterateReconnect}. */
+    /**
+     * Obliterates. Fluid's options are {@code mergeTreeEnableObliterate} and
+     * {@code mergeTreeEnableObliterateReconnect}.
+     */
     OBLITERATE,
     /** Obliterates with sides. Fluid's clients also need {@code mergeTreeEnableSidedObliterate}. */
     SIDED_OBLITERATE,
@@ -16,6 +19,9 @@ public enum WriteOption {
     /**
      * Version 1 of the summary format. Fluid's option is {@code newMergeTreeSnapshotFormat}. Its clients without the
      * option can load such a summary, but may lose recent edits in the next one that they write.
+     *
+     * <p>While some client has not acknowledged an obliterate, the default format is written instead, because version 1
+     * cannot describe what the obliterate does to insertions that are still to come.
      */
     SNAPSHOT_V1
 }

@@ -88,6 +88,9 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
      * to write. The first edit stores them, unless {@link #initialize} stores others. Of clients that declare the same
      * content, only the first stores it, and all keep their edits. Only the first call has an effect.
      *
+     * <p>Rules see the first edit as a change of this content. If that edit is rejected, its author's other pending
+     * edits of the tree are returned with it.
+     *
      * @throws IllegalArgumentException if the tree is not initialized, and the content violates the schema
      */
     public void initializeOnWrite(TreeSchema schema, TreeContent root) {
@@ -146,7 +149,8 @@ public final class SharedTree extends SharedObject<ChannelOperation, TreeEvent> 
     }
 
     /**
-     * Starts to record this client's edits for undo and redo.
+     * Starts to record this client's edits for undo and redo, on a stack that is separate from that of the document.
+     * Unlike the undo of a document, its undo overwrites the later values of other users, as Fluid's does.
      *
      * @param limit the number of edits that can be undone, at least 1
      */

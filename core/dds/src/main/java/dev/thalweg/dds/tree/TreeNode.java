@@ -201,7 +201,10 @@ public final class TreeNode {
         return Contents.toContent(current());
     }
 
-    /** Adds a listener for changes of this node's own fields, entries or elements. */
+    /**
+     * Adds a listener for changes of this node's own fields, entries or elements. If more than 32 edits are concurrent,
+     * as after a time offline, one event covers the remote edits that arrive together.
+     */
     public Subscription onChanged(Listener<? super TreeEvent.NodeChanged> listener) {
         if (nodeListeners == null) {
             nodeListeners = new Listeners<>();
