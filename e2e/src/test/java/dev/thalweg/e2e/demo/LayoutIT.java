@@ -47,6 +47,27 @@ class LayoutIT {
         page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/laptop.png")));
     }
 
+    @Test
+    @Tag("slow")
+    void aPhoneShowsTheLinkToTheDocumentation() {
+        Page page = browser.visit(browser.server().address("/?latency=0"),
+                new NewContextOptions().setViewportSize(390, 844));
+        browser.demo(page, "[data-rig]").converges();
+        page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/phone.png")));
+        BoundingBox link = page.locator(".masthead").getByText("Documentation").boundingBox();
+        assertThat(link.x + link.width).isLessThan(390);
+    }
+
+    @Test
+    @Tag("slow")
+    void theTextCountsTheStructuresAsTheDemoDoes() {
+        DemoPage demo = browser.open("", "");
+        demo.converges();
+        assertThat(demo.page().locator("#structures > .note").innerText()).contains(
+                "has " + demo.root().locator("[data-pick]").count() + " structures",
+                "lists " + demo.control("more").locator("strong").innerText());
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {620, 760})
     @Tag("slow")
