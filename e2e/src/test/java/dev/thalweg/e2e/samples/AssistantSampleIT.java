@@ -9,6 +9,7 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.BoundingBox;
 import com.microsoft.playwright.options.Media;
 import dev.thalweg.e2e.demo.LibreOffice;
 import dev.thalweg.e2e.support.Axe;
@@ -113,10 +114,14 @@ class AssistantSampleIT {
             address = sample.awaitLine("Open ");
             Page ada = logIn("ada");
             button(ada, "Start an example").click();
+            assertThat(ada.locator("input[name=annualFee]")).hasValue("9000");
+            assertThat(ada.locator("input[name=paymentDays]")).hasValue("90");
+            assertThat(ada.locator("input[name=start]")).not().hasValue("");
             button(ada, "Ask the scripted assistant").click();
             assertThat(report(ada)).containsText("The scripted assistant suggests");
             Locator inserted = ada.locator(".tiptap .thalweg-insertion");
             assertThat(inserted).hasText(new String[] {"30", "capped at the annual fee", "three months"});
+            assertThat(threadsOf(ada).threads()).containsText(new String[] {"as in the clause on payment"});
             button(ada, "Ask the scripted assistant").click();
             assertThat(report(ada)).containsText("nothing to suggest");
 
@@ -126,6 +131,9 @@ class AssistantSampleIT {
             assertThat(report(ada).locator("li"))
                     .containsText(new String[] {"accepted: 90 → 30", "declined: unlimited"});
             check(ada, "example");
+            beginsOnTheFirstScreen(ada, 390);
+            beginsOnTheFirstScreen(ada, 1280);
+            ada.setViewportSize(1280, 1000);
             Path answer = folder.resolve("answer.docx");
             ada.waitForDownload(() -> ada.getByText("Download their file").click()).saveAs(answer);
             try (LibreOffice office = new LibreOffice(answer, "Carl", "find(\"within 30 days\").setString(\"soon\")")) {
@@ -155,6 +163,15 @@ class AssistantSampleIT {
             assertThat(ada.locator(".tiptap")).isVisible();
             ada.navigate("about:blank");
         }
+    }
+
+    private static void beginsOnTheFirstScreen(Page page, int width) throws IOException {
+        page.setViewportSize(width, 800);
+        page.evaluate("scrollTo(0, 0)");
+        check(page, "first-screen-" + width);
+        BoundingBox title = page.locator(".tiptap").getByText("Maintenance agreement").boundingBox();
+        // On a phone, the bar of the threads covers the bottom of the screen.
+        assertThat(title.y + title.height).as("at %d pixels", width).isLessThan(750);
     }
 
     private static void useToolbar(Page ada) {

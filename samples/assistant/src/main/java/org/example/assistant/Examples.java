@@ -2,6 +2,9 @@ package org.example.assistant;
 
 import dev.thalweg.jvm.ThalwegClient;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.util.Optional;
 import java.util.UUID;
 import org.springframework.core.io.ClassPathResource;
 import org.springframework.http.HttpStatus;
@@ -24,7 +27,19 @@ record Examples(ThalwegClient thalweg, Contracts contracts) {
         String title = "Example " + (contracts.named(MARK).count() + 1);
         String id = Contract.idOf("carl", title) + MARK + UUID.randomUUID().toString().substring(0, 8);
         byte[] file = new ClassPathResource("example.docx").getContentAsByteArray();
-        return new Contracts.Created(id, Contracts.WORD.create(thalweg, id, file).join());
+        var omissions = Contracts.WORD.create(thalweg, id, file).join();
+        fillTerms(id);
+        return new Contracts.Created(id, omissions);
+    }
+
+    /** The fee and the days are those of the example's text. It starts next month. */
+    private void fillTerms(String id) {
+        var terms = new Contract.Terms(Optional.of(new BigDecimal("9000")), Optional.of(90),
+                Optional.of(LocalDate.now().plusMonths(1).withDayOfMonth(1)));
+        try (var draft = thalweg.draft(id, Contract.TYPE).join()) {
+            draft.edit(contract -> contract.terms().root().update(empty -> terms));
+            draft.merge().join();
+        }
     }
 
     /** Sends a redline to the scripted customer, and returns their file. The page uploads it like any other answer. */

@@ -26,7 +26,9 @@ record ScriptedAssistant(ToolCallbackProvider tools) {
         }
         List<Map<String, Object>> changes = new ArrayList<>();
         due.forEach(each -> changes.add(Map.of("op", "replace", "path", "/text", "find", each.find(), "with", each.with())));
-        if (due.contains(PAYMENT) && !terms.contains("paymentDays")) {
+        // The reading has the values as JSON, and the path of each field with a thread.
+        boolean settledOrDiscussed = terms.contains("\"paymentDays\":30") || terms.contains("/terms/paymentDays");
+        if (due.contains(PAYMENT) && !settledOrDiscussed) {
             changes.add(Map.of("op", "set", "path", "/terms/paymentDays", "value", 30,
                     "body", "Scripted: as in the clause on payment."));
         }
