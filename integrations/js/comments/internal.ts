@@ -88,9 +88,9 @@ function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Contai
  * Opens the internal document beside a service document, or creates it. Without a connection, it waits for one unless the
  * store has the document.
  *
- * Until the promise resolves, `thalweg-threads` lists the shared threads. If the internal document opens before a new thread is sent,
- * that thread becomes internal. A user who may only read the internal document sees both kinds of threads. A user who has left the
- * staff gets the customer's page after a reload.
+ * Until the promise resolves, `thalweg-threads` lists the shared threads. When the internal document opens, an unsent new thread
+ * becomes internal, unless the user has chosen "Everyone". A user who may only read the internal document sees both kinds of threads. A
+ * user who has left the staff gets the customer's page after a reload.
  *
  * @param client the one that has opened `container`, with the options `url` and `tenant`
  * @param schema further objects, such as hidden fields. Their names must differ from those in `container`, and from `comments` and `places`

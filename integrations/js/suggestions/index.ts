@@ -174,7 +174,8 @@ export class Suggestions {
      *
      * - Text that is typed in or over a suggested insertion, or that continues its last word, is accepted or declined with it. So is
      *   text in any cell of a suggested row or column. The option `counterOffers` changes this.
-     * - A cell whose deletion is suggested stays if the writer types in it. A suggested cell stays if the writer moves text into it.
+     * - If the writer types in a cell whose deletion is suggested, the cell stays even if the deletion is accepted.
+     * - If the writer moves text into a suggested cell, the cell stays even if the suggestion is declined.
      * - Text keeps its suggestions if it is dragged, or cut and pasted in the same tab.
      * - A copy, and the result of an input rule, leave out struck words. Cut text counts as a copy if it is pasted a second time, in
      *   another tab, or after a reload.

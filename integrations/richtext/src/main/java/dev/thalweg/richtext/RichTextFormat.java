@@ -44,7 +44,7 @@ public final class RichTextFormat {
      * <li>From word processors, emphasis, colours, fonts and alignment are read, and so are Word's lists. The numbers
      *     of headings, and numbers such as 4.1, stay text.
      * <li>Links from Google Docs lose their redirect.
-     * <li>A new clause gets the formats of the last clause at its level, unless it names its own. Other new content
+     * <li>A new clause inherits each format that it does not name from the last clause at its level. Other new content
      *     inherits nothing. The same holds for {@link #JSON}.
      * </ul>
      */
