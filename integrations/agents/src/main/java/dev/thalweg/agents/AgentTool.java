@@ -17,9 +17,9 @@ public final class AgentTool {
     /**
      * What a user may do in one document.
      *
-     * <p>With an embedded service, create the client by
-     * {@code service.client(new DocumentAccess(tenant, agent, scopes))}. With a remote one, sign its tokens by
-     * {@code issuer.provider(agent, scopes)}.
+     * <p>With an embedded service, {@code clients} is
+     * {@code (agent, scopes) -> service.client(new DocumentAccess(tenant, agent, scopes))}. With a remote one, it
+     * returns a client whose tokens come from {@code issuer.provider(agent, scopes)}.
      *
      * @param user    as in the user's token: with the string {@code id}, and normally a {@code name}
      * @param scopes  those of the user's token. The agent gets a part of them, and the authority {@code AGENT}

@@ -86,8 +86,8 @@ public final class AgentTools {
     }
 
     /**
-     * Returns a copy whose agents read and write comments, and propose values in them. Without it, they do
-     * neither. In a map or a cell, a proposal is for the whole entry.
+     * Returns a copy whose agents read and write comments, and propose values in them. Without it, they neither
+     * comment nor propose values. In a map or a cell, a proposal is for the whole entry.
      *
      * @param part the one that {@link dev.thalweg.jvm.comments.Comments#in} declares
      * @throws IllegalArgumentException if the type has no such map
@@ -104,8 +104,9 @@ public final class AgentTools {
      * replacement can delete a reference, but is refused if it would put the label of that reference in its place as
      * ordinary text.
      *
-     * <p>An agent can write into an empty text, and doing so again replaces its earlier suggestion. A field without a
-     * handle has no text yet, and only {@link #mayEdit} lets an agent create one.
+     * <p>An agent writes into an empty text with {@code append}, {@code set}, or {@code replace} without {@code find}.
+     * The last two replace what it has suggested there before. A field without a handle has no text yet, and only
+     * {@link #mayEdit} lets an agent create one.
      *
      * @param fields each is a part that is a string, or leads to handles of strings: the part and the stored keys of the
      *               fields, with points between them, and without the indexes of lists and the keys of maps

@@ -154,13 +154,13 @@ public final class WordFiles<T> {
      * have inserted are a counter-offer, and no decision.
      *
      * <p>A change that they have decided only in part, or in both ways, is no decision either. Omissions of the kind
-     * {@code decision} have its words. After a redline, a suggestion of the sender takes the declined part back. A
-     * direct edit without words, such as a paragraph break, is not listed.
+     * {@code decision} have its words. After a redline, a suggestion of the sender takes the declined part back. An
+     * accepted direct edit without words, such as a paragraph break, is not listed.
      *
      * <p>Their own changes are those that {@code create} and {@code receive} have added, whereas those from
      * {@code review} count as yours. If they decline one of their own, it is listed. If they accept one, it is not, so
-     * that your application does not accept it, too. Nor is your offer that it replaces. The exception is a new
-     * paragraph of theirs that you have struck, if only its break is left.
+     * that your application does not accept it, too. An offer of yours that it replaces is not listed either. The
+     * exception is a new paragraph of theirs that you have struck, if only its break is left.
      *
      * @param suggestion its id, or null for a direct edit. If they have declined that, a new suggestion takes it back
      * @param before     the words that it deletes or formats
