@@ -19,9 +19,10 @@ package dev.thalweg.jvm;
  * example {@code logging.pattern.level=%5p [%X{thalweg.document}]}.
  *
  * <p>The starter makes each call of a projection or listener a Micrometer observation, and each review event is a call
- * of its own. Its span has the three ids, and is the parent of your own spans. Rules run for each keystroke, so they
- * have spans only with {@code thalweg.embedded.trace-rules=true}. A span does not continue a trace of the page, because
- * edits are combined and can arrive days later.
+ * of its own. With Micrometer Tracing, each call has a span with the ids of the tenant, document and user, which is the
+ * parent of your own spans. Rules run for each keystroke, so they have spans only with
+ * {@code thalweg.embedded.trace-rules=true}. A span does not continue a trace of the page, because edits are combined
+ * and can arrive days later.
  */
 @FunctionalInterface
 public interface CallObserver {

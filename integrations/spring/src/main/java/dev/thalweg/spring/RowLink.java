@@ -119,8 +119,8 @@ public final class RowLink {
      * others stay. Edits wait for that refresh, and both changes are kept, also of the same word.
      * <li>After the database or the documents are restored from a backup, the column wins. If a version is restored in
      * which the text was empty, the text stays as it is, and is reported in {@code omitted}.
-     * <li>If a hook or a constraint of any attribute refuses a burst of typing, its words are returned to the user,
-     * with the keys that continue it until the user pauses for a second.
+     * <li>If a hook or a constraint of any attribute refuses an edit of the text, the keys that continue this edit are
+     * taken back, too. All these words are returned when the user pauses for a second.
      * <li>If a hook removes or replaces words, editors show that at the first poll after a pause of two seconds. The
      * history keeps the typed words.
      * <li>If a hook trims, escapes, inserts or appends, editors keep what was typed. That lasts until other code writes

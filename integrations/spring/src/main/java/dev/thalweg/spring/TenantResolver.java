@@ -17,13 +17,13 @@ import org.springframework.security.core.Authentication;
  *
  * <p>It is called on the thread of a request, before the {@link DocumentAuthorizer}.
  *
- * <p>The routes {@code service} and {@code token} then need a login. They accept the parameter {@code tenant}, which an
- * application without a resolver ignores, and otherwise use {@link #tenantOf}. The response of {@code service} also has
- * {@code "multiTenant": true}.
+ * <p>With such a bean, the routes {@code service} and {@code token} need a login, and accept the parameter
+ * {@code tenant}. Without that parameter, they use {@link #tenantOf}. The response of {@code service} also has
+ * {@code "multiTenant": true}. An application without a resolver ignores the parameter.
  *
  * <ul>
- * <li>If the user has no tenant, or the tenant was never created or was deleted, both routes respond with 403. Open
- * documents close as after a withdrawn role.
+ * <li>If the request names no tenant and the user has none, both routes respond with 403. So they do if the tenant was
+ * never created or was deleted. Open documents close as after a withdrawn role.
  * <li>If {@link #permits} refuses the tenant, {@code service} responds with 403 and {@code token} with 401. Open
  * documents close, and their stores keep the pending edits.
  * <li>If the tenant is suspended, {@code service} responds with 200 and {@code token} with 503. Open documents keep
