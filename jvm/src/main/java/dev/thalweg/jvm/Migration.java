@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * <p>The edits of one call are one transaction, to which rules apply. The service stores it only if nobody else has edited
  * the document meanwhile. Otherwise the function is called again with the new state.
  *
- * <p>A document fails if ten attempts in a row meet such edits.
+ * <p>A document counts as failed after ten attempts that such edits or other temporary errors have prevented.
  *
  * @param <T> the data types in its documents
  */

@@ -63,8 +63,8 @@ public final class Projection<T> {
          * no longer counts among the four; see also {@link Projection#withTimeLimit}. Up to four further calls are
          * made for tenants that have none running.
          *
-         * <p>Up to 60 such slow calls can run at a time, and at most eight calls of one tenant; its other documents
-         * then wait. Tenants with pending documents take turns.
+         * <p>Up to 60 calls that have taken ten seconds can run at a time. One tenant has at most eight of them; its
+         * other documents then wait. Tenants with pending documents take turns.
          *
          * <p>The first delay after a failure is half a second. It doubles with each further failure, unless the
          * document changes. A document that cannot be opened with the type fails in the same way. After 20 failures in

@@ -295,12 +295,12 @@ public final class EmbeddedService implements AutoCloseable {
      * closes the service receives the remaining edits after its call. Further calls wait until the service has stopped,
      * except on the threads of its clients and listeners.
      *
-     * <p>A warning names the documents whose events remain after ten further seconds.
+     * <p>Listeners get another ten seconds for the last edits. A warning names the documents whose events remain then.
      *
      * <p>Some versions of Netty 4.2 keep the classes of a stopped web application in memory until the Flight Recorder
-     * is initialized. If another class loader than that of the class path has loaded such a version, this method
-     * initializes the recorder, without starting a recording. The JDBC drivers in a WAR stay registered; Tomcat removes
-     * them with a warning.
+     * is initialized. If such a version is not on the class path of the JVM, this method therefore initializes the
+     * recorder, without starting a recording. The JDBC drivers in a WAR stay registered; Tomcat removes them with a
+     * warning.
      *
      * @throws ServerException if a part did not stop in an orderly way; the others have stopped
      */

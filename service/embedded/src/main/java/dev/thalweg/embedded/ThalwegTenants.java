@@ -146,9 +146,9 @@ public final class ThalwegTenants {
     /**
      * Like {@link ThalwegClient#project}, for the documents of all present and future tenants.
      *
-     * <p>It polls once for all tenants, and one instance is active for all of them. A projection that has run without
-     * further tenants keeps its progress and its event ids for the first tenant. The other tenants wait while an
-     * instance without tenants is the active one.
+     * <p>It polls once for all tenants, and one instance is active for all of them. If an application begins to add
+     * tenants, its projections keep the progress and the event ids of the builder's tenant. The added tenants wait
+     * while the active instance is one that still has a single tenant.
      *
      * <p>The backlog is the sum of all tenants. If the database has documents of a tenant that the application has not
      * created, they count in the backlog, but are not handled.
