@@ -1,6 +1,7 @@
 import { defineConfig } from "vitepress";
 import { accessibleTheme } from "./accessibility.ts";
 import { builtFiles } from "./built-files.js";
+import { withDeclarations } from "./declarations.ts";
 import { writeRedirects } from "./redirects.ts";
 import { repositoryLinks } from "./repository.js";
 
@@ -132,6 +133,7 @@ const sidebar = [
       page("JavaScript API", "javascript-api"),
       page("JavaScript API: app, full", "javascript-api-full"),
       page("JavaScript API: local-first", "javascript-api-local"),
+      page("JavaScript API: integrations", "javascript-api-integrations"),
       page("Embed the demo", "embed-demo"),
     ], true),
     section("Details of the guides", [
@@ -225,6 +227,9 @@ export default defineConfig({
     theme: { light: "github-light-high-contrast", dark: "github-dark-high-contrast" },
     config(md) {
       md.use(repositoryLinks);
+      md.core.ruler.before("normalize", "declarations", (state) => {
+        state.src = withDeclarations(state.src);
+      });
       // Indented code gets the box of fenced code.
       md.core.ruler.push("indented-code", ({ tokens }) => {
         for (const token of tokens.filter(({ type }) => type === "code_block")) {

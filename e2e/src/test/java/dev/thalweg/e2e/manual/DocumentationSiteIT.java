@@ -180,6 +180,30 @@ class DocumentationSiteIT {
         });
     }
 
+    @Test
+    void everyEntryPointOfTheNpmPackageHasItsDeclarations() throws Exception {
+        Page page = browser.blank(new Browser.NewContextOptions());
+        List<String> shown = new ArrayList<>();
+        for (String suffix : List.of("", "-full", "-local", "-integrations")) {
+            page.navigate(host.address("/docs/javascript-api" + suffix + ".html"));
+            shown.addAll(page.locator(".vp-doc :is(h1, h2) > code").allTextContents());
+        }
+        Path file = Path.of(System.getProperty("thalweg.root"), "package.json");
+        JsonObject exports = ((JsonObject) JsonValue.parse(Files.readString(file))).object("exports");
+        for (int i = 0; i < exports.size(); i++) {
+            if (!exports.name(i).equals("./package.json")) {
+                assertThat(shown).contains("thalweg" + exports.name(i).substring(1));
+            }
+        }
+
+        // The entry point only re-exports this type, and its file has the comments of the members.
+        assertThat(page.locator("#thalweg-editor + div code").textContent())
+                .containsPattern("export interface EditorProperties \\{\\s+/\\*\\*")
+                .contains("interface HTMLElementTagNameMap");
+        // Another entry point uses this function, but none exports it.
+        assertThat(page.locator(".vp-doc").textContent()).doesNotContain("function onColorsChanged", "#private");
+    }
+
     /** Returns the new addresses of pages and sections by their former ones. */
     private static Map<String, String> moved() throws Exception {
         Path file = Path.of(System.getProperty("thalweg.root"), "docs", ".vitepress", "moved.json");

@@ -1,0 +1,119 @@
+// Lists what each entry point in the `exports` of package.json declares, if it is compiled from integrations/js.
+
+import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join } from "node:path/posix";
+import { fileURLToPath } from "node:url";
+import type * as TypeScript from "../../integrations/js/node_modules/typescript/lib/typescript.js";
+
+const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+/** Where `exports` expects the built package. */
+const PACKAGE = "browser/target/module";
+/** The declarations of the clients, which are written by hand and have their own pages. */
+const CLIENTS = join(ROOT, "browser/module");
+const COMPILED = join(ROOT, "web/target/declarations");
+const MARKER = "<!-- declarations -->";
+
+interface EntryPoint {
+  /** What a program imports, such as `thalweg/forms`. */
+  readonly name: string;
+  readonly file: string;
+}
+
+let sections: string | undefined;
+
+/** Returns the Markdown of a page with the declarations in place of the marker. The first such page compiles them. */
+export const withDeclarations = (page: string): string => page.replace(MARKER, () => (sections ??= allSections()));
+
+function entryPoints(): EntryPoint[] {
+  const { exports }: { exports: Record<string, { types?: string }> } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
+  return Object.entries(exports)
+    .flatMap(([path, { types }]) => (types ? [{ name: join("thalweg", path), file: join(types).replace(PACKAGE, COMPILED) }] : []))
+    .filter(({ file }) => dirname(file) !== COMPILED)
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+}
+
+function allSections(): string {
+  execFileSync(join(ROOT, "integrations/js/build"), [COMPILED], { stdio: "inherit" });
+  const ts: typeof TypeScript = createRequire(join(ROOT, "integrations/js/package.json"))("typescript");
+  const entries = entryPoints();
+  // The compiler finds no other packages from this folder. Their types appear by name only.
+  const program = ts.createProgram(entries.map(({ file }) => file), {
+    module: ts.ModuleKind.Preserve, noLib: true, types: [], rootDirs: [COMPILED, CLIENTS],
+  });
+  const checker = program.getTypeChecker();
+  const original = (symbol: TypeScript.Symbol) => (symbol.flags & ts.SymbolFlags.Alias ? checker.getAliasedSymbol(symbol) : symbol);
+  const fileOf = (symbol: TypeScript.Symbol) => symbol.declarations?.[0]?.getSourceFile().fileName ?? "";
+  const isOfClient = (symbol: TypeScript.Symbol) => fileOf(symbol).startsWith(join(CLIENTS, "thalweg"));
+
+  const modules = entries.map((entry) => {
+    const source = program.getSourceFile(entry.file);
+    const module = source && checker.getSymbolAtLocation(source);
+    if (!source || !module) {
+      throw new Error(`integrations/js has no declarations for ${entry.name}.`);
+    }
+    return { ...entry, source, exported: new Map(checker.getExportsOfModule(module).map((each) => [original(each), each.name])) };
+  });
+
+  /** Returns the entry point that shows a symbol: of those that export it, the nearest one to its declaration. */
+  function homeOf(symbol: TypeScript.Symbol) {
+    const exporting = modules.filter(({ exported }) => exported.has(symbol));
+    return exporting.find(({ file }) => file === fileOf(symbol))
+      ?? exporting.find(({ file }) => dirname(file) === dirname(fileOf(symbol)))
+      ?? exporting[0];
+  }
+
+  return modules.map((module) => {
+    const notes: string[] = [];
+    const borrowed = new Map<string, string[]>();
+    const statements = new Map<TypeScript.Node, string>();
+
+    function add(symbol: TypeScript.Symbol): void {
+      for (const declaration of symbol.declarations ?? []) {
+        const node = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
+        if (node.parent && ts.isSourceFile(node.parent) && !statements.has(node)) {
+          statements.set(node, textOf(node, module.exported.has(symbol)));
+        }
+      }
+    }
+
+    /** Adds the types that a declaration names, unless they are exported and therefore shown anyway. */
+    function addTypes(node: TypeScript.Node): void {
+      const found = ts.isIdentifier(node) ? checker.getSymbolAtLocation(node) : undefined;
+      const symbol = found && original(found);
+      if (symbol && !isOfClient(symbol) && !homeOf(symbol) && !fileOf(symbol).includes("/node_modules/")) {
+        add(symbol);
+      }
+      node.forEachChild(addTypes);
+    }
+
+    for (const [symbol, name] of module.exported) {
+      const home = isOfClient(symbol) ? "the clients" : (homeOf(symbol) ?? module).name;
+      if (home !== module.name) {
+        borrowed.set(home, [...(borrowed.get(home) ?? []), name]);
+      } else {
+        if (name !== symbol.name) {
+          notes.push(`// Exports ${symbol.name} as ${name}.`);
+        }
+        add(symbol);
+      }
+    }
+    borrowed.forEach((names, home) => notes.push(`// Also exports from ${home}: ${names.join(", ")}.`));
+    // Augmentations declare custom elements and the commands of Tiptap.
+    module.source.statements.filter(ts.isModuleDeclaration).forEach((node) => statements.set(node, textOf(node, false)));
+    // The iteration also reaches the statements that it adds.
+    statements.forEach((_, node) => addTypes(node));
+    const code = [notes.join("\n"), ...new Set(statements.values())].filter(Boolean).join("\n\n") || "// Exports nothing.";
+    return `## \`${module.name}\`\n\n\`\`\`\`ts\n${code}\n\`\`\`\`\n`;
+  }).join("\n");
+}
+
+/** Returns a statement with its comment, and without its private members. */
+function textOf(node: TypeScript.Node, exported: boolean): string {
+  const comment = node.getFullText().slice(0, node.getLeadingTriviaWidth()).trimStart();
+  const code = node.getText()
+    .replace(/^(export )?(declare (?!global|module))?/, exported ? "export " : "")
+    .replace(/^(?: *\/\*\*(?:(?!\*\/)[^])*\*\/\n)? *(?:#private|private (?!constructor)).*\n/gm, "");
+  return comment + code;
+}
