@@ -172,6 +172,7 @@ const sidebar = [
   ]),
   section("Internals", [
     page("Architecture", "architecture"),
+    page("Rare and minor faults", "specifications/rare-faults"),
     section("Specifications", [
       page("Wire format", "specifications/wire"),
       page("SharedTree format", "specifications/tree"),

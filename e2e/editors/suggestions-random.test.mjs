@@ -176,7 +176,7 @@ async function concurrently(t, seed) {
 }
 
 // The check that keeps an author from changing an accepted suggestion cannot tell a decision from a tag that was overwritten.
-// Remove this test, and its entry in docs/known-faults.md, when it fails. It is why seed 22 fails concurrently.
+// Remove this test, and its entry in docs/specifications/rare-faults.md, when it fails. It is why seed 22 fails concurrently.
 test("known failure: two writers suggest a format concurrently, and a further change is rejected as decided", async (t) => {
     const { editors: [, bob, eve], exchange, settle } = await openSuggested(t, ["ada", "bob", "eve"], START);
     const suggestLevel = (editor, level) => editor.at("|Plan").run(setAttributes("heading", { level }));

@@ -1,4 +1,5 @@
-// The faults of tables in docs/known-faults.md. When a test fails because its fault is gone, remove it and its entry there.
+// The faults of tables in docs/known-faults.md and docs/specifications/rare-faults.md.
+// When a test fails because its fault is gone, remove it and its entry there.
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { joinBackward, splitBlock } from "@tiptap/pm/commands";

@@ -322,7 +322,7 @@ class LinkedTextTest {
                 "body row-read-only: This text cannot be edited here, because it would lose <p class=\"lead\">");
         assertThat(column("body")).isEqualTo(value);
 
-        // Rights follow the column only after the first poll; see docs/known-faults.md.
+        // Rights follow the column only after the first poll; see docs/specifications/rare-faults.md.
         job("name = 'Seal'");
         soon().until(() -> name(ada).equals("Seal"));
         var simplified = open(user, "simplified-" + key);
