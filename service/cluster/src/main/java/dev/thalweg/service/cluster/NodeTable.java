@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The nodes of the cluster in the database that they share. Blocks.
+ *
+ * <p>Every node renews its row every two seconds. A new node joins those whose rows it sees being renewed, so a copy of
+ * the database gets its own cluster.
  */
 /*
  * A new node joins those in the table. Only a node that finds none creates a cluster, and the lock makes sure that there is

@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
  * Routes with their handlers. The owner of a table {@linkplain #find finds} the route of a request, checks its
  * permission, and then calls the handler. Any thread can use a table once it is complete.
  *
+ * <p>It does not use Vert.x Web's router, because Fluid's driver sends the method and token of a request in its body,
+ * and because an {@code HttpEndpoint} also answers requests that do not come from Vert.x, such as those that Levee's
+ * routes pass to the accounts.
+ *
  * @param <H> the type of handlers
  */
 public final class RouteTable<H> {
