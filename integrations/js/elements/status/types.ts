@@ -8,7 +8,8 @@ import type { CommonProperties } from "../types.js";
  *
  * The badge adds "Suggestions only" for a user who may only suggest, and "Comments only" if they may edit only the part `comments`. If
  * they may edit other parts but not a text, it names that text, as in "Read-only: Body". To show other names than those of the parts,
- * replace the message `statusTextsReadOnly`. Screen readers announce notices and going offline, but not each save. It is not printed.
+ * replace the message `statusTextsReadOnly`. Screen readers announce notices and going offline, but not each save. The element is not
+ * printed.
  *
  * Work with the same reason shares one notice. Notices move into an open modal `dialog`, where users can reach them. To show them below
  * the badge instead of in the corner, add the rule `.thalweg-notices { position: static }`.
