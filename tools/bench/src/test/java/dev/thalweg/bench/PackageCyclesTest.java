@@ -62,7 +62,7 @@ class PackageCyclesTest {
         assertThat(cycles(Set.of()).stream().flatMap(Collection::stream)).containsAll(FORCED);
     }
 
-    /** The order is that of the table in docs/architecture.md. */
+    /** The order is that of the list in docs/architecture.md. */
     @Test
     void thePackagesOfWordFilesUseOnlyEarlierOnes() {
         String parent = ROOT + "richtext.word.internal.";

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /**
  * A stream of messages to another node and one from it. Messages arrive completely and in order, or the link is lost as a
- * whole. A gap, five seconds of silence, or a full queue of 64 MiB loses it.
+ * whole. It is lost after a gap, after five seconds of silence, or when its queue of 64 MiB is full.
  */
 /*
  * Chunks are lost when a connection fails. So they carry the position of their first byte. After a gap, both nodes forget

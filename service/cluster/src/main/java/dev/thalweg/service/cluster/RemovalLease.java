@@ -21,7 +21,7 @@ import org.apache.pekko.coordination.lease.javadsl.Lease;
  * Lets the database decide which side of a cluster continues. Pekko's split brain resolver acquires this lease before
  * it removes the nodes that it cannot reach, and otherwise removes its own side.
  *
- * <p>So the side continues that first stores the removal of the other. An embedded node that was removed starts Pekko
+ * <p>The side that first stores the removal of the other continues. An embedded node that was removed starts Pekko
  * again but keeps its server, so that the application's clients and listeners remain valid.
  */
 /*
