@@ -179,7 +179,7 @@ const sidebar = [
       page("Presence protocol", "specifications/presence"),
       page("Rich text format", "specifications/rich-text"),
       page("Format of clause numbers", "specifications/numbering"),
-      page("Stored Word files", "specifications/word-files"),
+      page("Word files", "specifications/word-files"),
       page("Format of comments", "specifications/comments"),
       page("Format of suggestions", "specifications/suggestions"),
       page("Undo and restores", "specifications/undo"),
