@@ -50,7 +50,10 @@ export interface FieldOptions {
 }
 
 export interface ObjectOptions {
-    /** Whether the view stays usable after another client has added optional fields. A generated schema with a `release` sets it. */
+    /**
+     * Whether the view stays usable after another client has added optional fields to this type. A generated schema with a `release` sets
+     * this option.
+     */
     readonly allowUnknownOptionalFields?: boolean;
 }
 
