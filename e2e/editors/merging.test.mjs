@@ -219,6 +219,14 @@ for (const [kind, open] of Object.entries(kinds)) {
         ada.at("|last").run(current.redo);
         assert.equal(caret(), "middle 0");
     });
+
+    test(`${kind}: undo of Enter puts the caret back`, async (t) => {
+        for (const [place, expected] of [["first|", "first 5"], ["|middle", "middle 0"], ["mid|dle", "middle 3"], ["last|", "last 4"]]) {
+            const [ada] = await twoEditors(t, open, doc("first", "middle", "last"));
+            const { parent, parentOffset } = ada.at(place).run(splitBlock).run(current.undo).state.selection.$head;
+            assert.equal(`${parent.textContent} ${parentOffset}`, expected);
+        }
+    });
 }
 
 const inEditor = { undo: (editor) => editor.run(current.undo), redo: (editor) => editor.run(current.redo) };

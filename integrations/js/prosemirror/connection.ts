@@ -58,6 +58,8 @@ export class Connection {
     /* Whether the caret goes behind text that comes back at it. Otherwise the Delete key would strike one character for ever. */
     #passing = false;
     #paste: Paste | undefined;
+    /* The block that had the caret before the running undo or redo. */
+    #caretBlock: Node | undefined;
     /* The ids of the cursors that are in the way of an input method. */
     readonly #hidden = new Set<string>();
 
@@ -127,7 +129,12 @@ export class Connection {
     revert(again: boolean): boolean {
         // Otherwise the changes of others would count as a part of the step.
         this.binding.showBatch();
-        return this.#cells.revert(again);
+        this.#caretBlock = this.view.state.selection.$head.parent;
+        try {
+            return this.#cells.revert(again);
+        } finally {
+            this.#caretBlock = undefined;
+        }
     }
 
     /** Announces that the next change in this turn comes from the clipboard or from dragging. */
@@ -324,8 +331,11 @@ export class Connection {
         if (this.#isCurrent()) {
             const position = this.mirror.toEditor(offset);
             const resolved = tr.doc.resolve(position);
-            // Between blocks, the caret stays at the start of the second one, or else goes to the end of the first.
-            if (resolved.parent.inlineContent || !selection.empty || selection.head !== position + 1 || selection.$head.parent.content.size === 0) {
+            const { content } = selection.$head.parent;
+            // Between blocks, the caret stays at the start of the second one if it was there before, or else goes to the end of the first.
+            const stays = selection.empty && selection.head === position + 1 && content.size > 0
+                && content.eq(this.#caretBlock?.content ?? content);
+            if (resolved.parent.inlineContent || !stays) {
                 tr.setSelection(Selection.near(resolved, -1));
             }
             this.#dispatch(tr.scrollIntoView().setMeta(DELETED_CELL, null));
