@@ -84,7 +84,10 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
         shows(".thalweg-state", "Offline, keep this page open");
         execute("ada.container.connect()");
         shows(".thalweg-work", "42");
+        // The focus was in the removed row, so its notice takes the keys.
+        shows(".thalweg-removed", "Escape");
         check();
+        keys("Escape");
         activate("Dismiss");
         shows(".thalweg-state", "Saved");
     }
