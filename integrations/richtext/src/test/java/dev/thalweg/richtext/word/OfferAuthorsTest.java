@@ -155,6 +155,20 @@ class OfferAuthorsTest extends RedlineFixture {
         assertThat(accepted()).contains("within " + number + " days");
     }
 
+    @ParameterizedTest
+    @CsvSource({"30, 90, 45, 4590", "thirty (30), sixty (60), forty (40), 40sixty"})
+    void aDirectEditOfTheWordsThatTheyReplaceIsReported(String agreed, String theirs, String ours, String joined) {
+        open(file(line("Pay within " + agreed + " days.")));
+        answerWith(edited(redline(), "(?<=within ).*?(?= days)",
+                inRun(tracked("del", "Bo", run(agreed)) + tracked("ins", "Bo", run(theirs)))));
+        edit(page -> RichTexts.setMarkdown(page.text().collaborative(), "Pay within " + ours + " days."));
+        var preview = ORIGINALS.preview(client, id, ADA).join();
+        String warning = "a direct edit and a suggestion join into “" + joined + "”";
+        assertThat(describe(preview.omissions())).anyMatch(each -> each.endsWith(warning));
+        assertThat(describe(ORIGINALS.cleanCopy(client, id, ADA, preview.changes()).join().omissions()))
+                .anyMatch(each -> each.endsWith(warning));
+    }
+
     @Test
     void theirSecondReviewerAndOurCounselKeepTheirNames() {
         open(TERMS);

@@ -13,6 +13,7 @@ import dev.thalweg.richtext.word.internal.read.Tags;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -31,6 +32,7 @@ public final class RedlineCheck {
     public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
         List<Span> spans = PlainText.read(text);
         joinedOffers(text, spans, omissions);
+        replacedUnderOffer(file.spans, spans, omissions);
         Difference.between(Wording.accepted(spans), Wording.accepted(file.spans))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
         references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
@@ -59,6 +61,39 @@ public final class RedlineCheck {
                         + Names.shortened(first.words() + second.words(), Difference.MAX_QUOTE) + "”");
             }
         }
+    }
+
+    /* A direct edit can replace the struck words of a pending replacement, whose new words then follow those of the edit. */
+    private static void replacedUnderOffer(List<Span> file, List<Span> text, Omissions omissions) {
+        Span struck = null;
+        Span edited = null;
+        for (Span span : file.stream().filter(each -> each.kind() == Span.Kind.WORDS && !each.words().isEmpty())
+                .toList()) {
+            Span.By insertion = span.tracked().insertion();
+            Span.By deletion = struck == null ? null : struck.tracked().deletion();
+            if (span.isDeleted()) {
+                struck = edited == null ? span : struck;
+            } else if (insertion != null && deletion != null && !insertion.author().equals(deletion.author())) {
+                edited = span;
+            } else {
+                if (insertion != null && edited != null && !isSuggested(edited, text)
+                        && Character.isLetterOrDigit(edited.words().charAt(edited.words().length() - 1))
+                        && Character.isLetterOrDigit(span.words().charAt(0))) {
+                    omissions.add(Difference.KIND, span.clause() + ": a direct edit and a suggestion join into “"
+                            + Wording.words(edited.words()).getLast() + Wording.words(span.words()).getFirst() + "”");
+                }
+                struck = null;
+                edited = null;
+            }
+        }
+    }
+
+    private static boolean isSuggested(Span inserted, List<Span> text) {
+        String author = Objects.requireNonNull(inserted.tracked().insertion()).author();
+        return text.stream().filter(span -> {
+            Span.By by = span.tracked().insertion();
+            return by != null && by.author().equals(author) && span.clause().equals(inserted.clause());
+        }).map(Span::words).collect(Collectors.joining()).contains(inserted.words());
     }
 
     /** Checks the same for a file that is to be signed, and also the references that were wrong without tracking. */
