@@ -150,6 +150,8 @@ final class Observers implements ServerMonitor {
 
     @Override
     public void failed(DocumentKey document, String message, Throwable cause) {
+        // In most services this is the only monitor, so it must log.
+        ServerMonitor.super.failed(document, message, cause);
         metrics.failed(document, message, cause);
     }
 }

@@ -155,6 +155,24 @@ class EmbeddedServiceTest {
     }
 
     @Test
+    void logsWhyARuleHasFailedForANewDocument() throws Exception {
+        DocumentType<SharedMap> fields = DocumentType.of(parts -> parts.object("fields", SharedMap.TYPE));
+        EditRule<SharedMap> rule = EditRule.of(fields, id -> true, edit -> {
+            throw new IllegalStateException("no price list");
+        });
+        List<Throwable> logged = new CopyOnWriteArrayList<>();
+        Logger log = Logger.getLogger(ServerMonitor.class.getName());
+        log.setFilter(record -> !logged.add(record.getThrown()));
+        try (EmbeddedService service = builder().inMemory().rule(rule).start()) {
+            assertThatThrownBy(() -> get(service.client("Ada").open("offer", fields)))
+                    .hasMessageContaining("could not be checked");
+        } finally {
+            log.setFilter(null);
+        }
+        assertThat(logged).singleElement().satisfies(each -> assertThat(each).hasStackTraceContaining("no price list"));
+    }
+
+    @Test
     void leavesNothingOpenIfThePortIsTaken() throws Exception {
         try (EmbeddedService other = builder().inMemory().start()) {
             assertThatThrownBy(() -> builder().folder(folder).port(other.port()).start())
