@@ -160,8 +160,8 @@ public final class RowLink {
      * comments, frames and blank lines stay, although editors do not show them. So do scripts that other code has written.
      *
      * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Content that
-     * is moved, or deleted and brought back, has only the standard markup. Spaces that a browser would collapse are not
-     * written. A colour, font or alignment that a whole block inherits can be replaced, but not removed.
+     * is moved, or deleted and brought back, has only the standard markup. Spaces that a browser would collapse can be
+     * left out. A colour, font or alignment that a whole block inherits can be replaced, but not removed.
      *
      * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
      * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in
