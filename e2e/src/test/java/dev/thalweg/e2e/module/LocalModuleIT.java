@@ -81,7 +81,8 @@ class LocalModuleIT {
     void packageDeclaresSideEffects() throws Exception {
         JsonObject description = JsonCasts.object(
                 JsonValue.parse(Files.readString(MODULE.resolveSibling("package.json"))), "package.json");
-        assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js", "./editor/index.js",
-                "./elements/index.js", "./elements/elements.css", "./peers/index.js", "./testing/index.js");
+        assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js",
+                "./editor/index.js", "./elements/index.js", "./elements/elements.css", "./peers/index.js",
+                "./testing/index.js");
     }
 }
