@@ -6,6 +6,7 @@ import dev.thalweg.jvm.StoredEdit;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Schema;
+import dev.thalweg.richtext.word.internal.store.SuggestionHistory;
 import dev.thalweg.rules.Change;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayDeque;
@@ -41,7 +42,7 @@ public final class LaterEdits {
                     ids.add(change.path().getFirst().substring(change.path().getFirst().indexOf('/') + 1));
                 }
             }
-            changesOf(edit, text).forEach(this::apply);
+            SuggestionHistory.changesOf(edit, text).forEach(this::apply);
         }
         storedToPresent = Diff.unmatched(length);
         moveTo(Integer.MAX_VALUE);
@@ -52,15 +53,6 @@ public final class LaterEdits {
             }
             position += piece.length;
         }
-    }
-
-    /** Returns the changes of the characters of a string. An edit has them once for each place that refers to it. */
-    public static List<Change> changesOf(StoredEdit edit, Handle text) {
-        List<Change> all = edit.changes().stream()
-                .filter(change -> text.equals(change.structure()) && !change.listsContent() && change.position() >= 0)
-                .toList();
-        return all.stream().filter(change -> change.part().equals(all.getFirst().part())
-                && change.path().equals(all.getFirst().path())).toList();
     }
 
     /** Returns whether the suggestion with a tag has come from a returned file. */

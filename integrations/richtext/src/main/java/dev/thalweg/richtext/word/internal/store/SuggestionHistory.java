@@ -8,7 +8,6 @@ import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.word.internal.read.FlatText;
 import dev.thalweg.richtext.word.internal.read.Tags;
-import dev.thalweg.richtext.word.internal.review.LaterEdits;
 import dev.thalweg.richtext.word.internal.write.Snapshot;
 import dev.thalweg.rules.Change;
 import dev.thalweg.text.internal.SuggestionKeys;
@@ -92,6 +91,15 @@ public final class SuggestionHistory {
         return new SuggestionHistory(isOfFile);
     }
 
+    /** Returns the changes of the characters of a string. An edit has them once for each place that refers to it. */
+    public static List<Change> changesOf(StoredEdit edit, Handle text) {
+        List<Change> all = edit.changes().stream()
+                .filter(change -> text.equals(change.structure()) && !change.listsContent() && change.position() >= 0)
+                .toList();
+        return all.stream().filter(change -> change.part().equals(all.getFirst().part())
+                && change.path().equals(all.getFirst().path())).toList();
+    }
+
     /** Returns whether the history lacks the beginning of a suggestion, so that others may have added to it before. */
     public boolean isIncomplete(String id) {
         return incomplete.test(id);
@@ -136,7 +144,7 @@ public final class SuggestionHistory {
         }
 
         void apply(StoredEdit edit, Handle text) {
-            LaterEdits.changesOf(edit, text).forEach(this::apply);
+            changesOf(edit, text).forEach(this::apply);
             removed.forEach((id, words) -> removals.put(key(id, words),
                     words.stream().map(letter -> letter.authored.contains(id)).toList()));
             shortened.forEach((id, rests) -> rests.forEach(letter -> letter.set(id, false)));
