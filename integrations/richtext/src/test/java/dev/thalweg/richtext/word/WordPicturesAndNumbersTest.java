@@ -109,7 +109,8 @@ class WordPicturesAndNumbersTest extends WordFixture {
         assertThat(TestFiles.parts(sent).get(PackageWriter.MAIN)).contains("<a:xfrm rot=\"5400000\">",
                 "<wp:extent cx=\"3810000\" cy=\"2857500\"/>");
         assertThat(review(sent)).isEqualTo(NOTHING);
-        assertThat(reported(edited(sent, "5400000", "10800000"))).contains("image: cropped, rotated or flipped: Mast");
+        assertThat(reported(edited(sent, "rot=\"5400000", "rot=\"10800000")))
+                .contains("image: cropped, rotated or flipped: Mast");
         // Earlier releases have written such a frame.
         byte[] sideways = edited(sent, " rot=\"5400000\"", "", "cx=\"3810000\" cy=\"2857500\"",
                 "cx='1905000' cy='1428750'");
