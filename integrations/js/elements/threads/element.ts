@@ -25,6 +25,7 @@ import { PageLink } from "./link.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
+import { reportCards, threadInAddress } from "./shown.js";
 import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
@@ -97,6 +98,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     /* The key of the selected item, which can also be a draft, and the value of `selected` that it stands for. */
     #current: string | undefined;
     #applied: string | undefined;
+    #hasReadAddress = false;
     /* What the next update does once the cards are in the page. */
     #afterRender: (() => void) | undefined;
     /* Where the user was when they started a thread. */
@@ -146,6 +148,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     override disconnectedCallback(): void {
         super.disconnectedCallback();
+        reportCards(this, undefined);
         this.#drafts.follow([]);
         this.#decided.take();
     }
@@ -161,6 +164,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
         const items = itemsOf(sources, suggestions, target);
         this.#items = [...items.values()];
+        this.#selectFromAddress();
         this.#applySelected();
         this.#drafts.follow(sources);
         this.#offerTarget();
@@ -185,6 +189,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         setChildren(this, [toolbar, list, this.#link.bubble]);
         this.#link.show(current?.item, texts);
         this.#layout.show(cards, current, texts);
+        reportCards(this, cards);
 
         const afterRender = this.#afterRender;
         this.#afterRender = undefined;
@@ -364,6 +369,15 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
         this.#dropEmptyDrafts();
         this.#select(undefined);
+    }
+
+    /* A page can have an element for each of many targets, of which only one has the thread. */
+    #selectFromAddress(): void {
+        if (!this.#hasReadAddress && this.#places.sources.length + this.#places.suggestions.length > 0) {
+            const id = threadInAddress();
+            this.#hasReadAddress = true;
+            this.selected ??= !this.target || this.#items.some((each) => hasId(each, id)) ? id : undefined;
+        }
     }
 
     /* The thread that a link names may arrive later than the property. */

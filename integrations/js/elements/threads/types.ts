@@ -96,7 +96,7 @@ export interface ThreadsProperties extends CommonProperties {
     layout?: "list" | "margin" | undefined;
     /**
      * The id of the selected thread or suggestion. The element scrolls to it as soon as it has arrived, even if it is resolved. Also an
-     * attribute. The event `thalweg-select` reports the user's choice.
+     * attribute. The event `thalweg-select` reports the user's choice. At first, it is the parameter `thalweg-thread` of the page's URL.
      */
     selected?: string | undefined;
 }

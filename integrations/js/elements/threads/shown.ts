@@ -1,0 +1,22 @@
+// What connects thalweg-threads and thalweg-inbox, of which a page can load either without the other.
+
+import type { BaseElement } from "../base.js";
+import type { Card } from "./card.js";
+
+/** The cards of each `thalweg-threads` in the page. */
+export const shownCards = new Map<BaseElement, readonly Card[]>();
+/** They are called after each change of `shownCards`. */
+export const cardListeners = new Set<() => void>();
+
+/** @param cards undefined if the element has left the page */
+export function reportCards(list: BaseElement, cards: readonly Card[] | undefined): void {
+    if (cards) {
+        shownCards.set(list, cards);
+    } else {
+        shownCards.delete(list);
+    }
+    cardListeners.forEach((listener) => listener());
+}
+
+/** Returns the id of the thread or suggestion to which a notification has led. A fragment would not survive a login. */
+export const threadInAddress = (): string | undefined => new URLSearchParams(location.search).get("thalweg-thread") || undefined;
