@@ -2,7 +2,7 @@
 // edge of a highlight inside a link or another mark.
 
 import type { Decoration, DecorationSet, EditorProps, EditorView } from "prosemirror-view";
-import { COMPOSITION_END_MILLIS } from "../internal/binding.js";
+import { COMPOSITION_END_MILLIS } from "../internal/composition.js";
 import { startsComposition } from "../prosemirror/widgets.js";
 
 /** Takes the highlights at a selection in marked text away from the first key of an input method until its end. */

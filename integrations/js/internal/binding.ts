@@ -6,6 +6,7 @@ import { selectionHiders } from "./adapters.js";
 import { Batches } from "./batches.js";
 import { NULL_PREFIX, type Span } from "./blocks.js";
 import { Caret } from "./caret.js";
+import { Composition } from "./composition.js";
 import { Cursors, presenceChannel, sessionChannel, type RemoteCursor, type TextSelection, type User } from "./cursors.js";
 import { guardDrop } from "./drops.js";
 import { growthOf, touches, transformEdits, transformPosition } from "./edits.js";
@@ -16,10 +17,6 @@ import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } from "./suggested.js";
 
 const UNDO_PAUSE_MILLIS = 500;
-/* Keyboards on Android compose every word, and a service document receives nothing during a hold. */
-const MAX_HOLD_MILLIS = 5000;
-/** Editors read the composed text from the page shortly after the event. */
-export const COMPOSITION_END_MILLIS = 50;
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
@@ -150,6 +147,7 @@ export class TextBinding {
     /* Only the cursors of a shared string follow the undo of another user. */
     readonly #caret: Caret | undefined;
     readonly #batches: Batches;
+    readonly #composition: Composition;
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
@@ -166,11 +164,6 @@ export class TextBinding {
     #striking = false;
     /* Whether they wait for the end of a command. */
     #hiding = false;
-    #release: (() => void) | undefined;
-    #holdTimer: ReturnType<typeof setTimeout> | undefined;
-    #composing = false;
-    /* Whether the present composition has made an edit. */
-    #composed = false;
     #endDrag: (() => void) | undefined;
     /* Whether the editor had the focus when it became read-only, and the user has not clicked since. */
     #interrupted = false;
@@ -188,11 +181,12 @@ export class TextBinding {
         const channel = container ? cursors?.presenceChannel(container) : session && cursors?.sessionChannel(session);
         this.#cursors = cursors && channel && new cursors.Cursors(channel, this.text, key, user, () => this.#selection(), () => editor.cursorsChanged());
         this.#caret = cursors && container && new cursors.Caret(this.text, () => this.#selection(), (position) => {
-            if (!this.#composing && !this.delaying) {
+            if (!this.composing && !this.delaying) {
                 editor.select(position);
             }
         });
         this.#batches = new Batches(container as Parts | undefined, () => this.showBatch());
+        this.#composition = new Composition(this.text, (event, listener) => this.#listen(event, listener), () => this.#showDelayed());
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             editor.follow?.(edits);
             this.#cursors?.edited(edits);
@@ -246,13 +240,6 @@ export class TextBinding {
             }
             this.#ends.push((container as unknown as Parts).on("connectionStateChanged", () => this.#batches.reset()));
         }
-        this.#listen("compositionstart", () => {
-            this.#composed = false;
-            this.#compose(true);
-        });
-        this.#listen("compositionupdate", () => this.#compose(true));
-        this.#listen("compositionend", () => this.#compose(false));
-        this.#listen("focusout", () => this.#compose(false));
         this.#listen("focusout", () => this.#caret?.forget());
         this.#listen("pointerdown", () => this.#caret?.confirmed());
         this.#listen("keydown", (event) => NAVIGATION.test((event as KeyboardEvent).key) && this.#caret?.confirmed());
@@ -293,8 +280,8 @@ export class TextBinding {
     }
 
     #changed(edits: readonly Edit[], mayWait: boolean): void {
-        this.#batching ||= mayWait && !this.#composing && !this.delaying;
-        const draft = this.#hasDraft() ? this.editor.draftRange?.() : undefined;
+        this.#batching ||= mayWait && !this.composing && !this.delaying;
+        const draft = this.#composition.hasDraft ? this.editor.draftRange?.() : undefined;
         if (this.#batching && mayWait) {
             if (!this.#batches.add(this.#delayed, edits)) {
                 this.showBatch();
@@ -305,11 +292,6 @@ export class TextBinding {
         } else {
             this.editor.changed([edits]);
         }
-    }
-
-    /* Keyboards on Android also compose a word that the caret only rests in. */
-    #hasDraft(): boolean {
-        return this.#composing && this.#composed;
     }
 
     #showDelayed(): void {
@@ -353,32 +335,9 @@ export class TextBinding {
         this.#ends.push(() => target.removeEventListener(event, listener, true));
     }
 
-    /* A remote edit to the text that an input method is composing would end the composition and leave its draft behind. */
-    #compose(composing: boolean): void {
-        if (composing ? !this.#composing || !this.#release : this.#composing) {
-            this.#release ??= this.text.holdRemote();
-            clearTimeout(this.#holdTimer);
-            this.#holdTimer = setTimeout(() => this.#endHold(), composing ? MAX_HOLD_MILLIS : COMPOSITION_END_MILLIS);
-        }
-        this.#composing = composing;
-    }
-
-    #endHold(): void {
-        const release = this.#release;
-        this.#release = undefined;
-        clearTimeout(this.#holdTimer);
-        try {
-            if (!this.#hasDraft()) {
-                this.#showDelayed();
-            }
-        } finally {
-            release?.();
-        }
-    }
-
     /** Whether an input method is composing text. */
     get composing(): boolean {
-        return this.#composing;
+        return this.#composition.active;
     }
 
     get readOnly(): boolean {
@@ -405,13 +364,13 @@ export class TextBinding {
      * @param moved whether it inserts what was deleted elsewhere
      */
     apply(edits: readonly Edit[], undoable = true, moved = false): void {
-        const recomposes = this.#composed && (this.#composing || this.#release !== undefined);
+        const recomposes = this.#composition.changesDraft;
         if (undoable) {
             const now = Date.now();
             if (now - this.#lastEdit > UNDO_PAUSE_MILLIS && !recomposes) {
                 this.stopCapturing();
             }
-            this.#composed = this.#composing;
+            this.#composition.edited();
             this.#lastEdit = now;
         }
         let own = edits;
@@ -428,7 +387,7 @@ export class TextBinding {
         }
         const origin = undoable ? this : this.#unrecorded;
         this.#recorded(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
-        if (correction.length > 0 && !this.#hasDraft() && !this.#hiding) {
+        if (correction.length > 0 && !this.#composition.hasDraft && !this.#hiding) {
             this.#showDelayed();
         }
     }
@@ -493,7 +452,7 @@ export class TextBinding {
     }
 
     #revert(again: boolean, selects = true): boolean {
-        this.#composed = false;
+        this.#composition.reverted();
         this.#showDelayed();
         const history = this.#suggestingUndo();
         const changes: (readonly Edit[])[] = this.#undone = [];
@@ -558,7 +517,7 @@ export class TextBinding {
         this.#caret?.forget();
         this.#undo.close();
         this.#delayed = [];
-        this.#endHold();
+        this.#composition.endHold();
     }
 }
 
