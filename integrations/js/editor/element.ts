@@ -18,7 +18,7 @@ import { Collaboration } from "../tiptap/index.js";
 import { WordKit } from "../word/tiptap.js";
 import { FURTHER_NODES } from "./nodes.js";
 import { pasteProps } from "./paste.js";
-import { pictures } from "./pictures.js";
+import { pictures, type Upload } from "./pictures.js";
 import { Toolbar } from "./toolbar.js";
 import type { EditorProperties } from "./types.js";
 
@@ -40,7 +40,7 @@ function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
 
 export class EditorElement extends BaseElement implements EditorProperties {
     static override readonly properties = ["container", "text", "comments", "suggestions", "upload"];
-    static override readonly observedAttributes = ["text", "aria-label", "aria-labelledby", "aria-describedby"];
+    static override readonly observedAttributes = ["text", "upload", "aria-label", "aria-labelledby", "aria-describedby"];
 
     declare container: EditorProperties["container"];
     declare text: EditorProperties["text"];
@@ -59,6 +59,16 @@ export class EditorElement extends BaseElement implements EditorProperties {
 
     get #texts(): EditorMessages & BaseElement["texts"] {
         return { ...en, ...this.texts };
+    }
+
+    /* React and Vue put the value of an attribute into the property of its name. */
+    get #upload(): Upload | undefined {
+        return this.upload || this.getAttribute("upload") || undefined;
+    }
+
+    override attributeChangedCallback(name: string, old: string | null, value: string | null): void {
+        // The property of that name is a function.
+        return name === "upload" ? this.update() : super.attributeChangedCallback(name, old, value);
     }
 
     protected override subscribe(): Unsubscribe | undefined {
@@ -127,7 +137,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
             Collaboration.configure({ text, container, suggestions, user: { name } }),
             ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
             ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),
-            pictures(container, this, () => this.#texts, (message) => this.#running?.toolbar.report(message)),
+            pictures(container, () => this.#upload, () => this.#texts, (message) => this.#running?.toolbar.report(message)),
             // Tiptap has no event for a change of the user's rights.
             Extension.create({
                 name: "thalwegElement",
@@ -150,7 +160,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
                 "aria-description": view.editable && texts.editorKeys,
                 "aria-readonly": String(!view.editable),
             });
-            toolbar.update(texts, this.upload !== undefined);
+            toolbar.update(texts, this.#upload !== undefined);
         }
     }
 }

@@ -8,9 +8,10 @@ import { Policy } from "../internal/safe.js";
 import { uploaders } from "../internal/uploads.js";
 import type { Container } from "../thalweg.js";
 import type { EditorProperties } from "./types.js";
+import { post, Refusal } from "./upload.js";
 
-/** Its message is for the user. */
-class Refusal extends Error {}
+/** The function of the application, or the address in the attribute. */
+export type Upload = NonNullable<EditorProperties["upload"]> | string;
 
 /* A file's type comes from its name, so it counts only for formats that imageType does not know, such as SVG. */
 const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp|avif)$)/;
@@ -26,24 +27,45 @@ async function asFile(picture: Blob): Promise<File> {
     return new File([picture], type.startsWith("image/") ? type.replace("/", ".") : "image", { type });
 }
 
-export function pictures(container: Container, host: EditorProperties, texts: () => EditorMessages,
+async function store(upload: Upload, file: File, texts: EditorMessages): Promise<string> {
+    if (typeof upload === "string") {
+        return post(upload, file, texts);
+    }
+    let url: unknown;
+    try {
+        url = await upload(file);
+    } catch (error) {
+        throw new Refusal(error instanceof Error ? error.message : String(error));
+    }
+    // After a lost login, fetch follows the redirect to the login page, and the function finds no Location there.
+    if (typeof url !== "string" || url === "") {
+        throw new TypeError(`upload must return a URL, was ${String(url).slice(0, 100)}`);
+    }
+    return url;
+}
+
+export function pictures(container: Container, uploadOf: () => Upload | undefined, texts: () => EditorMessages,
     report: (message: string) => void): Extension {
     async function upload(picture: Blob): Promise<string> {
         const file = await asFile(picture);
-        if (!host.upload) {
+        const target = uploadOf();
+        if (!target) {
             throw new Refusal(texts().editorNoPictures);
         }
         if (!OTHER_FORMAT.test(file.type) && !await typeOf(file)) {
             throw new Refusal(`${file.name}: ${texts().editorPictureFailed}`);
         }
         try {
-            const url: unknown = await host.upload(file);
-            if (typeof url !== "string" || url === "" || !new Policy({}).acceptsUrl("image", "src", url, "image")) {
-                throw new TypeError(`upload must return a relative, http or https URL, was ${String(url).slice(0, 100)}`);
+            const url = await store(target, file, texts());
+            if (!new Policy({}).acceptsUrl("image", "src", url, "image")) {
+                throw new TypeError(`upload must return a relative, http or https URL, was ${url.slice(0, 100)}`);
             }
             return url;
         } catch (error) {
-            throw new Refusal(texts().editorUploadFailed(file.name, error instanceof Error ? error.message : String(error)));
+            if (!(error instanceof Refusal)) {
+                console.error("thalweg-editor:", error);
+            }
+            throw new Refusal(texts().editorUploadFailed(file.name, error instanceof Refusal ? error.message : texts().editorUploadAgain));
         }
     }
 

@@ -27,6 +27,10 @@ export interface EditorProperties {
      * Stores a picture that the user has chosen, pasted or dropped, and returns its URL, which is relative or has `http` or `https`. The
      * user sees the message of an error. Without this function, users cannot add picture files. Pictures that pasted HTML names by such
      * a URL keep it.
+     *
+     * Instead of the function, the attribute `upload` can have a URL of the page's origin. The element posts each picture there as the
+     * part `file`, with the CSRF token of the Spring Boot starter. The response has the status 201 and a `Location`; users see reasons for
+     * 401, 403, 413 and 415. The attribute does not set this property, which wins.
      */
     upload?: ((file: File) => Promise<string>) | undefined;
 }

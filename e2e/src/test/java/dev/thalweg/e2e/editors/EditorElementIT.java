@@ -251,8 +251,9 @@ class EditorElementIT {
         assertThat(alert()).hasText("paste.png could not be uploaded: <b>too large</b>");
         Axe.findsNothingSerious(page, "a failed upload");
         transfer("drop", "");
+        browser.expect("upload must return a relative, http or https URL, was blob:local");
         answer(2, "resolve('blob:local')");
-        assertThat(alert()).containsText("upload must return a relative, http or https URL, was blob:local");
+        assertThat(alert()).containsText("drop.png could not be uploaded: Please try again. You may have to log in");
         transfer("paste", "<p>Lid</p><img src='PICTURE'><img src='file:///C:/Temp/clip.png'>");
         assertThat(alert()).containsText("A picture was not in the clipboard");
         answer(3, "resolve('/pictures/' + uploads[3].file.name)");

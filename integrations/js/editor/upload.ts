@@ -1,0 +1,36 @@
+// Posts a picture to the address in the attribute `upload`.
+
+import type { EditorMessages } from "../elements/messages/editor.js";
+import { csrfParameters } from "../internal/starter.js";
+
+/** Its message is for the user. */
+export class Refusal extends Error {}
+
+function reasonFor({ type, status }: Response, texts: EditorMessages): string | undefined {
+    // Spring Security responds with 403 if it finds no token: without a session, or in a body that is too large.
+    return type === "opaqueredirect" || status === 401 ? texts.editorLoggedOut
+        : { 403: texts.editorUploadRefused, 413: texts.editorTooLarge, 415: texts.editorWrongFormat }[status];
+}
+
+/** Returns the URL of the stored picture. Errors other than a {@link Refusal} are for developers. */
+export async function post(address: string, file: File, texts: EditorMessages): Promise<string> {
+    if (new URL(address, document.baseURI).origin !== origin) {
+        throw new TypeError(`the attribute upload must be a URL of ${origin}, was ${address}`);
+    }
+    const body = new FormData();
+    Object.entries(await csrfParameters()).forEach(([name, value]) => body.append(name, value));
+    body.append("file", file);
+    // With the header, Spring Security shows no password dialog, and does not return to this URL after a login.
+    const headers = { "X-Requested-With": "XMLHttpRequest" };
+    const response = await fetch(address, { method: "POST", body, headers, mode: "same-origin", redirect: "manual" });
+    const [reason, location] = [reasonFor(response, texts), response.headers.get("Location")];
+    if (reason !== undefined) {
+        throw new Refusal(reason);
+    }
+    if (!response.ok || !location) {
+        throw new Error(`${address} must respond with the status 201 and a Location, but its status was ${response.status}`);
+    }
+    // The text outlives the name of the host.
+    const url = new URL(location, response.url);
+    return url.origin === origin && !url.pathname.startsWith("//") ? url.pathname + url.search : url.href;
+}
