@@ -314,9 +314,12 @@ public final class RunningProjection implements AutoCloseable {
 
     private <T> Entry deleted(Projection<T> typed, Entry entry) throws Exception {
         DocumentId key = entry.key();
-        if (typed.follower() == null) {
+        EditFollower follower = typed.follower();
+        if (follower == null) {
             call(key, "",
                     () -> typed.handler().project(new ProjectedState<>(tenantId(key), key.id(), 0, Set.of(), null)));
+        } else {
+            follower.deleted(tenantId(key), key.id());
         }
         return new Entry(key, entry.mark(), 0, 0);
     }

@@ -13,6 +13,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.Quotation.Range;
 import dev.thalweg.jvm.comments.internal.ImportedThread;
+import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
@@ -140,6 +141,13 @@ public final class Comments {
     /** Returns a thread, unless it has been deleted. */
     public Optional<CommentThread> thread(String id) {
         return Optional.ofNullable(stored(id::equals).get(id)).map(comments -> read(comments, new Searches()));
+    }
+
+    /** Returns the comments of a thread, and reads no other part of the document. Not API. */
+    public ThreadContent content(String threadId) {
+        return new ThreadContent(stored(threadId::equals).getOrDefault(threadId, List.of()).stream()
+                .map(each -> new ThreadContent.Written(each.comment(), each.mentions())).toList(),
+                resolution(threadId));
     }
 
     /** Returns the users whom a comment mentions; none if it has been deleted. */

@@ -2,6 +2,7 @@ package dev.thalweg.jvm.comments;
 
 import dev.thalweg.dds.Handle;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.comments.internal.Participants;
 import dev.thalweg.jvm.internal.EditFollower;
 import java.time.Instant;
 import java.util.List;
@@ -61,12 +62,20 @@ public abstract class ReviewEvent {
         private final CommentThread thread;
         private final Comment comment;
         private final List<Author> mentions;
+        private final Participants participants;
 
-        Commented(Origin origin, CommentThread thread, Comment comment, List<Author> mentions) {
+        Commented(Origin origin, CommentThread thread, Comment comment, List<Author> mentions,
+                Participants participants) {
             super(origin);
             this.thread = thread;
             this.comment = comment;
             this.mentions = mentions;
+            this.participants = participants;
+        }
+
+        /** Returns the users whom the thread concerns. Not API. */
+        public Participants participants() {
+            return participants;
         }
 
         /** Returns the thread with all its comments, also later ones. */

@@ -150,6 +150,11 @@ public final class ReviewEvents {
      * @throws IllegalArgumentException if the name is invalid
      */
     public Projection<?> projection() {
+        return projection((tenantId, documentId) -> {});
+    }
+
+    /** Returns the same projection, which also reports deleted documents. Not API. */
+    public Projection<?> projection(EditFollower.Deletions deletions) {
         boolean corrects = handlers.stream().anyMatch(Registration::corrects);
         KnownMentions mentions = new KnownMentions();
         return Projection.ofEdits(name, documents, new EditFollower() {
@@ -162,6 +167,11 @@ public final class ReviewEvents {
             public boolean mayConcern(String operation) {
                 return Stream.of("author", "mention", "$.id", "$decided", "$insertion").anyMatch(operation::contains)
                         || corrects && (operation.contains("delete") || operation.contains("clear"));
+            }
+
+            @Override
+            public void deleted(String tenantId, String documentId) {
+                deletions.deleted(tenantId, documentId);
             }
 
             @Override

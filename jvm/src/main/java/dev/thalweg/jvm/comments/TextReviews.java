@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -267,6 +268,18 @@ final class TextReviews {
             }
         }
         return ids;
+    }
+
+    /** Returns the id of the user whose pending suggestion a thread is about. The thread must have its words. */
+    static Optional<String> suggester(SharedString text, CommentThread thread) {
+        int dot = thread.id().indexOf('.');
+        if (dot < 0) {
+            return Optional.empty();
+        }
+        String id = thread.id().substring(0, dot).replace("%2e", ".").replace("%2f", "/").replace("%25", "%");
+        return text.getSegments(thread.from(), thread.to()).stream()
+                .flatMap(segment -> tags(segment.properties()).values().stream())
+                .filter(tag -> SuggestionKeys.id(tag).equals(id)).map(SuggestionKeys::author).findFirst();
     }
 
     private static Map<String, JsonObject> tags(JsonObject attributes) {

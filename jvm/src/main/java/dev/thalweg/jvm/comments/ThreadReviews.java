@@ -5,6 +5,7 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.comments.CommentThread.Resolution;
+import dev.thalweg.jvm.comments.internal.Participants;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
 import java.util.HashMap;
@@ -26,9 +27,10 @@ final class ThreadReviews {
     /* The keys of the comments that each thread has had, so that reading one does not visit all. */
     private final Map<String, Set<String>> keys = new HashMap<>();
     private @Nullable Comments comments;
-    /* These three belong to one state of the document. */
+    /* These four belong to one state of the document. */
     private final Map<String, Current> current = new HashMap<>();
     private final Map<String, @Nullable CommentThread> threads = new HashMap<>();
+    private final Map<String, Participants> participants = new HashMap<>();
     private Comments.Searches searches = new Comments.Searches();
 
     ThreadReviews(DocumentReviews events, Container container, String part) {
@@ -57,6 +59,7 @@ final class ThreadReviews {
     void dropCaches() {
         current.clear();
         threads.clear();
+        participants.clear();
         searches = new Comments.Searches();
     }
 
@@ -100,7 +103,8 @@ final class ThreadReviews {
             events.found(List.of("comment", key), written.created(), origin -> {
                 Current now = current(key);
                 return now == null ? null
-                        : new ReviewEvent.Commented(origin, now.thread(), now.comment(), now.mentions());
+                        : new ReviewEvent.Commented(origin, now.thread(), now.comment(), now.mentions(),
+                                participants.computeIfAbsent(after.thread(), id -> participantsOf(now.thread())));
             });
         }
         // The edit of a comment that is there at the start may have been erased before it was reported.
@@ -151,11 +155,29 @@ final class ThreadReviews {
 
     private @Nullable CommentThread thread(String id) {
         if (!threads.containsKey(id)) {
-            List<StoredComment> stored = keys.getOrDefault(id, Set.of()).stream().map(comments()::stored)
-                    .filter(Objects::nonNull).sorted(StoredComment.ORDER).toList();
+            List<StoredComment> stored = commentsOf(id);
             threads.put(id, stored.isEmpty() ? null : comments().read(stored, searches));
         }
         return threads.get(id);
+    }
+
+    private List<StoredComment> commentsOf(String threadId) {
+        return keys.getOrDefault(threadId, Set.of()).stream().map(comments()::stored).filter(Objects::nonNull)
+                .sorted(StoredComment.ORDER).toList();
+    }
+
+    private Participants participantsOf(CommentThread thread) {
+        List<StoredComment> stored = commentsOf(thread.id());
+        Set<String> ids = new HashSet<>();
+        for (StoredComment each : stored) {
+            ids.add(each.comment().author().id());
+            each.mentions().forEach(user -> ids.add(user.id()));
+        }
+        if (!thread.orphaned()) {
+            comments().text(stored.getFirst().quotation()).flatMap(text -> TextReviews.suggester(text, thread))
+                    .ifPresent(ids::add);
+        }
+        return new Participants(Set.copyOf(ids));
     }
 
     private Comments comments() {

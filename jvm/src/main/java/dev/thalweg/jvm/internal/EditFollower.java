@@ -27,6 +27,16 @@ public interface EditFollower {
      */
     Document start(Source source, Container container, int point, boolean gap);
 
+    /** Called at least once when a document, or its tenant, has been deleted. May block. */
+    default void deleted(String tenantId, String documentId) {}
+
+    /** Does what {@link #deleted} must do. */
+    @FunctionalInterface
+    interface Deletions {
+        /** Handles the deletion of a document, which may never have been followed. */
+        void deleted(String tenantId, String documentId);
+    }
+
     /** Loads the state of a document before the first edit that counts, or else the oldest one. Blocks. */
     @FunctionalInterface
     interface FirstState {

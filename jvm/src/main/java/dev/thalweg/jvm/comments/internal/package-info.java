@@ -1,4 +1,7 @@
-/** What imports of files need of comments. Not API. Start with {@link dev.thalweg.jvm.comments.internal.ImportedThread}. */
+/**
+ * What imports of files and the inbox need of comments. Not API. Start with
+ * {@link dev.thalweg.jvm.comments.internal.ImportedThread}.
+ */
 @NullMarked
 package dev.thalweg.jvm.comments.internal;
 
