@@ -22,7 +22,7 @@ const [script] = bundle('import "thalweg/elements"').outputFiles;
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
-    for (const [name, file, limit] of [["script", script, 69_000], ["stylesheet", stylesheet, 6550], ["script of forms", forms, 38_300]]) {
+    for (const [name, file, limit] of [["script", script, 69_000], ["stylesheet", stylesheet, 7350], ["script of forms", forms, 38_300]]) {
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);
@@ -38,9 +38,16 @@ test("a page with only a form loads no editor, no library and no further client"
     assert.deepEqual(Object.keys(inputs).filter((file) => /prosemirror/.test(file) || !/^node_modules\/thalweg\/\w+\//.test(file)), ["<stdin>"]);
 });
 
+test("the inbox loads no client, and nothing of the other elements but their texts", (t) => {
+    const { metafile, outputFiles } = bundle('import "thalweg/inbox"');
+    t.diagnostic(`inbox: ${gzipSync(outputFiles[0].contents, { level: 9 }).length} bytes with gzip`);
+    assert.deepEqual(Object.keys(metafile.inputs).filter((file) => !/^node_modules\/thalweg\/\w+\//.test(file) || /(threads|status)\/element/.test(file)), ["<stdin>"]);
+});
+
 test("a server can import it without a DOM", async () => {
     const { messages } = await import("thalweg/elements");
     await import("thalweg/editor");
+    await import("thalweg/inbox");
     assert.equal(messages.de.editorBold, "Fett");
     assert.deepEqual(Object.keys(messages.de).sort(), Object.keys(messages.en).sort());
 });

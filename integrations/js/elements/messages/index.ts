@@ -2,6 +2,7 @@ import * as common from "./common.js";
 import type { EditorMessages } from "./editor.js";
 import * as forms from "./forms.js";
 import * as history from "./history.js";
+import type { InboxMessages } from "./inbox.js";
 import * as status from "./status.js";
 import * as threads from "./threads.js";
 
@@ -10,13 +11,13 @@ const de = { ...common.de, ...forms.de, ...history.de, ...status.de, ...threads.
 
 /** All texts of the elements. */
 export type Messages = typeof en;
-/** Importing `thalweg/editor` adds the texts of that element. */
-export type AllMessages = Messages & EditorMessages;
+/** Importing `thalweg/editor` or `thalweg/inbox` adds the texts of that element. */
+export type AllMessages = Messages & EditorMessages & InboxMessages;
 type Translation = Partial<AllMessages>;
 
 /**
  * The texts by language. An element uses those of the nearest `lang` attribute: for `de-CH` first that entry, then `de`, then `en`.
- * Change or add texts before the elements get their properties. `en` has all keys, and those of the editor once that is imported.
+ * Change or add texts before the elements get their properties. `en` has all keys, and those of the editor and the inbox once these are imported.
  *
  * Forms take their errors from here, too. Errors for attributes such as `required` come from the browser, in its own language.
  */
