@@ -92,7 +92,7 @@ final class TypeScriptCodecs {
                 + (optional.isEmpty() ? "" : ", " + TypeScriptSource.block(optional)) + ")";
         String formats = source.formats(values);
         // A record can have the name Object.
-        source.declare("export const " + name + " = "
+        source.declare(source.exported("const") + name + " = "
                 + (formats == null ? codec : "globalThis.Object.assign(" + codec + ", { formats: " + formats + " })")
                 + ";" + source.ifTyped(
                         "\nexport type " + name + " = " + source.importedType("TypeOf") + "<typeof " + name + ">;"));

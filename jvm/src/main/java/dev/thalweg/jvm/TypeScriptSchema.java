@@ -2,6 +2,7 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.jvm.internal.SchemaFunction;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.internal.Declarations;
@@ -106,7 +107,21 @@ public final class TypeScriptSchema {
      *                                  imported, does not have
      */
     public String text() {
-        TypeScriptSource source = new TypeScriptSource(formats, typed);
+        TypeScriptSource source = new TypeScriptSource(formats, typed, true);
+        declare(source);
+        return source.text(module);
+    }
+
+    /** For the starter only; not part of the API. */
+    public SchemaFunction asFunction() {
+        TypeScriptSource source = new TypeScriptSource(formats, false, false);
+        declare(source);
+        boolean hasTrees = parts.stream().anyMatch(part -> part.root() != null);
+        return new SchemaFunction(source.function(hasTrees ? "{ schema, configurations }" : "{ schema }"),
+                !parts.stream().map(TypeScriptSchema::className).allMatch(APP_STRUCTURES::contains));
+    }
+
+    private void declare(TypeScriptSource source) {
         TypeScriptCodecs codecs = new TypeScriptCodecs(source);
         TypeScriptTrees trees = new TypeScriptTrees(source, release > 0);
         List<String> objects = new ArrayList<>();
@@ -128,12 +143,11 @@ public final class TypeScriptSchema {
                         + " })");
             }
         }
-        source.declare("export const schema = { " + (release == 0 ? "" : "release: " + release + ", ")
+        source.declare(source.exported("const") + "schema = { " + (release == 0 ? "" : "release: " + release + ", ")
                 + "initialObjects: " + TypeScriptSource.block(objects) + " };");
         if (!configurations.isEmpty()) {
-            source.declare("export const configurations = " + TypeScriptSource.block(configurations) + ";");
+            source.declare(source.exported("const") + "configurations = " + TypeScriptSource.block(configurations) + ";");
         }
-        return source.text(module);
     }
 
     private static String className(Declarations.Part part) {

@@ -42,6 +42,7 @@ final class TypeScriptSource {
 
     private final boolean formats;
     private final boolean typed;
+    private final boolean exports;
     private final Set<String> imports = new TreeSet<>();
     private final Set<String> names = new HashSet<>();
     private final Map<Class<?>, String> unions = new HashMap<>();
@@ -50,8 +51,10 @@ final class TypeScriptSource {
     /**
      * @param formats see {@link TypeScriptSchema#withFormats}
      * @param typed   false for JavaScript
+     * @param exports false for the body of a {@link #function}
      */
-    TypeScriptSource(boolean formats, boolean typed) {
+    TypeScriptSource(boolean formats, boolean typed, boolean exports) {
+        this.exports = exports;
         this.formats = formats;
         this.typed = typed;
     }
@@ -59,6 +62,11 @@ final class TypeScriptSource {
     /** Returns code that only TypeScript has, or nothing for JavaScript. */
     String ifTyped(String code) {
         return typed ? code : "";
+    }
+
+    /** Returns the beginning of a declaration that a module exports. */
+    String exported(String keyword) {
+        return (exports ? "export " : "") + keyword + " ";
     }
 
     /** Imports a value, and returns its name. */
@@ -94,7 +102,7 @@ final class TypeScriptSource {
             String union = members.isEmpty() ? "never" : String.join(" | ", members);
             String values = "[" + String.join(", ", members) + "]" + ifTyped(" as const");
             String code = ifTyped("export type " + name + " = " + union + ";\n")
-                    + (formats && type.isEnum() ? "export const " + name + " = " + values + ";" : "");
+                    + (formats && type.isEnum() ? exported("const") + name + " = " + values + ";" : "");
             if (!code.isEmpty()) {
                 declare(code.strip());
             }
@@ -144,6 +152,12 @@ final class TypeScriptSource {
     static String block(List<String> members) {
         return members.isEmpty() ? "{}"
                 : members.stream().map(member -> "    " + member + ",\n").collect(Collectors.joining("", "{\n", "}"));
+    }
+
+    /** Returns a function whose argument has the imports. */
+    String function(String result) {
+        return "({ " + String.join(", ", imports) + " }) => {\n" + String.join("\n", declarations) + "\nreturn " + result
+                + ";\n}";
     }
 
     String text(String module) {

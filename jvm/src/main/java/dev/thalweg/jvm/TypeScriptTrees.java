@@ -159,7 +159,7 @@ final class TypeScriptTrees {
                 : allowed(of(type).children().get(0), factory, recursive);
         String formats = source.formats(values);
         String modifiers = "static" + source.ifTyped(" readonly");
-        source.declare("export class " + declared + " extends " + method + (recursive ? "Recursive(" : "(")
+        source.declare(source.exported("class") + declared + " extends " + method + (recursive ? "Recursive(" : "(")
                 + TypeScriptSource.quoted(local) + ", " + contents
                 + (tolerant && node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
                 + ") {"

@@ -183,6 +183,21 @@ public final class RowLink {
         });
     }
 
+    /**
+     * Lets users write comments only under their own id and name, and neither edit nor delete those of others. This adds
+     * {@link dev.thalweg.jvm.comments.Comments#rule} for the link's documents. If moderators or the backend must change
+     * the comments of others, declare that rule as a bean instead, with its exceptions.
+     *
+     * @throws IllegalStateException if the document's type has no {@code SharedMap} named {@code comments}
+     */
+    public RowLink protectComments() {
+        if (!definition.hasComments()) {
+            throw new IllegalStateException("the type of the link '" + definition.prefix
+                    + "' has no comments: add Comments.in(parts, \"comments\")");
+        }
+        return with(copy -> copy.protectsComments = true);
+    }
+
     /** Lets the first edit of some {@link #html} columns remove their {@linkplain #unsupportedHtml unsupported markup}. */
     public RowLink allowSimplifying(String... names) {
         return with(copy -> copy.simplified.addAll(List.of(names)));

@@ -75,7 +75,7 @@ public final class DocumentTokens {
         return TRUST.isAuthenticated(user);
     }
 
-    private static Authentication requireLogin(@Nullable Authentication user) throws Refusal {
+    static Authentication requireLogin(@Nullable Authentication user) throws Refusal {
         if (user == null || !loggedIn(user)) {
             throw new Refusal(401, "You are not logged in");
         }
@@ -92,7 +92,7 @@ public final class DocumentTokens {
     }
 
     /** Returns what tokens say about a user, in the tenant that {@link #tenant} has returned. */
-    JsonObject user(@Nullable Authentication login, @Nullable String tenantId) throws Refusal {
+    public JsonObject user(@Nullable Authentication login, @Nullable String tenantId) throws Refusal {
         Authentication user = requireLogin(login);
         return (tenantId == null ? requireAuthorizer() : requireAuthorizer().forTenant(tenantId)).user(user);
     }
@@ -134,8 +134,23 @@ public final class DocumentTokens {
         return grant(login, tenantId, requested, false);
     }
 
-    private Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
-            boolean endsRequest) throws Refusal {
+    /**
+     * The decision that a user may open a document.
+     *
+     * @param tenantId null if the application has only one
+     * @param user     what tokens say about the user
+     */
+    public record Access(@Nullable String tenantId, JsonObject user, DocumentRole role, DocumentAuthorizer authorizer,
+            TokenIssuer signer) {}
+
+    /**
+     * Decides whether a user would get a token. It prepares no document, so it does not notice that a row is missing.
+     *
+     * @param tenantId  null for that of the user; ignored if the application has only one
+     * @param requested the id of a shared or an internal document
+     * @throws Refusal if the user would get none
+     */
+    public Access decide(@Nullable Authentication login, @Nullable String tenantId, String requested) throws Refusal {
         Authentication user = requireLogin(login);
         boolean internal = requested.startsWith(ReservedIds.INTERNAL);
         // The application is asked only about the ids that it knows.
@@ -177,8 +192,18 @@ public final class DocumentTokens {
         if (id.value().equals(backend)) {
             throw new Refusal(403, "The user id '" + backend + "' is that of the backend; see thalweg.user");
         }
-        TokenIssuer limited = signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds));
-        List<String> scopes = new ArrayList<>(switch (role) {
+        return new Access(tenant == null ? null : tenant.id(), claim, role, authorizer,
+                signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds)));
+    }
+
+    private Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
+            boolean endsRequest) throws Refusal {
+        Access access = decide(login, tenantId, requested);
+        Authentication user = requireLogin(login);
+        DocumentAuthorizer authorizer = access.authorizer();
+        boolean internal = requested.startsWith(ReservedIds.INTERNAL);
+        String documentId = internal ? ReservedIds.shared(requested) : requested;
+        List<String> scopes = new ArrayList<>(switch (access.role()) {
             case VIEWER -> internal ? List.of(Scopes.READ) : viewerScopes(authorizer, user, documentId);
             case EDITOR -> Scopes.ALL;
         });
@@ -190,15 +215,14 @@ public final class DocumentTokens {
         if (hasRules.getAsBoolean()) {
             scopes.addAll(Authorities.scopes(authorizer.authorities(user, documentId)));
         }
-        if (tenant != null && tenantId == null) {
+        if (access.tenantId() != null && tenantId == null) {
             // The page may still show the tenant from which its user has switched.
             scopes.add(SyncRequests.SERVICE_ONLY);
         }
-        String selected = tenant == null ? null : tenant.id();
         try {
             // Last, because the authorizer may need the connection that this releases.
-            List<String> permitted = preparation.prepare(selected, documentId, scopes, endsRequest);
-            return new Grant(selected, claim, internal ? scopes : permitted, limited);
+            List<String> permitted = preparation.prepare(access.tenantId(), documentId, scopes, endsRequest);
+            return new Grant(access.tenantId(), access.user(), internal ? scopes : permitted, access.signer());
         } catch (ServiceException e) {
             throw new Refusal(e.failure().code(), e.failure().message());
         }
@@ -218,7 +242,8 @@ public final class DocumentTokens {
 
         private final int status;
 
-        Refusal(int status, String message) {
+        /** Creates one with an HTTP status. */
+        public Refusal(int status, String message) {
             super(message, null, false, false);
             this.status = status;
         }

@@ -15,6 +15,7 @@ import org.springframework.security.authentication.UsernamePasswordAuthenticatio
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.util.StringUtils;
+import org.springframework.web.servlet.function.RequestPredicates;
 import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerRequest;
@@ -22,9 +23,10 @@ import org.springframework.web.servlet.function.ServerResponse;
 
 /**
  * Tells pages the address of the service, and gives them tokens. Both routes use GET and change nothing, so they need no
- * CSRF token; other origins can read the responses only if the application's CORS rules permit it.
+ * CSRF token; other origins can read the responses only if the application's CORS rules permit it. It also serves the
+ * {@link FeatureRoutes}.
  */
-final class PageRoutes {
+public final class PageRoutes {
     private static final Set<String> LOOPBACK = Set.of("localhost", "127.0.0.1", "[::1]");
     private static final Set<String> ANY_ADDRESS = Set.of("0.0.0.0", "::");
 
@@ -41,9 +43,23 @@ final class PageRoutes {
         this.hasSecurityFilters = hasSecurityFilters;
     }
 
-    RouterFunction<ServerResponse> routes() {
-        return RouterFunctions.route().GET(properties.path() + "/token", this::token)
-                .GET(properties.path() + "/service", this::service).build();
+    RouterFunction<ServerResponse> routes(FeatureRoutes features) {
+        RouterFunctions.Builder routes = RouterFunctions.route().GET(properties.path() + "/token", this::token)
+                .GET(properties.path() + "/service", this::service);
+        for (PageFeature.Route route : features.declared()) {
+            routes.route(RequestPredicates.method(route.method())
+                    .and(RequestPredicates.path(properties.path() + route.path()))
+                    .and(request -> features.serves(route.method(), route.path())), request -> handle(route, request));
+        }
+        return routes.build();
+    }
+
+    private ServerResponse handle(PageFeature.Route route, ServerRequest request) {
+        try {
+            return route.handler().handle(request, DocumentTokens.requireLogin(user(request)), tenant(request));
+        } catch (DocumentTokens.Refusal refusal) {
+            return refused(refusal);
+        }
     }
 
     private ServerResponse token(ServerRequest request) {
@@ -111,8 +127,8 @@ final class PageRoutes {
         return url;
     }
 
-    /* As bytes, so that the application's JSON settings do not apply. */
-    private static ServerResponse json(int status, JsonObject body) {
+    /** Returns a response that is never cached. It has bytes, so that the application's JSON settings do not apply. */
+    public static ServerResponse json(int status, JsonObject body) {
         return ServerResponse.status(status).cacheControl(CacheControl.noStore())
                 .contentType(MediaType.APPLICATION_JSON)
                 .body(body.toJson().getBytes(StandardCharsets.UTF_8));

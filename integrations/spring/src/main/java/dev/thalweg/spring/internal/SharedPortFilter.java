@@ -28,8 +28,10 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
 
     private final String path;
     private final Supplier<ThalwegServer> server;
+    private final FeatureRoutes features;
 
-    SharedPortFilter(String path, Supplier<ThalwegServer> server) {
+    SharedPortFilter(String path, Supplier<ThalwegServer> server, FeatureRoutes features) {
+        this.features = features;
         this.path = path;
         this.server = server;
     }
@@ -40,7 +42,7 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
         // Not decoded, so that the service reads what the client has sent.
         String uri = request.getRequestURI();
         String prefix = request.getContextPath() + path;
-        if (!uri.startsWith(prefix + "/") || ROUTES_OF_STARTER.contains(uri.substring(prefix.length()))) {
+        if (!uri.startsWith(prefix + "/") || isOfStarter(uri.substring(prefix.length()))) {
             chain.doFilter(request, response);
             return;
         }
@@ -70,6 +72,11 @@ final class SharedPortFilter extends OncePerRequestFilter implements Ordered {
                 logger.debug("A request to the Thalweg service was not completed", SafeLog.failure(e));
             }
         });
+    }
+
+    private boolean isOfStarter(String route) {
+        return ROUTES_OF_STARTER.contains(route)
+                || features.declared().stream().anyMatch(each -> each.path().equals(route));
     }
 
     private void forward(HttpServletRequest request, HttpServletResponse response, String target, boolean upgrade)

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.spring.RowLink;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
@@ -44,24 +45,36 @@ public final class WebBeans {
     /* Filters are created with the web server. The service, and the beans that it needs, must not be that early. */
     @Bean
     @Conditional(OnSharedPort.class)
-    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, ObjectProvider<EmbeddedService> service) {
+    SharedPortFilter thalwegSharedPort(ThalwegProperties properties, ObjectProvider<EmbeddedService> service,
+            FeatureRoutes features) {
         if (!ClassUtils.isPresent("org.apache.coyote.UpgradeToken", WebBeans.class.getClassLoader())) {
             throw new SetupException("thalweg.embedded.shared-port needs Tomcat.",
                     "Use Spring Boot's default web server, or remove the property.");
         }
-        return new SharedPortFilter(properties.path(), SingletonSupplier.of(() -> service.getObject().server()));
+        return new SharedPortFilter(properties.path(), SingletonSupplier.of(() -> service.getObject().server()),
+                features);
+    }
+
+    @Bean
+    FeatureRoutes thalwegFeatureRoutes(ThalwegProperties properties, ConfigurableApplicationContext context) {
+        return new FeatureRoutes(context, properties.path());
+    }
+
+    @Bean
+    SchemaRoute thalwegSchemaRoute(ObjectProvider<RowLink> links, DocumentTokens tokens) {
+        return new SchemaRoute(links.stream().toList(), tokens);
     }
 
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
-            ConfigurableApplicationContext context) {
+            FeatureRoutes features, ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
-        return new PageRoutes(properties, tokens, service.address(), hasSecurityFilters).routes();
+        return new PageRoutes(properties, tokens, service.address(), hasSecurityFilters).routes(features);
     }
 
     @Bean
-    PreloadFilter thalwegPreloads(ThalwegProperties properties) {
-        return new PreloadFilter(properties.path());
+    PreloadFilter thalwegPreloads(ThalwegProperties properties, FeatureRoutes features) {
+        return new PreloadFilter(properties.path(), features);
     }
 
     @Bean

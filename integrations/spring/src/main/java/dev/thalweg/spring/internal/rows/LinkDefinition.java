@@ -1,6 +1,8 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.Rows;
 import java.util.ArrayList;
@@ -53,6 +55,9 @@ public final class LinkDefinition {
         void delete(@Nullable String tenantId, String documentId);
     }
 
+    /** The part in which pages keep comments. */
+    public static final String COMMENTS = "comments";
+
     public final String prefix;
     public final DocumentType<?> type;
     public final Set<String> readOnly = new HashSet<>();
@@ -64,6 +69,7 @@ public final class LinkDefinition {
     public final Set<String> keptMarkup = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
+    public boolean protectsComments;
     public @Nullable String tenantAttribute;
     public @Nullable BiConsumer<String, Runnable> tenantScope;
     final Class<?> record;
@@ -93,9 +99,17 @@ public final class LinkDefinition {
         copy.keptMarkup.addAll(keptMarkup);
         copy.hooks.addAll(hooks);
         copy.author = author;
+        copy.protectsComments = protectsComments;
         copy.tenantAttribute = tenantAttribute;
         copy.tenantScope = tenantScope;
         return copy;
+    }
+
+    /** Returns whether the documents have a map for comments. */
+    public boolean hasComments() {
+        List<Declarations.Part> parts = Declarations.get().parts(type);
+        return parts != null
+                && parts.stream().anyMatch(part -> part.key().equals(COMMENTS) && part.type().equals(SharedMap.TYPE));
     }
 
     /** Returns the operations, or throws an {@link IllegalStateException} before the start. */

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.EditRule;
@@ -60,6 +61,11 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             return;
         }
         definitions.forEach((name, link) -> builder.rule(name, guard(link.type, link.prefix)));
+        definitions.forEach((name, link) -> {
+            if (link.protectsComments) {
+                builder.rule(name + ".comments", Comments.rule(LinkDefinition.COMMENTS, id -> id.startsWith(link.prefix)));
+            }
+        });
         ServerMonitor owned = new ServerMonitor() {
             @Override
             public void loaded(DocumentKey document, int sequenceNumber) {
