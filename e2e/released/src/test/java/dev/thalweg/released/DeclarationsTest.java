@@ -35,7 +35,7 @@ class DeclarationsTest {
             .compile("[^/]+/(thalweg(-local|-full|-app)?|schema|fluid-tokens|[^/]+/index"
                     + "|angular/forms|comments/internal|word/tiptap"
                     + "|(comments|suggestions|images)/(prosemirror|tiptap|react|vue|angular))\\.d\\.ts");
-    private static final Path RELEASED = Node.ROOT.resolve("e2e/released/api");
+    private static final Path ARCHIVES = Node.ROOT.resolve("e2e/released/api");
     private static final String SCHEMA = "schema.d.ts";
     /** The declarations that are not those of the ES modules, by the names of their copies. */
     private static final Map<String, String> OTHERS = Map.of(SCHEMA, "docs/schema/thalweg.d.ts", "fluid-tokens.d.ts",
@@ -52,11 +52,20 @@ class DeclarationsTest {
     /** The declarations of this build's npm package. */
     @TempDir
     static Path current;
+    /** The unpacked declarations, in a folder for each release. */
+    @TempDir
+    static Path releases;
     /** One process answers all tests, because starting TypeScript takes longer than a comparison. */
     private static @Nullable Process comparison;
 
     @BeforeAll
     static void build() throws Exception {
+        try (Stream<Path> files = Files.list(ARCHIVES)) {
+            for (Path archive : files.filter(each -> each.toString().endsWith(".zip")).toList()) {
+                Files.move(Release.copy(archive, releases),
+                        releases.resolve(archive.getFileName().toString().replace(".zip", "")));
+            }
+        }
         Node.script(PROJECT + "/build", current.toString());
         try (Stream<Path> files = Files.list(Node.ROOT.resolve("browser/module"))) {
             for (Path file : files.filter(each -> each.toString().endsWith(".d.ts")).toList()) {
@@ -74,8 +83,8 @@ class DeclarationsTest {
     }
 
     static List<Path> released() throws IOException {
-        try (Stream<Path> files = Files.walk(RELEASED)) {
-            return files.map(RELEASED::relativize)
+        try (Stream<Path> files = Files.walk(releases)) {
+            return files.map(releases::relativize)
                     .filter(file -> ENTRY_POINT.matcher(file.toString().replace('\\', '/')).matches()).sorted()
                     .toList();
         }
@@ -140,7 +149,7 @@ class DeclarationsTest {
             comments/tiptap.d.ts | comments/prosemirror.d.ts | }?: TextRange | }: TextRange | threadsAt""")
     void namesChangesInEveryFileOfAnEntryPoint(String entryPoint, String file, String before, String after,
             String member, @TempDir Path directory) throws Exception {
-        Path changed = Release.copy(RELEASED.resolve("58de32c2"), directory);
+        Path changed = Release.copy(releases.resolve("58de32c2"), directory);
         String declarations = Files.readString(changed.resolve(file));
         assertThat(declarations).contains(before);
         Files.writeString(changed.resolve(file), declarations.replace(before, after));
@@ -151,13 +160,13 @@ class DeclarationsTest {
     @ParameterizedTest
     @CsvSource({"comments/index.d.ts, CommentsOptions.text", "suggestions/index.d.ts, Suggestion"})
     void namesOptionsThatCannotBeReadAndResultsThatCannotBeBuilt(String entryPoint, String member) throws Exception {
-        assertThat(breaking("ff267fd4/" + entryPoint, RELEASED.resolve("ae5d505f/" + entryPoint), true)).singleElement()
+        assertThat(breaking("ff267fd4/" + entryPoint, releases.resolve("ae5d505f/" + entryPoint), true)).singleElement()
                 .asString().startsWith(member + ": ");
     }
 
     /** The members that are reported after texts have been replaced in released declarations. */
     private static List<String> brokenBy(String[][] changes, String released, Path directory) throws Exception {
-        String declarations = Files.readString(RELEASED.resolve(released));
+        String declarations = Files.readString(releases.resolve(released));
         for (String[] change : changes) {
             assertThat(declarations).contains(change[0]);
             declarations = declarations.replace(change[0], change[1]);
@@ -175,7 +184,7 @@ class DeclarationsTest {
     private static synchronized List<String> breaking(String released, Path current, boolean bothWays)
             throws IOException {
         Process node = Objects.requireNonNull(comparison);
-        JsonArray request = JsonArray.of(JsonValue.of(RELEASED.resolve(released).toString()),
+        JsonArray request = JsonArray.of(JsonValue.of(releases.resolve(released).toString()),
                 JsonValue.of(current.toString()), JsonValue.of(released.endsWith(SCHEMA) ? REQUESTS : ""),
                 JsonValue.of(bothWays));
         node.outputWriter(StandardCharsets.UTF_8).append(request.toString()).append('\n').flush();

@@ -1,9 +1,0 @@
-export { documentStore, textStore, type DocumentOptions, type Opening, type OpenText } from "./documents.js";
-export { blobUrlStore, structureStore, type BlobUrl } from "./handles.js";
-export { presenceStore, type OtherValue } from "./presence.js";
-export { statusStore, type Status } from "./status.js";
-export { affectedBy, returnedWorkStore, type Affected } from "./returned.js";
-export type { Store } from "./store.js";
-export type { ReturnedValue } from "./typed.js";
-export { sendUnsent, unsentDocuments, type UnsentDocument, type UnsentOptions } from "./unsent.js";
-export { treeStore, valueStore, type ValueSource } from "./values.js";

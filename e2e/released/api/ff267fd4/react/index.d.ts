@@ -1,7 +1,0 @@
-export type { DocumentOptions, OtherValue, Status, ValueSource } from "../stores/index.js";
-export { ClientSuspense, ThalwegProvider, useClient, useDocument, useText } from "./documents.js";
-export { useForm, useInput } from "./forms.js";
-export { useBlobUrl, useStructure } from "./handles.js";
-export { usePresence } from "./presence.js";
-export { useStatus } from "./status.js";
-export { useTree, useValue } from "./values.js";

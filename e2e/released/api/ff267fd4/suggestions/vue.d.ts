@@ -1,7 +1,0 @@
-import type { ComputedRef, MaybeRefOrGetter } from "vue";
-import { type Missing } from "../vue/store.js";
-import type { SuggestionsOptions } from "./index.js";
-import { type SuggestionsState } from "./store.js";
-export type { SuggestionsState };
-/** Returns the suggestions of a text. They also change with the mode and the user's rights, but not with typing elsewhere. */
-export declare function useSuggestions<O extends SuggestionsOptions | undefined>(options: MaybeRefOrGetter<O>): ComputedRef<SuggestionsState | Missing<O>>;
