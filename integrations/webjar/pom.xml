@@ -95,7 +95,7 @@
                   <classesDirectory>${project.basedir}</classesDirectory>
                   <includes>
                     <include>build</include>
-                    <include>editor.ts</include>
+                    <include>*.ts</include>
                   </includes>
                 </configuration>
               </execution>

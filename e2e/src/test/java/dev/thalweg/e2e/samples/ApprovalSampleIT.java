@@ -117,7 +117,7 @@ class ApprovalSampleIT {
                 .doesNotContainKey("last-modified");
         assertThat(headers(responses, "/thalweg-app.js")).containsEntry("content-encoding", "br")
                 .containsEntry("cache-control", "max-age=31536000, public, immutable");
-        assertThat(ada.locator("link[rel=modulepreload][href$='/forms/controls.js']")).hasCount(1);
+        assertThat(ada.locator("link[rel=modulepreload][href$='/forms/index.js']")).hasCount(1);
         // The history requests further tokens after the document has been loaded.
         assertThat(ada.evaluate("""
                 () => performance.getEntriesByType("resource")

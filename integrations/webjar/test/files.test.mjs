@@ -1,0 +1,75 @@
+// Compares the built WebJar with the npm package. WebJarIT runs this file.
+import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join, resolve } from "node:path";
+import { test } from "node:test";
+import { brotliDecompressSync, gunzipSync } from "node:zlib";
+import { buildSync } from "esbuild";
+
+const PACKAGE = resolve(import.meta.dirname, "../../../browser/target/module");
+const WEBJAR = resolve(import.meta.dirname, "../target/classes/META-INF/resources/webjars/thalweg");
+const filesOf = (folder) => readdirSync(folder, { recursive: true }).filter((file) => /\.|LICENSE|NOTICE/.test(file)).sort();
+const MODULES = join(WEBJAR, readdirSync(WEBJAR).find((name) => /^[\da-f]{16}$/.test(name)));
+const SUBPATHS = Object.entries(JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8")).exports)
+    .filter(([name]) => !/json|css|cloudflare|deno/.test(name)).map(([, { default: file }]) => file.slice(2));
+
+/** Returns what a module exports, and the libraries that it needs, directly or not. */
+function interfaceOf(folder, file) {
+    const { metafile } = buildSync({
+        entryPoints: [file], absWorkingDir: folder, bundle: true, packages: "external", format: "esm", metafile: true, write: false,
+        external: readdirSync(folder).filter((name) => name.endsWith(".js")).map((name) => `../${name}`),
+        ignoreAnnotations: true, tsconfigRaw: {}, logLevel: "error",
+    });
+    const [{ exports, imports }] = Object.values(metafile.outputs);
+    const names = imports.filter(({ kind }) => kind === "import-statement").map(({ path }) => path);
+    return { exports: exports.toSorted(), imports: [...new Set(names)].sort() };
+}
+
+test("each subpath exports the same as in the package, and needs no further library or client", () => {
+    for (const file of SUBPATHS.filter((each) => each.includes("/"))) {
+        const expected = interfaceOf(PACKAGE, file);
+        assert.deepEqual(interfaceOf(MODULES, file), file === "editor/index.js" ? { ...expected, imports: [] } : expected, file);
+    }
+});
+
+test("each module exists once, apart from the editor's own", () => {
+    const sources = filesOf(MODULES).filter((file) => /\/.*\.map$/.test(file))
+        .flatMap((file) => JSON.parse(readFileSync(join(MODULES, file), "utf8")).sources);
+    assert.ok(sources.includes("thalweg:forms/form.js"));
+    assert.deepEqual(sources.filter((source, index) => source.startsWith("thalweg:") && sources.indexOf(source) !== index), []);
+    assert.deepEqual(sources.filter((source) => /node_modules|^\//.test(source)), [], "paths of the machine");
+    // These have state that the editor shares with forms, comments and the other elements.
+    for (const file of ["internal/colors.js", "internal/binding.js", "comments/shared.js", "elements/messages/index.js"]) {
+        assert.deepEqual(sources.filter((source) => source.endsWith(`:${file}`)), [`thalweg:${file}`]);
+    }
+});
+
+test("the files that the manual names exist, and all code is also compressed", () => {
+    const files = filesOf(WEBJAR);
+    for (const file of ["importmap.js", "elements.css", "LICENSE", "NOTICE", "THIRD-PARTY.txt"]) assert.ok(files.includes(file), file);
+    for (const file of files.filter((each) => /\.(js|css|wasm)$/.test(each))) {
+        const read = (suffix) => readFileSync(join(WEBJAR, file + suffix));
+        assert.ok(brotliDecompressSync(read(".br")).equals(read("")) && gunzipSync(read(".gz")).equals(read("")), file);
+    }
+});
+
+test("the clients and the editor begin with the compile hint, and their source maps skip it", () => {
+    for (const file of ["thalweg.js", "thalweg-app.js", "thalweg-full.js", "editor/index.js"]) {
+        assert.ok(readFileSync(join(MODULES, file), "utf8").startsWith("//# allFunctionsCalledOnLoad\n"), file);
+    }
+    const mappingsIn = (folder) => JSON.parse(readFileSync(join(folder, "thalweg-app.js.map"), "utf8")).mappings;
+    assert.equal(mappingsIn(MODULES), `;${mappingsIn(PACKAGE)}`);
+});
+
+test("another build has the same files, also after an interrupted one", (context) => {
+    const folder = mkdtempSync(join(tmpdir(), "thalweg-webjar-"));
+    context.after(() => rmSync(folder, { recursive: true }));
+    cpSync(WEBJAR, folder, { recursive: true });
+    writeFileSync(join(folder, "elements.css.br"), readFileSync(join(folder, "elements.css.br")).subarray(0, 100));
+    writeFileSync(join(folder, "outdated.js"), "");
+    execFileSync(resolve(import.meta.dirname, "../build"), [folder]);
+    assert.deepEqual(filesOf(folder), filesOf(WEBJAR));
+    assert.deepEqual(filesOf(folder).filter((file) => !readFileSync(join(folder, file)).equals(readFileSync(join(WEBJAR, file)))), []);
+});
