@@ -194,6 +194,7 @@ const sidebar = [
       page("Key-value journals", "specifications/key-value-journal"),
       page("Journals and messages of entities", "specifications/entities"),
       page("Linked documents", "specifications/linked-documents"),
+      page("Table and routes of the inbox", "specifications/inbox"),
       page("Schemas", "specifications/schemas"),
     ], true),
     section("Design decisions", [

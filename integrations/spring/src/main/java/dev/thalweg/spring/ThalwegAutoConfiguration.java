@@ -2,6 +2,7 @@ package dev.thalweg.spring;
 
 import dev.thalweg.spring.internal.ActuatorBeans;
 import dev.thalweg.spring.internal.AgentBeans;
+import dev.thalweg.spring.internal.InboxBeans;
 import dev.thalweg.spring.internal.ServiceBeans;
 import dev.thalweg.spring.internal.WebBeans;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -45,7 +46,7 @@ import org.springframework.context.annotation.Import;
  * </ul>
  */
 @AutoConfiguration
-@Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class, AgentBeans.class})
+@Import({ServiceBeans.class, WebBeans.class, ActuatorBeans.class, AgentBeans.class, InboxBeans.class})
 public final class ThalwegAutoConfiguration {
     ThalwegAutoConfiguration() {}
 }

@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A PostgreSQL or MariaDB server with an empty database. */
-record DatabaseServer(String url, long pid, Closeable process) implements Closeable {
-    static DatabaseServer postgres() throws IOException {
+public record DatabaseServer(String url, long pid, Closeable process) implements Closeable {
+    public static DatabaseServer postgres() throws IOException {
         EmbeddedPostgres server = EmbeddedPostgres.builder().setPort(ChildProcess.freePort())
                 .setPGStartupWait(Duration.ofMinutes(1)).start();
         String url = server.getJdbcUrl("postgres", "postgres");
@@ -23,7 +23,7 @@ record DatabaseServer(String url, long pid, Closeable process) implements Closea
         return new DatabaseServer(url, Long.parseLong(file.lines().findFirst().orElseThrow()), server);
     }
 
-    static DatabaseServer mariaDb(Path folder) throws IOException {
+    public static DatabaseServer mariaDb(Path folder) throws IOException {
         String data = "--datadir=" + Files.createDirectories(folder.resolve("mariadb"));
         int port = ChildProcess.freePort();
         ChildProcess server = ProcessCommand.of(InstalledProgram.find("mariadbd"), "--no-defaults", data,

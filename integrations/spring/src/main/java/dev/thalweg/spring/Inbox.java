@@ -1,0 +1,217 @@
+package dev.thalweg.spring;
+
+import dev.thalweg.spring.internal.inbox.InboxDefinition;
+import dev.thalweg.spring.internal.inbox.Notification;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.springframework.security.core.Authentication;
+
+/**
+ * Notifies users of the mentions, comments and suggestions that concern them. Immutable. Declare one as a bean, and put
+ * the element {@code thalweg-inbox} into the layout of your pages.
+ *
+ * <pre>
+ * &#64;Bean
+ * Inbox inbox(Customers customers) {
+ *     return Inbox.of("comments", (tenant, id) -&gt; customers.find(id)
+ *             .map(each -&gt; new Inbox.Page(each.name(), "/customers/" + each.id())));
+ * }
+ * </pre>
+ *
+ * <p>It needs Spring MVC and a {@code DataSource}, in which it creates the table {@code thalweg_inbox} unless that
+ * exists. The table has only ids. Words and names are read from the documents, and the {@link DocumentAuthorizer} is
+ * asked, whenever a user gets a count, a list or a reminder.
+ *
+ * <ul>
+ * <li><b>Limits.</b> A user sees up to 20 entries, out of their latest 1,000 unread notifications in up to 100
+ * documents. Notifications are deleted after 90 days.
+ * <li><b>Earlier comments.</b> At the first start, and after an import, those of the last seven days become unread
+ * notifications. Only those of the last day cause reminders.
+ * <li><b>Erasures and restores.</b> The count can include a comment that is gone, until the user opens the list.
+ * <li><b>Tenants.</b> One table serves all. Its statements run on threads without a request, so a data source that
+ * routes by tenant needs a default target.
+ * <li><b>Monitoring.</b> The projections {@code thalweg-inbox} and {@code thalweg-inbox-internal} fill the table, and
+ * have the usual metrics and health.
+ * </ul>
+ */
+public final class Inbox {
+    private final InboxDefinition definition;
+
+    private Inbox(InboxDefinition definition) {
+        this.definition = definition;
+    }
+
+    /**
+     * Returns an inbox without watchers and reminders. The functions of an inbox get the id of a tenant first, and may
+     * block. They never get the id of an internal document.
+     *
+     * @param part  the key of the comments in the documents
+     * @param pages returns the page of a document, for a user who may read it. If there is none, the user's
+     *              notifications about the document are deleted. It is called for up to 20 documents with each count
+     */
+    public static Inbox of(String part, BiFunction<String, String, Optional<Page>> pages) {
+        return new Inbox(new InboxDefinition(Objects.requireNonNull(part, "part"),
+                Objects.requireNonNull(pages, "pages"), (tenantId, documentId) -> List.of(), null));
+    }
+
+    /**
+     * Returns a copy that notifies some users of all comments and suggestions in a document, such as its owner.
+     *
+     * @param users returns their ids for a document, on a thread without a login. If it throws, the notifications of
+     *              that document wait until it succeeds
+     */
+    public Inbox watchers(BiFunction<String, String, ? extends Collection<String>> users) {
+        return new Inbox(new InboxDefinition(definition.part(), definition.pages(),
+                Objects.requireNonNull(users, "users"), definition.reminders()));
+    }
+
+    /**
+     * Returns a copy that passes on what stays unread, for example to send a mail. When a notification has been unread
+     * for the delay, one instance of the application gets one call with all the user's unread notifications that were
+     * in no earlier reminder.
+     *
+     * @param logins returns the login of a user id, for the {@link DocumentAuthorizer}. If there is none, or if it
+     *               throws a {@code UsernameNotFoundException}, the user gets no reminder
+     * @param send   is called again after five minutes if it throws, if it has not returned by then, or if the process
+     *               has stopped during the call. So catch permanent errors, such as an invalid address
+     * @throws IllegalArgumentException if the delay is negative or longer than 30 days
+     */
+    public Inbox remind(Duration delay, BiFunction<String, String, Optional<Authentication>> logins,
+            Consumer<Reminder> send) {
+        if (delay.isNegative() || delay.compareTo(Duration.ofDays(30)) > 0) {
+            throw new IllegalArgumentException("the delay must be from 0 to 30 days, was " + delay);
+        }
+        return new Inbox(new InboxDefinition(definition.part(), definition.pages(), definition.watchers(),
+                new InboxDefinition.Reminders(delay, Objects.requireNonNull(logins, "logins"),
+                        Objects.requireNonNull(send, "send"))));
+    }
+
+    /** Returns its settings. Not API. */
+    public InboxDefinition definition() {
+        return definition;
+    }
+
+    /** The page on which users see a document. */
+    public static final class Page {
+        private final String title;
+        private final String url;
+
+        /**
+         * Creates a page.
+         *
+         * @param title plain text
+         * @param url   encoded: a path without the application's context path, or a whole URL with HTTP or HTTPS
+         * @throws IllegalArgumentException if the URL is neither
+         */
+        public Page(String title, String url) {
+            if (!url.matches("(?is)(/(?![/\\\\\\s])|https?://).*")) {
+                throw new IllegalArgumentException("the URL must begin with one slash, http:// or https://, was " + url);
+            }
+            this.title = Objects.requireNonNull(title, "title");
+            this.url = url;
+        }
+
+        /** Returns the title. */
+        public String title() {
+            return title;
+        }
+
+        /** Returns the URL. */
+        public String url() {
+            return url;
+        }
+    }
+
+    /** What a user has left unread. */
+    public static final class Reminder {
+        private final String tenantId;
+        private final String userId;
+        private final List<Entry> entries;
+
+        /** Creates a reminder. Not API. */
+        public Reminder(String tenantId, String userId, Notification[] notifications) {
+            this.tenantId = tenantId;
+            this.userId = userId;
+            entries = List.of(notifications).stream().map(Entry::new).toList();
+        }
+
+        /** Returns the id of the tenant that has the documents. */
+        public String tenantId() {
+            return tenantId;
+        }
+
+        /** Returns the id of the user. */
+        public String userId() {
+            return userId;
+        }
+
+        /** Returns 1 to 20 entries, the latest first. The user may read all of them now. */
+        public List<Entry> entries() {
+            return entries;
+        }
+    }
+
+    /**
+     * The notifications about one thread, or those of one document that have the same reason and no thread. Its texts
+     * come from users, so escape them in HTML.
+     */
+    public static final class Entry {
+        private final Notification notification;
+
+        private Entry(Notification notification) {
+            this.notification = notification;
+        }
+
+        /**
+         * Returns {@code mention}, {@code comment}, {@code reply}, {@code resolved}, {@code suggestion} or
+         * {@code decision}. Later releases can add others. A mention outranks later replies.
+         */
+        public String reason() {
+            return notification.reason();
+        }
+
+        /** Returns the id of the document, or for an internal note that of the shared one. */
+        public String documentId() {
+            return notification.documentId();
+        }
+
+        /** Returns whether it is about the internal document. */
+        public boolean internal() {
+            return notification.internal();
+        }
+
+        /** Returns the title of the {@link Page}. */
+        public String title() {
+            return notification.title();
+        }
+
+        /** Returns the URL of the {@link Page}, with the parameter {@code thalweg-thread} if that selects something. */
+        public String url() {
+            return notification.url();
+        }
+
+        /** Returns the name of the user who has written the comment or resolved the thread; empty like the excerpt. */
+        public String name() {
+            return notification.name();
+        }
+
+        /**
+         * Returns the first 200 characters of the comment. It is empty if there is no thread, or if the document cannot
+         * be read at the moment.
+         */
+        public String excerpt() {
+            return notification.excerpt();
+        }
+
+        /** Returns when it has happened. */
+        public Instant time() {
+            return notification.time();
+        }
+    }
+}

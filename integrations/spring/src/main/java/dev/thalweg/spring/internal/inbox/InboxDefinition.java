@@ -1,0 +1,18 @@
+package dev.thalweg.spring.internal.inbox;
+
+import dev.thalweg.spring.Inbox;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
+
+/** The settings of an {@link Inbox}. */
+public record InboxDefinition(String part, BiFunction<String, String, Optional<Inbox.Page>> pages,
+        BiFunction<String, String, ? extends Collection<String>> watchers, @Nullable Reminders reminders) {
+    /** The arguments of {@link Inbox#remind}. */
+    public record Reminders(Duration delay, BiFunction<String, String, Optional<Authentication>> logins,
+            Consumer<Inbox.Reminder> send) {}
+}

@@ -1,0 +1,96 @@
+package dev.thalweg.spring.internal.inbox;
+
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.spring.internal.DocumentTokens.Refusal;
+import dev.thalweg.spring.internal.PageFeature.Route;
+import dev.thalweg.spring.internal.PageRoutes;
+import dev.thalweg.spring.internal.inbox.InboxReader.Group;
+import dev.thalweg.spring.internal.inbox.InboxTable.Row;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.http.HttpMethod;
+import org.springframework.security.core.Authentication;
+import org.springframework.web.servlet.function.ServerRequest;
+import org.springframework.web.servlet.function.ServerResponse;
+
+/** The routes for the element {@code thalweg-inbox}, which {@code specifications/inbox.md} describes. */
+record InboxRoutes(InboxTable table, RunningInbox.Readers readers) {
+    private static final int MAX_DOCUMENTS = 20;
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Pattern EVENT_ID = Pattern.compile("[0-9a-f-]{36}");
+
+    List<Route> list() {
+        return List.of(new Route(HttpMethod.GET, "/inbox", this::state),
+                new Route(HttpMethod.POST, "/inbox/read", this::markRead));
+    }
+
+    private ServerResponse state(ServerRequest request, Authentication login, @Nullable String tenantId)
+            throws Refusal {
+        InboxReader reader = readers.of(login, tenantId);
+        List<String> documents = request.params().getOrDefault("document", List.of());
+        if (documents.size() > MAX_DOCUMENTS) {
+            throw new Refusal(400,
+                    "The request names " + documents.size() + " documents, the limit is " + MAX_DOCUMENTS);
+        }
+        // First, because the authorizer is asked about a limited number of documents.
+        List<Group> marked = reader.groups(table.unreadIn(reader.user, documents), InboxTable.WINDOW);
+        JsonObject.Builder state = JsonObject.builder().put("marks",
+                array(marked.stream().flatMap(group -> group.rows().stream()).map(InboxRoutes::mark)));
+        List<Row> rows = table.latest(reader.user, true);
+        List<Group> unread = reader.groups(rows, InboxReader.MAX_ENTRIES);
+        // The time of a row that the user may not read would tell that it exists.
+        state.put("upTo", unread.isEmpty() ? 0 : unread.getFirst().rows().getFirst().received());
+        if (request.param("entries").filter("true"::equals).isPresent()) {
+            List<Row> all = new ArrayList<>(rows);
+            if (unread.size() < InboxReader.MAX_ENTRIES) {
+                all.addAll(table.latest(reader.user, false));
+            }
+            String contextPath = request.servletRequest().getContextPath();
+            state.put("entries", array(reader.entries(reader.groups(all, InboxReader.MAX_ENTRIES), PATIENCE).stream()
+                    .map(entry -> entry(entry, contextPath))));
+            // The list has deleted the rows whose comments are gone.
+            unread = reader.groups(table.latest(reader.user, true), InboxReader.MAX_ENTRIES);
+        }
+        return PageRoutes.json(200, state.put("unread", unread.size()).build());
+    }
+
+    private ServerResponse markRead(ServerRequest request, Authentication login, @Nullable String tenantId)
+            throws Refusal {
+        InboxTable.User user = readers.of(login, tenantId).user;
+        String upTo = request.param("upTo").orElse(null);
+        List<String> ids = List.of(request.param("ids").orElse("").split(",", -1));
+        if (upTo != null && upTo.matches("[0-9]{1,18}")) {
+            table.markReadUpTo(user, Long.parseLong(upTo));
+        } else if (upTo == null && ids.size() <= InboxTable.WINDOW && ids.stream().allMatch(EVENT_ID.asMatchPredicate())) {
+            table.markRead(user, ids);
+        } else {
+            throw new Refusal(400, upTo != null ? "upTo must be a number of up to 18 digits, was '" + upTo + "'"
+                    : "ids must have 1 to " + InboxTable.WINDOW + " UUIDs with commas between them, had " + ids.size()
+                            + " values, the first '" + ids.getFirst() + "'");
+        }
+        return ServerResponse.noContent().build();
+    }
+
+    private static JsonObject mark(Row row) {
+        return JsonObject.builder().put("id", row.eventId()).put("thread", row.subject().threadId())
+                .put("comment", row.subject().commentId()).build();
+    }
+
+    private static JsonObject entry(Notification entry, String contextPath) {
+        return JsonObject.builder().put("ids", JsonArray.ofStrings(entry.unreadIds())).put("reason", entry.reason())
+                .put("internal", entry.internal()).put("title", entry.title())
+                .put("url", entry.url().startsWith("/") ? contextPath + entry.url() : entry.url())
+                .put("name", entry.name()).put("excerpt", entry.excerpt())
+                .put("time", (double) entry.time().toEpochMilli()).build();
+    }
+
+    private static JsonArray array(Stream<JsonObject> values) {
+        return new JsonArray(values.map(JsonValue.class::cast).toList());
+    }
+}

@@ -1,0 +1,195 @@
+package dev.thalweg.spring.internal.inbox;
+
+import java.nio.charset.StandardCharsets;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Types;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.core.simple.JdbcClient;
+
+/** The statements on {@code thalweg_inbox}, which {@code specifications/inbox.md} describes. Thread-safe. */
+record InboxTable(InboxDatabase database) {
+    /** How many rows a query returns at most. */
+    static final int WINDOW = 1000;
+
+    private static final int MAX_ID = 256;
+    private static final int MAX_THREAD_ID = 1000;
+    private static final String OF_USER = " where tenant_id = :tenant and user_id = :user";
+    /* A later release may write other reasons while this one still runs. */
+    private static final String SELECT = "select event_id, document_id, internal, thread_id, comment_id, reason,"
+            + " received, unread from thalweg_inbox" + OF_USER + Arrays.stream(Reason.values()).map(Reason::key)
+                    .collect(Collectors.joining("', '", " and reason in ('", "')"));
+
+    record User(String tenantId, String id) {}
+
+    /**
+     * What a notification is about.
+     *
+     * @param threadId  empty for a suggestion, a decision and a mention in a text
+     * @param commentId or the id of a new suggestion; otherwise empty
+     */
+    record Subject(Source source, String threadId, String commentId) {
+        /* Clients choose the ids. A statement that fails for one would block all later events of the document. */
+        boolean fits() {
+            return isStorable(source.documentId(), MAX_ID) && isStorable(threadId, MAX_THREAD_ID)
+                    && isStorable(commentId, MAX_ID);
+        }
+    }
+
+    /** A notification of one user. Its time is in milliseconds since 1970. */
+    record Row(String eventId, Subject subject, Reason reason, long received, boolean unread) {}
+
+    static boolean isStorable(String id) {
+        return isStorable(id, MAX_ID);
+    }
+
+    private static boolean isStorable(String id, int limit) {
+        return id.length() <= limit && id.indexOf(0) < 0 && StandardCharsets.UTF_8.newEncoder().canEncode(id);
+    }
+
+    /** Inserts a row, unless the user has one for its event. */
+    void add(User user, Row row, @Nullable Long remindAt) {
+        Subject subject = row.subject();
+        if (!subject.fits() || !isStorable(user.id())) {
+            return;
+        }
+        try {
+            int unused = database.run(sql -> of(sql, user, """
+                    insert into thalweg_inbox (tenant_id, user_id, event_id, document_id, internal, thread_id,
+                      comment_id, reason, received, unread, remind_at, claimed)
+                    values (:tenant, :user, :event, :document, :internal, :thread, :comment, :reason, :received, true,
+                      :remindAt, false)""").params(parameters(subject)).param("event", row.eventId())
+                    .param("reason", row.reason().key()).param("received", row.received())
+                    .param("remindAt", remindAt, Types.BIGINT).update());
+        } catch (DuplicateKeyException repeated) {
+            // An event can arrive again.
+        }
+    }
+
+    /** Deletes the rows of all users about a comment. */
+    void deleteComment(String tenantId, Subject comment) {
+        delete(tenantId, comment, "comment_id = :comment", Map.of());
+    }
+
+    void deleteThread(String tenantId, Subject thread) {
+        delete(tenantId, thread, "true", Map.of());
+    }
+
+    /** Deletes the rows with a subject and a reason, except those of some users. */
+    void delete(String tenantId, Subject subject, Reason reason, Collection<String> except) {
+        List<String> users = except.stream().filter(InboxTable::isStorable).toList();
+        delete(tenantId, subject,
+                "comment_id = :comment and reason = :reason" + (users.isEmpty() ? "" : " and user_id not in (:users)"),
+                Map.of("reason", reason.key(), "users", users));
+    }
+
+    private void delete(String tenantId, Subject subject, String condition, Map<String, ?> values) {
+        if (subject.fits()) {
+            int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where tenant_id = :tenant"
+                    + " and document_id = :document and internal = :internal and thread_id = :thread and " + condition)
+                    .param("tenant", tenantId).params(parameters(subject)).params(values).update());
+        }
+    }
+
+    /** Deletes the rows of all users about a document. A shared one takes its internal one along. */
+    void delete(String tenantId, Source source) {
+        if (isStorable(source.documentId())) {
+            int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
+                    + (source.internal() ? " and internal = true" : "")).params(tenantId, source.documentId())
+                    .update());
+        }
+    }
+
+    void delete(User user, List<Row> rows) {
+        if (!rows.isEmpty()) {
+            update(user, "delete from thalweg_inbox" + OF_USER + " and event_id in (:ids)",
+                    Map.of("ids", rows.stream().map(Row::eventId).toList()));
+        }
+    }
+
+    void deleteBefore(long time) {
+        int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
+    }
+
+    List<Row> latest(User user, boolean unread) {
+        return select(user, "unread = " + unread, Map.of());
+    }
+
+    List<Row> unreadIn(User user, List<String> documentIds) {
+        List<String> ids = documentIds.stream().filter(InboxTable::isStorable).toList();
+        return ids.isEmpty() ? List.of() : select(user, "unread = true and document_id in (:ids)", Map.of("ids", ids));
+    }
+
+    void markRead(User user, List<String> eventIds) {
+        markRead(user, "event_id in (:ids)", Map.of("ids", eventIds));
+    }
+
+    void markReadUpTo(User user, long received) {
+        markRead(user, "received <= :received", Map.of("received", received));
+    }
+
+    private void markRead(User user, String condition, Map<String, ?> values) {
+        update(user, "update thalweg_inbox set unread = false, remind_at = null, claimed = false" + OF_USER
+                + " and unread = true and " + condition, values);
+    }
+
+    /** Returns the users who have a row whose reminder is due, or whose claim has expired. */
+    List<User> due(long now) {
+        return database.run(sql -> sql.sql("select distinct tenant_id, user_id from thalweg_inbox where remind_at <= ?")
+                .param(now).query((row, index) -> new User(row.getString(1), row.getString(2))).list());
+    }
+
+    /** Claims all rows of a user that wait for a reminder, if one is due. Only one of several instances succeeds. */
+    boolean claim(User user, long now, long until) {
+        String claim = "update thalweg_inbox set claimed = true, remind_at = :until" + OF_USER;
+        return database.run(sql -> {
+            if (of(sql, user, claim + " and remind_at <= :now").param("now", now).param("until", until).update() == 0) {
+                return false;
+            }
+            of(sql, user, claim + " and remind_at is not null and claimed = false").param("until", until).update();
+            return true;
+        });
+    }
+
+    List<Row> claimed(User user, long until) {
+        return select(user, "unread = true and claimed = true and remind_at = :until", Map.of("until", until));
+    }
+
+    void reminded(User user, long until) {
+        update(user, "update thalweg_inbox set claimed = false, remind_at = null" + OF_USER
+                + " and claimed = true and remind_at = :until", Map.of("until", until));
+    }
+
+    /* The latest first. */
+    private List<Row> select(User user, String condition, Map<String, ?> values) {
+        return database.run(sql -> of(sql, user,
+                SELECT + " and " + condition + " order by received desc limit " + WINDOW).params(values)
+                .query((row, index) -> row(row)).list());
+    }
+
+    private void update(User user, String statement, Map<String, ?> values) {
+        int unused = database.run(sql -> of(sql, user, statement).params(values).update());
+    }
+
+    private static JdbcClient.StatementSpec of(JdbcClient sql, User user, String statement) {
+        return sql.sql(statement).param("tenant", user.tenantId()).param("user", user.id());
+    }
+
+    private static Map<String, ?> parameters(Subject subject) {
+        return Map.of("document", subject.source().documentId(), "internal", subject.source().internal(), "thread",
+                subject.threadId(), "comment", subject.commentId());
+    }
+
+    private static Row row(ResultSet row) throws SQLException {
+        return new Row(row.getString(1),
+                new Subject(new Source(row.getString(2), row.getBoolean(3)), row.getString(4), row.getString(5)),
+                Reason.valueOf(row.getString(6).toUpperCase(Locale.ROOT)), row.getLong(7), row.getBoolean(8));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.thalweg.spring.internal.inbox;
+
+import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.Projection;
+import dev.thalweg.jvm.comments.Comment;
+import dev.thalweg.jvm.comments.CommentThread;
+import dev.thalweg.jvm.comments.ReviewEvent;
+import dev.thalweg.jvm.comments.ReviewEvents;
+import dev.thalweg.spring.internal.inbox.InboxTable.Row;
+import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
+import dev.thalweg.spring.internal.inbox.InboxTable.User;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+
+/** Decides who is notified of what. It checks no access, because that can be granted after a mention. Thread-safe. */
+final class InboxWriter {
+    /* Older events come from the first start, an import or a restored backup. */
+    private static final Duration MAX_AGE = Duration.ofDays(7);
+    private static final Duration MAX_AGE_TO_REMIND = Duration.ofDays(1);
+
+    private final InboxDefinition inbox;
+    private final InboxTable table;
+    private final String backend;
+    private final InstantSource clock;
+    /* Times order the rows of a thread, so no two events get the same one. */
+    private final AtomicLong latest = new AtomicLong();
+
+    /** @param backend the id of the application's own user */
+    InboxWriter(InboxDefinition inbox, InboxTable table, String backend, InstantSource clock) {
+        this.inbox = inbox;
+        this.table = table;
+        this.backend = backend;
+        this.clock = clock;
+    }
+
+    Projection<?> projection(String name, String part, Predicate<String> documents) {
+        return ReviewEvents.of(name, part, documents).since(clock.instant().minus(MAX_AGE))
+                .onComment(this::commented).onMention(this::mentioned).onResolved(this::resolved)
+                .onSuggestion(event -> add(event, Reason.SUGGESTION, subject(event, "", event.suggestionId()),
+                        watchers(event), event.author().id()))
+                .onDecision(this::decided).onEdited(this::edited).onDeleted(this::deleted)
+                .onReopened(event -> table.delete(event.tenantId(), subject(event, event.thread().id(), ""),
+                        Reason.RESOLVED, List.of()))
+                .projection((tenantId, documentId) -> table.delete(tenantId, Source.of(documentId)));
+    }
+
+    private void commented(ReviewEvent.Commented event) {
+        Comment comment = event.comment();
+        // Also the authors of later comments: a reply that was written offline can be sorted before them.
+        Set<String> users = new HashSet<>(event.participants().userIds());
+        users.addAll(watchers(event));
+        event.mentions().forEach(user -> users.remove(user.id()));
+        add(event, comment.equals(event.thread().comments().getFirst()) ? Reason.COMMENT : Reason.REPLY,
+                subject(event, event.thread().id(), comment.id()), users, comment.author().id());
+    }
+
+    private void mentioned(ReviewEvent.Mentioned event) {
+        CommentThread thread = event.thread();
+        Comment comment = event.comment();
+        add(event, Reason.MENTION, subject(event, thread == null ? "" : thread.id(), comment == null ? "" : comment.id()),
+                List.of(event.mentioned().id()), comment == null ? "" : comment.author().id());
+    }
+
+    private void resolved(ReviewEvent.Resolved event) {
+        CommentThread thread = event.thread();
+        add(event, Reason.RESOLVED, subject(event, thread.id(), ""),
+                List.of(thread.comments().getFirst().author().id()),
+                Objects.requireNonNull(thread.resolved()).author().id());
+    }
+
+    private void decided(ReviewEvent.Decided event) {
+        table.delete(event.tenantId(), subject(event, "", event.suggestionId()), Reason.SUGGESTION, List.of());
+        add(event, Reason.DECISION, subject(event, "", ""), List.of(event.author().id()), "");
+    }
+
+    private void edited(ReviewEvent.Edited event) {
+        table.delete(event.tenantId(), subject(event, event.thread().id(), event.comment().id()), Reason.MENTION,
+                event.mentions().stream().map(Author::id).toList());
+    }
+
+    private void deleted(ReviewEvent.Deleted event) {
+        if (event.thread() == null) {
+            table.deleteThread(event.tenantId(), subject(event, event.threadId(), ""));
+        } else {
+            table.deleteComment(event.tenantId(), subject(event, event.threadId(), event.commentId()));
+        }
+    }
+
+    private Collection<String> watchers(ReviewEvent event) {
+        return inbox.watchers().apply(event.tenantId(), Source.of(event.documentId()).documentId());
+    }
+
+    /* The author counts besides the user of the event, who is unknown after an erasure, and another after an import. */
+    private void add(ReviewEvent event, Reason reason, Subject subject, Collection<String> users, String author) {
+        Instant now = clock.instant();
+        if (event.time().isBefore(now.minus(MAX_AGE))) {
+            return;
+        }
+        Row row = new Row(event.id(), subject, reason,
+                latest.updateAndGet(before -> Math.max(before + 1, now.toEpochMilli())), true);
+        InboxDefinition.Reminders reminders = inbox.reminders();
+        Long remindAt = reminders == null || event.time().isBefore(now.minus(MAX_AGE_TO_REMIND)) ? null
+                : now.plus(reminders.delay()).toEpochMilli();
+        List<String> others = List.of("", event.user().id(), author, backend);
+        users.stream().filter(user -> !others.contains(user))
+                .forEach(user -> table.add(new User(event.tenantId(), user), row, remindAt));
+    }
+
+    private static Subject subject(ReviewEvent event, String threadId, String commentId) {
+        return new Subject(Source.of(event.documentId()), threadId, commentId);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.thalweg.spring.internal.inbox;
+
+import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.Internal;
+import dev.thalweg.jvm.Projection;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.internal.DocumentTokens;
+import dev.thalweg.spring.internal.DocumentTokens.Refusal;
+import dev.thalweg.spring.internal.PageFeature;
+import dev.thalweg.spring.internal.inbox.InboxTable.User;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.security.core.Authentication;
+
+/** Connects the parts of an inbox: its table, the projections that fill it, its routes and its reminders. */
+public final class RunningInbox implements PageFeature, SmartInitializingSingleton, SmartLifecycle, AutoCloseable {
+    /**
+     * What an inbox needs of the starter.
+     *
+     * @param tenantId that of an application without a resolver
+     * @param backend  the id of the application's own user
+     * @param clients  returns the backend's client for the id of a tenant
+     * @param phase    of the lifecycle in which reminders run
+     */
+    public record Starter(DocumentTokens tokens, String tenantId, String backend,
+            Function<String, ThalwegClient> clients, int phase) {}
+
+    final InboxTable table;
+    final InboxTasks tasks;
+    private final InboxDefinition inbox;
+    private final Starter starter;
+    private final InboxWriter writer;
+    private final DocumentType<Comments> type;
+
+    /** Connects the parts, and starts none. */
+    public RunningInbox(InboxDefinition inbox, DataSource source, Starter starter, InstantSource clock) {
+        this.inbox = inbox;
+        this.starter = starter;
+        table = new InboxTable(new InboxDatabase(source));
+        writer = new InboxWriter(inbox, table, starter.backend(), clock);
+        type = ThreadReader.type(inbox.part());
+        tasks = new InboxTasks(inbox.reminders(), table, this::reader, clock);
+    }
+
+    /* By now, the application's own migrations have run. */
+    @Override
+    public void afterSingletonsInstantiated() {
+        table.database().createTable();
+    }
+
+    /** Returns the projection for shared documents. */
+    public Projection<?> shared() {
+        return writer.projection("thalweg-inbox", inbox.part(), id -> true);
+    }
+
+    /** Returns the projection for internal documents. */
+    public Projection<?> internal() {
+        return writer.projection("thalweg-inbox-internal", ThreadReader.INTERNAL_PART, Internal.documents(id -> true));
+    }
+
+    @Override
+    public List<Route> routes() {
+        return new InboxRoutes(table, this::reader).list();
+    }
+
+    /** Admits users to their inboxes. */
+    interface Readers {
+        /** @param tenantId null for that of the user */
+        InboxReader of(Authentication login, @Nullable String tenantId) throws Refusal;
+    }
+
+    private InboxReader reader(Authentication login, @Nullable String requested) throws Refusal {
+        DocumentTokens tokens = starter.tokens();
+        String selected = tokens.tenant(login, requested);
+        if (!(tokens.user(login, selected).get("id") instanceof JsonString id) || !InboxTable.isStorable(id.value())) {
+            throw new Refusal(403, "DocumentAuthorizer.user must return an id of 1 to 256 characters");
+        }
+        String tenantId = Objects.requireNonNullElse(selected, starter.tenantId());
+        return new InboxReader(inbox, table, tokens, login, new User(tenantId, id.value()),
+                new ThreadReader(() -> starter.clients().apply(tenantId), type));
+    }
+
+    @Override
+    public void start() {
+        tasks.start();
+    }
+
+    @Override
+    public void stop() {
+        tasks.stop();
+    }
+
+    @Override
+    public boolean isRunning() {
+        return tasks.isRunning();
+    }
+
+    @Override
+    public int getPhase() {
+        return starter.phase();
+    }
+
+    @Override
+    public void close() {
+        table.database().close();
+    }
+}
