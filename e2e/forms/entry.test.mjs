@@ -94,8 +94,10 @@ const CAREFUL_TABLE = {
     "an arrow key in a select": [[{ type: "choose", browsing: true }], "editing"],
     "a choice": [[{ type: "choose" }], "stored,writeChoice"],
     "a suggestion after a new value": [[refresh("new"), finish("choose")], `changed changed${" stored,writeChoice".repeat(4)}`],
-    "a first key in a value that has just arrived": [["escape", refresh("new"), { type: "type", mixed: true }, finish("leave")], "changed"],
-    "a first key that replaces such a value": [["escape", refresh("new"), "type", finish("leave")], "editing,write"],
+    "a first key in a value that has just arrived": [["escape", refresh("new"), { type: "type", unnoticed: "value" }, finish("leave")], "changed"],
+    "a first key in a row that has just arrived": [["escape", { type: "type", unnoticed: "row" }, finish("leave")], "changed"],
+    "a tick in such a row": [["escape", { type: "choose", unnoticed: "row" }], "changed"],
+    "a first key that replaces a value that has just arrived": [["escape", refresh("new"), "type", finish("leave")], "editing,write"],
     "typing into an outdated page": [[{ type: "type", rendered: "older" }, finish("leave")], "changed"],
     "a rejection": [[{ type: "notice", problem: INVALID }], "="],
 };

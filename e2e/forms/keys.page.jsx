@@ -5,7 +5,7 @@ import { bootstrapApplication } from "@angular/platform-browser";
 import { createRoot } from "react-dom/client";
 import { injectValue } from "thalweg/angular";
 import { ThalwegField } from "thalweg/angular/forms";
-import "thalweg/elements";
+import { messages } from "thalweg/elements";
 import { bindForm } from "thalweg/forms";
 import * as react from "thalweg/react";
 import * as vue from "thalweg/vue";
@@ -87,6 +87,6 @@ const BINDINGS = {
 await container.connected();
 const other = await client.openExisting(id, schema);
 const theirs = other.initialObjects.order.viewWith(configurations.order).root;
-Object.assign(window, { container, order, theirs, show: async (binding) => void await BINDINGS[binding]() });
+Object.assign(window, { container, messages, order, theirs, show: async (binding) => void await BINDINGS[binding]() });
 document.body.append(Object.assign(document.createElement("thalweg-status"), { container }),
     Object.assign(document.createElement("p"), { id: "status", textContent: "connected" }));

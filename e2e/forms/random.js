@@ -25,6 +25,9 @@ document.body.insertAdjacentHTML("afterbegin", `<nav>
     <a data-action="link" href="${location.search}&amp;next">Next</a> <textarea data-action="notes"></textarea>
 </nav>`);
 
+// Like the controls for a new row, it gets the Tab that leaves the last row.
+document.body.append(document.createElement("input"));
+
 const all = (selector) => [...document.querySelectorAll(selector)];
 const rowOf = (element) => element.closest("li")?.querySelector("output").textContent ?? "";
 const keyOf = (element) => `${rowOf(element)}/${element.dataset.field}`;

@@ -3,7 +3,7 @@
 import { acceptClick } from "../internal/clicks.js";
 import type { Form } from "./form.js";
 import { setAttribute, setEnabled } from "./marks.js";
-import { BLOCKED, CONFIRM } from "./problems.js";
+import { BLOCKED, CONFIRM, ROW_DISPLACED } from "./problems.js";
 import type { Slot } from "./sources.js";
 import { isDraft } from "./unsaved.js";
 
@@ -17,10 +17,16 @@ function valueOf({ value }: HTMLButtonElement, slot: Slot): unknown {
 
 export const CONFIRMATION = "data-thalweg-confirm";
 
-/** Asks the question of a button if it has one, and returns whether the button may act. */
+/**
+ * Asks the question of a button if it has one, and returns whether the button may act. It also asks if the user's keys may have been
+ * meant for another row.
+ *
+ * @param form the one that has the button
+ */
 export function isConfirmed(button: Element, form: Form): boolean {
     const question = button.getAttribute(CONFIRMATION);
-    return question === null || button.ownerDocument.defaultView!.confirm(question || form.describe(CONFIRM));
+    const warning = form.careful && form.page.lists.isDisplaced(form.source.value, button) ? `${form.describe(ROW_DISPLACED)} ` : "";
+    return question === null && !warning || button.ownerDocument.defaultView!.confirm(warning + (question || form.describe(CONFIRM)));
 }
 
 /** The buttons of a form that have `data-set`. */

@@ -4,6 +4,7 @@ import { isObject, sameJson } from "../internal/json.js";
 import type { Handle } from "../thalweg.js";
 import type { SharedString } from "../thalweg-string.js";
 import { isBrowsing } from "./browsing.js";
+import { asRestored, markOriginal } from "./copies.js";
 import { Field } from "./field.js";
 import type { Form } from "./form.js";
 import { guard } from "./guards.js";
@@ -57,7 +58,12 @@ export class ControlField extends Field {
         const early = fresh.find(isTypedEarly);
         this.#control = early ?? controls.find((control) => control.type !== "output") ?? controls[0]!;
         const { value: text, selectionStart, selectionEnd } = this.#control as HTMLInputElement;
+        const rendered = early ? asRendered(early).value : "";
         const chosen = fresh.some(isChosenEarly) ? { now: chosenIn(controls), rendered: chosenIn(controls.map(asRendered)) } : undefined;
+        const copies = fresh.filter((control) => asRestored(control));
+        // The browser fills in no earlier values when Turbo restores a page.
+        const isReliable = copies.length > 0 || !isRevisited();
+        copies.forEach((copy) => ["aria-invalid", "data-thalweg-editor"].forEach((mark) => copy.removeAttribute(mark)));
         controls.forEach((control) => this.#listen(control));
         this.#closed.signal.addEventListener("abort", markThreads(controls,
             { node: form.source.value, field: name, text: () => this.#text?.text, offer: offerOf.bind(undefined, this, controls) }, form.options.comments));
@@ -70,9 +76,9 @@ export class ControlField extends Field {
             this.enter(active);
         }
         if (early) {
-            this.#keepEarlyText(early, text);
+            this.#keepEarlyText(early, text, rendered, isReliable);
         } else if (chosen) {
-            this.#keepEarlyChoice(chosen.now, chosen.rendered);
+            this.#keepEarlyChoice(chosen.now, chosen.rendered, isReliable);
         }
         form.page.add(this);
         if (active === this.#control && active.value === text && selectionStart != null && (active as HTMLInputElement).selectionStart !== selectionStart) {
@@ -81,14 +87,14 @@ export class ControlField extends Field {
     }
 
     /* If the user has typed without seeing the stored value, the text replaces that only after they have confirmed it. */
-    #keepEarlyText(control: Control, text: string): void {
+    #keepEarlyText(control: Control, text: string, rendered: string, isReliable: boolean): void {
         const stored = this.#text ? control.value : this.shown;
         if (text === stored && !control.validity.badInput) {
             return;
         }
-        const [slot, rendered] = [this.slot()!, asRendered(control).value];
+        const slot = this.slot()!;
         const wasSeen = stored === rendered || !this.#text && sameJson(parseText(rendered, control, slot), { value: slot.get() });
-        const isEdit = (wasSeen || stored === "") && !isRevisited();
+        const isEdit = (wasSeen || stored === "") && isReliable;
         if (!this.#text) {
             this.element ??= control;
             this.beginTyping(wasSeen ? undefined : rendered);
@@ -100,12 +106,12 @@ export class ControlField extends Field {
         }
     }
 
-    #keepEarlyChoice(chosen: readonly string[], rendered: readonly string[]): void {
+    #keepEarlyChoice(chosen: readonly string[], rendered: readonly string[], isReliable: boolean): void {
         const stored = chosenIn(this.controls);
         if (sameJson(chosen, stored)) {
             return;
         }
-        if (sameJson(rendered, stored) && !isRevisited() && this.form.allows(this.name)) {
+        if (sameJson(rendered, stored) && isReliable && this.form.allows(this.name)) {
             this.#showChosen(chosen);
             this.#choose(this.#control);
         } else if (chosen.some((each) => !stored.includes(each))) {
@@ -288,7 +294,10 @@ export class ControlField extends Field {
 
     protected override showState(enabled: boolean, error: string, answers: readonly Answer[]): void {
         const wasDisabled = this.#control.hasAttribute("disabled");
-        this.controls.forEach((control) => control.type === "output" || setEnabled(control, enabled));
+        for (const control of this.controls.filter(({ type }) => type !== "output")) {
+            setEnabled(control, enabled);
+            markOriginal(control);
+        }
         if (this.#control.hasAttribute("disabled") !== wasDisabled) {
             announceUpdate(this.#control);
         }

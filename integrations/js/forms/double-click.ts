@@ -1,7 +1,8 @@
-// Lets a double click stay in its control. A message or a row that appears between the clicks would move another one under the pointer.
+// Lets a double click stay in its bound control. A message or a row that appears between the clicks would move another under the pointer.
 
 import { isActive } from "../internal/focus.js";
 import type { Unsubscribe } from "../stores/store.js";
+import { isGuarded } from "./guards.js";
 import { wordAround } from "./merge.js";
 import { isTyping } from "./values.js";
 
@@ -9,6 +10,9 @@ function placeOf(element: Element): string {
     const { x, y } = element.getBoundingClientRect();
     return `${x} ${y}`;
 }
+
+/* The page may move its other controls on purpose, for example to let the user tick off a list. */
+const isBound = (element: Element) => isGuarded((element as HTMLLabelElement).control ?? element) || element.closest("[data-new-row]") !== null;
 
 /* Does what the further click would have done. The first one has placed the caret. */
 function select(control: Element, clicks: number): void {
@@ -33,7 +37,7 @@ export function watchDoubleClicks(): Unsubscribe {
                 const control = (event.composedPath()[0] as Partial<Element>).closest?.("input, textarea, select, label");
                 first = control ? { control, place: placeOf(control) } : undefined;
             }
-            hasMoved = event.detail > 1 && first !== undefined && placeOf(first.control) !== first.place;
+            hasMoved = event.detail > 1 && first !== undefined && isBound(first.control) && placeOf(first.control) !== first.place;
             if (hasMoved) {
                 select(first!.control, event.detail);
             }

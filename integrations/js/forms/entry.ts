@@ -15,6 +15,9 @@ export type Entry =
     /** A value that could not be written, or that the user has to confirm. */
     | { readonly kind: "held"; readonly problem: Problem };
 
+/** What had arrived just before the user's first key: the value that they have edited, or the row that their keys have reached. */
+export type Unnoticed = "value" | "row";
+
 export interface EntryState {
     readonly entry: Entry;
     /** The option of the form. */
@@ -26,6 +29,7 @@ export interface EntryState {
     readonly seen: readonly unknown[];
     /** What `seen` was before the controls showed the stored value. */
     readonly seenBefore: readonly unknown[];
+    readonly unnoticed?: Unnoticed | undefined;
     /** The text that was waiting when another user created the field's object, or changed the field. */
     readonly own: string | undefined;
     /** Whether the field's object is missing. */
@@ -78,8 +82,8 @@ interface Typed {
     readonly type: "type";
     /** The outdated value that the control had, if they have begun before the binding. */
     readonly rendered?: string | undefined;
-    /** Whether they have edited a value that had arrived while they were in the control. They may have meant the previous one. */
-    readonly mixed?: boolean;
+    /** They may have meant the previous value or row. */
+    readonly unnoticed?: Unnoticed | undefined;
 }
 
 /** A control has reported a choice. The findings are those of a text that the user was typing before. */
@@ -88,6 +92,7 @@ interface Choose extends Findings {
     readonly parsed: Parsed;
     /** Whether a key is taking the user through the values of the control. */
     readonly browsing: boolean;
+    readonly unnoticed?: Unnoticed | undefined;
 }
 
 /** The service has rejected an edit. `sent` is the field's latest value, if that was taken back. */
@@ -131,6 +136,8 @@ type Transition = readonly [EntryState, readonly Effect[]];
 
 const STORED: Entry = { kind: "stored" };
 const EDITING: Entry = { kind: "editing" };
+/* Stands for the value of the row that the user has meant. It equals no stored value. */
+const OTHER_ROW = Symbol("other row");
 const held = (problem: Problem): Entry => ({ kind: "held", problem });
 const to = (state: EntryState, entry: Entry, ...effects: Effect[]): Transition => [{ ...state, entry }, effects];
 const isBlank = (value: unknown) => value === false || String((value as string | undefined) ?? "") === "";
@@ -218,14 +225,20 @@ function typing(state: EntryState): EntryState {
     return { ...state, own: undefined, seen, entry: problemIn(state) === CHANGED ? { kind: "editing", notice: CHANGED } : EDITING };
 }
 
-function type(state: EntryState, { rendered, mixed }: Typed): Transition {
-    const seen = rendered !== undefined ? [rendered] : mixed && state.entry.kind === "stored" ? state.seenBefore : [];
-    return [state.careful && seen.length > 0 ? { ...typing(state), seen } : typing(state), []];
+function type(state: EntryState, { rendered, unnoticed }: Omit<Typed, "type">): Transition {
+    // The keys replace a held value in the wrong row, too.
+    const begins = state.entry.kind === "stored" || state.entry.kind === "held" && unnoticed === "row";
+    const seen = rendered !== undefined ? [rendered] : !begins || !unnoticed ? [] : unnoticed === "row" ? [OTHER_ROW] : state.seenBefore;
+    const typed = begins ? { ...typing(state), unnoticed } : typing(state);
+    return [state.careful && seen.length > 0 ? { ...typed, seen } : typed, []];
 }
 
 function choose(state: EntryState, event: Choose): Transition {
     if (countsAsTyping(state, event.browsing)) {
-        return [typing(state), []];
+        return type(state, event);
+    }
+    if (state.careful && state.enabled && state.entry.kind !== "editing" && event.unnoticed === "row") {
+        return to(type(state, event)[0], held(CHANGED));
     }
     if (state.careful && state.enabled && state.entry.kind === "editing" && competes(state)) {
         // The user has finished their typing by choosing a suggestion.

@@ -1,6 +1,7 @@
 import { activeElement, isActive, refocus } from "../internal/focus.js";
 import { sameJson } from "../internal/json.js";
 import type { RejectedEdit } from "../thalweg.js";
+import { noteLook } from "./attention.js";
 import { isBrowsing, isBrowsingTo } from "./browsing.js";
 import {
     competes, countsAsTyping, INITIAL, isOutdated, next, problemIn, questionOf, waitsForRow, writesWhenUnbound,
@@ -14,7 +15,7 @@ import type { Answer, Problem } from "./options.js";
 import { BLOCKED, CHANGED, isDoubt, UNFINISHED, withoutEnter } from "./problems.js";
 import { answersTo, conflictOf, findingsOf, merge, type Input } from "./questions.js";
 import type { Scope } from "./scope.js";
-import { hasMixed, keepingSelection } from "./selection.js";
+import { keepingSelection } from "./selection.js";
 import { SentValues } from "./sent.js";
 import { snapshot, type Slot } from "./sources.js";
 import type { Interrupted } from "./unsaved.js";
@@ -86,7 +87,8 @@ export abstract class Field {
         return entry.kind !== "stored" || entry.verbatim === true;
     }
 
-    get #editing(): boolean {
+    /** Whether the value is written when the user has finished it. */
+    get editing(): boolean {
         return this.#state.enabled && this.#state.entry.kind === "editing";
     }
 
@@ -194,7 +196,7 @@ export abstract class Field {
                     this.giveBack(effect.text);
                     break;
                 case "refocus":
-                    if (this.#editing) {
+                    if (this.editing) {
                         this.#continueIn(this.element);
                     }
                     break;
@@ -214,7 +216,7 @@ export abstract class Field {
 
     #show(): void {
         const { question, scope } = this;
-        const problem = this.problem === CHANGED ? conflictOf(this.controls, this.slot()!) : this.problem;
+        const problem = this.problem === CHANGED ? conflictOf(this.controls, this.slot()!, this.#state.unnoticed) : this.problem;
         const doubt = isDoubt(question) ? this.#findings().doubt : undefined;
         const both = () => {
             const input = this.question === CHANGED ? this.#input() : undefined;
@@ -254,6 +256,7 @@ export abstract class Field {
     }
 
     #confirm(text: string | undefined): void {
+        noteLook();
         if (text !== undefined && this.question) {
             this.text = text;
         }
@@ -312,7 +315,7 @@ export abstract class Field {
 
     /** Call it when the user begins to change the text, with the value of the HTML if they have not seen the stored one. */
     protected beginTyping(rendered?: string): void {
-        this.#handle({ type: "type", rendered, mixed: hasMixed(this.element) });
+        this.#handle({ type: "type", rendered, unnoticed: this.scope.page.unnoticedIn(this) });
     }
 
     /** Call it when the user has changed the text. */
@@ -363,7 +366,7 @@ export abstract class Field {
         const focus = () => refocus(element) && (this.enter(element!), true);
         if (!focus()) {
             // A framework has yet to enable the control.
-            setTimeout(() => !this.#editing || focus() || this.hold());
+            setTimeout(() => !this.editing || focus() || this.hold());
         }
     }
 
@@ -381,7 +384,7 @@ export abstract class Field {
 
     /** Whether the typed value needs nothing more from the user to be written. */
     get ready(): boolean {
-        const entered = this.#editing ? this.entered() : undefined;
+        const entered = this.editing ? this.entered() : undefined;
         return entered !== undefined && !hasPartialYear(entered.value, this.element as Control | undefined, this.slot()!);
     }
 
@@ -407,7 +410,8 @@ export abstract class Field {
     protected choose(parse: (slot: Slot) => Parsed): void {
         const slot = this.slot();
         if (slot) {
-            this.#handle({ type: "choose", parsed: parse(slot), browsing: this.focused && isBrowsing(this.typed), ...this.#findings() });
+            const [browsing, unnoticed] = [this.focused && isBrowsing(this.typed), this.scope.page.unnoticedIn(this)];
+            this.#handle({ type: "choose", parsed: parse(slot), browsing, unnoticed, ...this.#findings() });
         }
     }
 

@@ -2,10 +2,11 @@ import { announce } from "../internal/adapters.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { Buttons } from "./buttons.js";
 import { ControlField, isBound } from "./controls.js";
+import { addLook } from "./look.js";
 import { Note, removeCopies } from "./marks.js";
 import type { FormOptions, Problem } from "./options.js";
 import { originOf } from "./origin.js";
-import { isChosenEarly, isTypedEarly, reset } from "./rendered.js";
+import { isChosenEarly, isTypedEarly, isUsedEarly, reset } from "./rendered.js";
 import { Rows } from "./rows.js";
 import { Scope } from "./scope.js";
 import { isPassword, isSecret, markPassword } from "./secrets.js";
@@ -68,7 +69,7 @@ export class Form extends Scope {
         if (forms.has(root)) {
             throw Object.assign(new Error("this element is bound already; end that binding first"), { code: "state" });
         }
-        removeCopies(root);
+        removeCopies(root, isUsedEarly);
         this.#problem = new Note("error", [], () => this.noteFor("error", ""), (note) => root.append(note));
         this.#buttons = new Buttons(this);
         forms.set(root, this);
@@ -319,6 +320,7 @@ export class Form extends Scope {
     /** Adds an element where the errors of the whole form appear. */
     place(note: Element): void {
         const errors = this.noteFor("error", "");
+        addLook(this.root);
         return errors ? errors.before(note) : this.root.append(note);
     }
 

@@ -46,4 +46,7 @@ export function guard(element: Element | undefined): void {
     }
 }
 
+/** Whether a control is or was bound. */
+export const isGuarded = (control: Element): boolean => guarded.has(control);
+
 export const undoOf = (element: Element | undefined): ControlUndo | undefined => element && guarded.get(element);

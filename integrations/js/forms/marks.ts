@@ -4,11 +4,13 @@ import { acceptClick } from "../internal/clicks.js";
 import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { ReturnedValue } from "../stores/typed.js";
+import { addLook } from "./look.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 
 /* The controls that a form has disabled. It never enables those that the application has disabled. */
 const disabled = new WeakSet<Element>();
+const DISABLED = "data-thalweg-disabled";
 const ADDED = "data-thalweg-added";
 const added = new WeakSet<Element>();
 const suffixes = new WeakMap<Element, string>();
@@ -20,9 +22,21 @@ export function markAdded<E extends Element>(element: E): E {
     return element;
 }
 
-/** Removes the copies of such elements. htmx and Turbo make them when they restore a page, and nothing would bind them. */
-export function removeCopies(root: Element): void {
-    root.querySelectorAll(`[${ADDED}]`).forEach((element) => added.has(element) || element.remove());
+/**
+ * Removes the copies of such elements, and enables those of the controls that a form has disabled. htmx and Turbo make them when they
+ * restore a page.
+ *
+ * @param isUsed returns whether the user has begun to edit a row, which then stays
+ */
+export function removeCopies(root: Element, isUsed: (row: Element) => boolean): void {
+    for (const element of root.querySelectorAll(`[${ADDED}]`)) {
+        if (!added.has(element) && !(element.hasAttribute("data-thalweg-row") && isUsed(element))) {
+            element.remove();
+        }
+    }
+    for (const control of [root, ...root.querySelectorAll(`[${DISABLED}]`)].filter((each) => each.hasAttribute(DISABLED) && !disabled.has(each))) {
+        ["disabled", DISABLED].forEach((name) => control.removeAttribute(name));
+    }
 }
 
 /** Renames the radio buttons of a row. Those with one name would be one group across all rows. */
@@ -37,7 +51,7 @@ export function separateRadios(row: Element): void {
 
 export function setEnabled(control: Element, enabled: boolean): void {
     if (enabled ? disabled.delete(control) : !control.hasAttribute("disabled") && disabled.add(control)) {
-        control.toggleAttribute("disabled", !enabled);
+        ["disabled", DISABLED].forEach((name) => control.toggleAttribute(name, !enabled));
     }
 }
 
@@ -53,6 +67,18 @@ export function button(label: string, action: (pressed: HTMLElement) => void): H
     const element = Object.assign(document.createElement("button"), { type: "button", textContent: label });
     element.addEventListener("click", (event) => acceptClick(event, element) && action(element));
     return element;
+}
+
+/** Returns a dialog that a message names. It is not in the page yet. */
+export function createDialog(className: string, message: Element): HTMLDialogElement {
+    const dialog = Object.assign(document.createElement("dialog"), { className });
+    dialog.setAttribute("role", "alertdialog");
+    dialog.setAttribute("aria-labelledby", message.id);
+    // Back would otherwise restore a copy that nothing closes.
+    dialog.setAttribute("data-turbo-temporary", "");
+    dialog.append(message);
+    addLook(document.documentElement);
+    return dialog;
 }
 
 /** Returns the element that gives a value back to its author. */
@@ -140,6 +166,7 @@ export class Note {
                 this.#answers[index]?.choose();
             })]));
             insertAfter(this.#element, this.#buttons);
+            addLook(this.#buttons);
         }
     }
 

@@ -29,7 +29,8 @@ export interface Problem {
      * control, `not-saved` if the edit is impossible, `unfinished` for a value that the user has yet to confirm, and `incomplete`
      * while its object lacks other values. `returned` introduces a value that has lost its control, and `dismiss` is its button.
      * `year`, `ambiguous`, `changed` and `confirm` are questions, and `save`, `discard` and `both` their answers. `removed` says that
-     * the row in which the user was is gone. `confirm` is asked for an empty `data-thalweg-confirm`.
+     * the row in which the user was is gone. `confirm` is asked for an empty `data-thalweg-confirm`. `send-waiting` and `send-failed`
+     * explain why a form is not submitted yet, and `send` and `cancel` are their answers.
      */
     readonly code?: string | undefined;
 }
@@ -76,8 +77,9 @@ export interface FormOptions extends CommonOptions {
     readonly value: FormValue;
     /**
      * Writes only values that the user has finished. Asks before a typed value replaces one that has arrived during the typing, and if a
-     * number has two meanings. It also asks if the user's first key edits a value that has just arrived in their control. It is
-     * recommended, but false by default.
+     * number has two meanings. It also asks if the user's first key edits a value that has just arrived in their control, or if a
+     * key such as Tab has taken them into a row that has just been added or moved there. A change counts as seen after a click, Escape, or
+     * five seconds without a key. The option is recommended, but false by default.
      *
      * An unwritten value is marked as not saved after a reload, and if another user writes its field while a lock or another window
      * interrupts the typing. A careful form writes such a value only as the answer to its question. Other forms write it when the user

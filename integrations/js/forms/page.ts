@@ -1,24 +1,29 @@
 // What all forms of one container share: presence, rejections and rights.
 
 import { onColorsChanged } from "../internal/colors.js";
+import { activeElement } from "../internal/focus.js";
 import { watchPresence } from "../stores/presence.js";
-import { displaysOf, markShown, type UnsavedField } from "../stores/shown.js";
+import { displaysOf, markShown, type Forms, type UnsavedField } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import { typedValuesOf, type ReturnedValue } from "../stores/typed.js";
 import type { Container, Latest, RejectedEdit } from "../thalweg.js";
+import { watchAttention } from "./attention.js";
 import { watchBrowsing } from "./browsing.js";
 import { watchDoubleClicks } from "./double-click.js";
+import type { Unnoticed } from "./entry.js";
 import type { Field } from "./field.js";
 import type { Form } from "./form.js";
+import { Lists } from "./lists.js";
 import { FieldLookup } from "./lookup.js";
 import { returnedNote } from "./marks.js";
 import type { NewRow } from "./new-row.js";
 import type { Problem } from "./options.js";
-import { watchPresses } from "./press.js";
+import { afterPress, isPressed, watchPresses } from "./press.js";
 import { originOf, wordsOf } from "./origin.js";
 import { BLOCKED, INVALID_ROW, OTHER_INVALID, problemOf } from "./problems.js";
 import { RemovedRows } from "./removed-row.js";
 import type { Scope } from "./scope.js";
+import { hasMixed } from "./selection.js";
 import { mentions, stores } from "./sent.js";
 import { snapshot } from "./sources.js";
 import { isDraft, Unsaved } from "./unsaved.js";
@@ -38,8 +43,9 @@ export function pageOf(container: Container): Page {
 }
 
 /** The forms and fields that are bound to a container. */
-export class Page {
+export class Page implements Forms {
     readonly unsaved: Unsaved;
+    readonly lists: Lists;
     /** How many rejections the user was shown. */
     rejections = 0;
     /** How many others there were, of values that the user had corrected already. */
@@ -59,6 +65,10 @@ export class Page {
     readonly #pending = new Set<Field>();
     /* The fields that show a rejection. */
     readonly #rejected = new Set<Field>();
+    /* The problem that each field had after its latest rejection. It stays with a value that has returned to its control. */
+    readonly #refusals = new WeakMap<Field, Problem | undefined>();
+    /* Whether a rejection has arrived during the present click, which shows it only when it ends. */
+    #isRejectionUnseen = false;
     #reported: { readonly form: Form; readonly problem: Problem } | undefined;
     readonly #returned = new Map<ReturnedValue, HTMLElement>();
     #returnedTimer: ReturnType<typeof setTimeout> | undefined;
@@ -72,7 +82,9 @@ export class Page {
 
     constructor(private readonly container: Container) {
         this.unsaved = new Unsaved(container, this.#fields);
+        this.lists = new Lists(container);
         const displays = displaysOf(container);
+        displays.forms = this;
         displays.onStatus = () => this.#showReturnedSoon();
         displays.controlsOf = (part, name) => [...this.#fields].find((field) => name.endsWith(field.name) && field.paths()
             .some((path) => path.replaceAll(/\.\d+(?=\.)/g, "") === `${part}.${name}`))?.controls;
@@ -95,9 +107,27 @@ export class Page {
         });
     }
 
+    finishTyping(): boolean {
+        const typed = [...this.#fields].filter((field) => field.typed);
+        typed.forEach((field) => field.editing && field.finish());
+        // The user has seen an earlier rejection, and cannot complete a value that they may not edit.
+        return !this.#isRejectionUnseen && typed.every((field) => !field.typed || field.problem === BLOCKED
+            || field.problem !== undefined && field.problem === this.#refusals.get(field));
+    }
+
+    describe(problem: Problem): string | undefined {
+        return [...this.#scopes].find(({ options }) => options.describe)?.options.describe!(problem);
+    }
+
+    /** Returns what the user may have missed before their first key in a field. */
+    unnoticedIn({ element, scope }: Field): Unnoticed | undefined {
+        return this.lists.isDisplaced(scope.source.value, activeElement()) ? "row" : hasMixed(element) ? "value" : undefined;
+    }
+
     /** Adds a scope whose fields are there, because the container passes on earlier rejections at once. */
     open(scope: Scope): void {
         this.#scopes.add(scope);
+        this.lists.follow(scope.source.value);
         if (scope.options.editable) {
             this.#guarded.add(scope);
         }
@@ -116,6 +146,7 @@ export class Page {
         const settle = () => {
             this.clicked.clear();
             this.addedRows.clear();
+            this.lists.settle();
             this.newRows.forEach((row) => row.settle());
             this.#pending.forEach((field) => this.#pending.delete(field) && field.settle());
         };
@@ -131,6 +162,7 @@ export class Page {
             typedValuesOf(container).subscribe(() => this.#showReturnedSoon()),
             this.unsaved.watch(),
             onColorsChanged(() => this.#showEditorsSoon()),
+            watchAttention(),
             watchBrowsing(),
             watchPresses(),
             watchDoubleClicks(),
@@ -191,7 +223,7 @@ export class Page {
 
     #reject(rejected: RejectedEdit): void {
         if ([...this.newRows].some((row) => row.takeBack(rejected))) {
-            this.rejections++;
+            this.#countRejection();
             return;
         }
         const { field: path } = rejected;
@@ -205,12 +237,14 @@ export class Page {
             return;
         }
         const problem = this.#showAtInvalidFields(rejected, takenBack) ? OTHER_INVALID : problemOf(rejected);
-        this.rejections++;
-        // The index of a row in the path may be outdated, so the edits of this page count first.
-        const named = path === undefined || takenBack.some(hasName) ? [] : [...this.#fields].filter((field) => field.paths().includes(path));
+        this.#countRejection();
+        // The index of a row in the path may be outdated, so the edits of this page count first. A draft's rows have kept their places.
+        const isNamed = (field: Field) => field.paths().includes(path!) && (isDraft(this.container) || !this.lists.hasShifted(field.scope.source.value));
+        const named = path === undefined || takenBack.some(hasName) ? [] : [...this.#fields].filter(isNamed);
         for (const field of new Set([...takenBack, ...named])) {
             field.reject(hasName(field) ? problem : field.retriedAfter ?? problem, takenBack.includes(field));
             this.#rejected.add(field);
+            this.#refusals.set(field, field.problem);
         }
         if (takenBack.length + named.length > 0) {
             const [typed, writes] = [takenBack.filter((field) => field.typed), this.#writes];
@@ -223,6 +257,14 @@ export class Page {
             });
         } else if (!displaysOf(this.container).hasStatus) {
             this.report(problem);
+        }
+    }
+
+    #countRejection(): void {
+        this.rejections++;
+        if (isPressed()) {
+            this.#isRejectionUnseen = true;
+            afterPress(() => setTimeout(() => (this.#isRejectionUnseen = false)));
         }
     }
 
@@ -308,6 +350,7 @@ export class Page {
 
     focus(field: Field, focused: boolean): void {
         this.#focused = focused ? field : this.#focused === field ? undefined : this.#focused;
+        this.lists.latest = this.#focused ?? this.lists.latest;
         this.#publish();
     }
 

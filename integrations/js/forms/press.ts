@@ -30,5 +30,7 @@ export function watchPresses(): Unsubscribe {
     return () => types.forEach((type) => page?.removeEventListener(type, record, true));
 }
 
+export const isPressed = (): boolean => waiting !== undefined;
+
 /** Changes the layout now, or when the mouse button is released. The click then has its target, but its listeners have not run. */
 export const afterPress = (change: () => void): void => (waiting ? void waiting.push(change) : change());

@@ -22,12 +22,20 @@ export const TEXTS = {
     formWhichYear: (year: string) => `Do you mean the year ${year}? If not, type all four digits.`,
     formChanged: (value: string) => `While you were typing, this was changed to “${value}”.`,
     formEmptied: "While you were typing, this was emptied.",
+    formJustChanged: (value: string) => `Just before you typed, this was changed to “${value}”.`,
+    formJustEmptied: "Just before you typed, this was emptied.",
+    formRowDisplaced: "This row has only just been added or moved here.",
+    formValueDisplaced: (value: string) => `This row has only just been added or moved here. It has the value “${value}”.`,
     formOtherInvalid: "This is saved when the marked fields are corrected.",
     formSave: "Save my value",
     formDiscard: "Discard my value",
     formKeepBoth: "Keep both",
     formConfirm: "Are you sure?",
     formRowRemoved: "This row was removed. What you type here is not saved. Press Escape to go on.",
+    formSendWaiting: "Your latest changes are not saved yet. This will be sent as soon as they are. If you send it now, they may be lost.",
+    formSendFailed: "One of your changes is not saved, so this has not been sent. Please check your changes.",
+    formSendAnyway: "Send anyway",
+    formCancel: "Cancel",
 };
 
 /** Identifies a text in every language. */
@@ -68,6 +76,11 @@ export const DISCARD = formProblem("discard", "formDiscard");
 export const KEEP_BOTH = formProblem("both", "formKeepBoth");
 export const ROW_REMOVED = formProblem("removed", "formRowRemoved");
 export const CONFIRM = formProblem("confirm", "formConfirm");
+export const ROW_DISPLACED = formProblem("changed", "formRowDisplaced");
+export const SEND_WAITING = formProblem("send-waiting", "formSendWaiting");
+export const SEND_FAILED = formProblem("send-failed", "formSendFailed");
+export const SEND_ANYWAY = formProblem("send", "formSendAnyway");
+export const CANCEL = formProblem("cancel", "formCancel");
 /** The field shows this problem with the value that is stored at that moment. */
 export const CHANGED = formProblem("changed", "formEmptied");
 

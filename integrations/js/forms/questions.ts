@@ -1,11 +1,11 @@
 // Finds what the user must be asked before an entered value is written.
 
 import { sameJson } from "../internal/json.js";
-import { competes, type Doubt, type EntryState, type Findings } from "./entry.js";
+import { competes, type Doubt, type EntryState, type Findings, type Unnoticed } from "./entry.js";
 import { mergeWords } from "./merge.js";
 import type { Answer, Problem } from "./options.js";
 import { wordsOf } from "./origin.js";
-import { DISCARD, formProblem, KEEP_BOTH, SAVE } from "./problems.js";
+import { DISCARD, formProblem, KEEP_BOTH, ROW_DISPLACED, SAVE } from "./problems.js";
 import type { Scope } from "./scope.js";
 import { isSecret } from "./secrets.js";
 import type { Slot } from "./sources.js";
@@ -72,9 +72,13 @@ export function findingsOf(input: Input, state: EntryState): Findings {
 }
 
 /** Returns the question that shows the stored value beside the entered one. */
-export function conflictOf(controls: readonly Element[], slot: Slot): Problem {
+export function conflictOf(controls: readonly Element[], slot: Slot, unnoticed: Unnoticed | undefined): Problem {
     const words = controls.some(isSecret) ? "•••" : String(wordsOf(slot.get(), controls as Control[], slot));
-    return words === "" ? formProblem("changed", "formEmptied") : formProblem("changed", "formChanged", words);
+    if (unnoticed === "row") {
+        return words === "" || typeof slot.get() === "boolean" ? ROW_DISPLACED : formProblem("changed", "formValueDisplaced", words);
+    }
+    return words === "" ? formProblem("changed", unnoticed ? "formJustEmptied" : "formEmptied")
+        : formProblem("changed", unnoticed ? "formJustChanged" : "formChanged", words);
 }
 
 /**

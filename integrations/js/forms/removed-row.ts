@@ -7,7 +7,7 @@ import { typedValuesOf } from "../stores/typed.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
 import type { Kept } from "./kept.js";
-import { button } from "./marks.js";
+import { button, createDialog } from "./marks.js";
 import { afterPress } from "./press.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
 import type { Scope } from "./scope.js";
@@ -42,22 +42,37 @@ function focusAfter(path: Path): void {
 function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): void {
     const { unsaved } = scope.page;
     const around = path.find(({ element }) => element.isConnected)?.element ?? document.body;
-    const notice = Object.assign(document.createElement("dialog"), { className: "thalweg-removed", open: true, tabIndex: -1 });
     const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
+    const notice = Object.assign(createDialog("thalweg-removed", message), { open: true, tabIndex: -1 });
     const box = Object.assign(document.createElement("textarea"), { value: typed.secret ? "" : typed.text, readOnly: !!typed.secret, rows: 3 });
     message.textContent = scope.describe(ROW_REMOVED, around);
     box.value += replaces && box.value !== "" ? "\n" : "";
-    const hasNews = () => box.value.trim() !== typed.text.trim();
+    const values = typedValuesOf(scope.container);
+    const entered = () => ({ ...typed, text: box.value.trim() || typed.text });
     let stopWaiting: Unsubscribe | undefined;
+    const wait = () => {
+        const previous = stopWaiting;
+        stopWaiting = entered().text === "" ? undefined : unsaved.wait(entered());
+        previous?.();
+    };
+    // The end of the field's binding returns its text, which the status would show beside this notice.
+    const takeOver = () => {
+        const returned = values.returned.findLast(({ name, text }) => name === typed.name && text === typed.text);
+        if (returned) {
+            stopTakingOver();
+            returned.dismiss();
+        }
+    };
+    const stopTakingOver = values.subscribe(takeOver);
     const closed = new AbortController();
+    const observer = new MutationObserver(() => notice.isConnected || close());
     const close = () => {
         closed.abort();
+        observer.disconnect();
         notice.remove();
         afterPress(() => {
-            if (hasNews() && box.value.trim() !== "") {
-                typedValuesOf(scope.container).returned.findLast(({ name, text }) => name === typed.name && text === typed.text)?.dismiss();
-                unsaved.giveBack({ ...typed, text: box.value.trim() });
-            }
+            stopTakingOver();
+            unsaved.giveBack(entered());
             stopWaiting?.();
         });
     };
@@ -65,11 +80,7 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
         close();
         focusAfter(path);
     };
-    box.addEventListener("input", () => {
-        const previous = stopWaiting;
-        stopWaiting = hasNews() ? unsaved.wait({ ...typed, text: box.value }) : undefined;
-        previous?.();
-    });
+    box.addEventListener("input", wait);
     notice.addEventListener("keydown", (event) => {
         if (!event.isComposing && (event.key === "Escape" || event.key === "Tab")) {
             // A dialog around the form must not act on these.
@@ -88,13 +99,15 @@ function showNotice(scope: Scope, typed: Kept, path: Path, replaces: boolean): v
             close();
         }
     }, closed);
-    notice.setAttribute("role", "alertdialog");
-    [notice, box].forEach((each) => each.setAttribute("aria-labelledby", message.id));
+    box.setAttribute("aria-labelledby", message.id);
     notice.style.cssText = "position: fixed; inset: 1em 1em auto; margin: auto; max-width: 30em; z-index: 2147483647";
     box.style.cssText = "display: block; box-sizing: border-box; width: 100%; margin-bottom: 1em";
-    notice.append(message, box, button(scope.describe(DISMISS, around), goOn));
+    notice.append(box, button(scope.describe(DISMISS, around), goOn));
     // Outside a modal dialog, nothing can have the focus.
     (around.closest("dialog, [role=dialog]") ?? document.body).append(notice);
+    observer.observe(document, { subtree: true, childList: true });
+    wait();
+    takeOver();
     box.focus();
     box.setSelectionRange(box.value.length, box.value.length);
 }
@@ -129,7 +142,8 @@ export class RemovedRows {
         // By then the page has rendered. It may have given the focus to another element, or this control to another row.
         queueMicrotask(() => {
             const active = activeElement();
-            if (focused ? !active || active === element : !active && path[0]?.element.isConnected === false) {
+            const hasLostFocus = focused ? !active || active === element : !active && path[0]?.element.isConnected === false;
+            if (hasLostFocus && !scope.page.lists.isRemovedHere(scope.source.value)) {
                 showNotice(scope, typed, path, replaces);
             }
         });

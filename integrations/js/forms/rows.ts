@@ -120,7 +120,7 @@ export class Rows {
         const staying = inOrder(roots, this.element, roots.find((root) => root.matches(":focus-within")));
         let next: Element | null = null;
         for (const node of nodes.toReversed()) {
-            const root = this.#rows.get(node)?.root ?? this.#create();
+            const root = this.#rows.get(node)?.root ?? this.#create(node);
             if (!staying.has(root)) {
                 this.element.insertBefore(root, next);
             }
@@ -134,9 +134,11 @@ export class Rows {
         refocus(active);
     }
 
-    #create(): HTMLElement {
+    #create(node: unknown): HTMLElement {
         const root = this.element.ownerDocument.importNode(this.#template.content.firstElementChild!, true) as HTMLElement;
         separateRadios(root);
+        // A copy of the row can then be bound, like a rendered one.
+        root.dataset.thalwegRow = isNode(node) && identifierOf(node) || "";
         return markAdded(root);
     }
 
@@ -155,7 +157,7 @@ export class Rows {
         }
         event.preventDefault();
         const repeatable = owner === this.form ? !this.#newRow : !button.hasAttribute("data-remove");
-        if (acceptClick(event, button, repeatable) && isConfirmed(button, this.form)) {
+        if (acceptClick(event, button, repeatable) && isConfirmed(button, owner)) {
             this.#edit(() => (owner === this.form ? this.#add() : this.#change(owner, button)));
         }
     }

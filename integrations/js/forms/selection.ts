@@ -1,6 +1,7 @@
 // Keeps the selection of a control whose value a script replaces. Browsers put the caret at the end, so the next keys would be appended.
 
 import { isActive } from "../internal/focus.js";
+import { isUnnoticed } from "./attention.js";
 import { changedWords } from "./merge.js";
 import { isDate, isTyping } from "./values.js";
 
@@ -37,21 +38,24 @@ export function selectedIn(control: TextElement): number {
     return start === null ? String(control.ownerDocument.getSelection()).length : end! - start;
 }
 
-/* The controls whose next key edits a value that the user may not have seen, each with the end of that time. */
-const unnoticed = new WeakMap<Element, AbortController>();
+/* The controls whose next key edits a value that the user may not have seen, each with the time of its arrival. */
+const unnoticed = new WeakMap<Element, { readonly time: number; readonly ended: AbortController }>();
 
 /* A user who leaves the control or moves the selection has looked at it. */
 function markUnnoticed(control: TextElement): void {
     const stateOf = () => [control.selectionStart, selectedIn(control), control.value].join();
     const [state, ended] = [stateOf(), new AbortController()];
     const options = { capture: true, signal: ended.signal };
-    unnoticed.set(control, ended);
+    unnoticed.set(control, { time: performance.now(), ended });
     control.addEventListener("beforeinput", () => stateOf() === state || ended.abort(), options);
     ["focusout", "pointerdown"].forEach((type) => control.addEventListener(type, () => ended.abort(), options));
 }
 
 /** Returns whether the latest key has mixed the user's text with a value that had arrived just before it. */
-export const hasMixed = (control: Element | undefined): boolean => control !== undefined && unnoticed.get(control)?.signal.aborted === false;
+export function hasMixed(control: Element | undefined): boolean {
+    const arrival = control && unnoticed.get(control);
+    return arrival?.ended.signal.aborted === false && isUnnoticed(arrival.time);
+}
 
 /* Ends the wait for a framework that has yet to render a value. */
 let endWait: (() => void) | undefined;
@@ -75,7 +79,7 @@ export function keepingSelection(control: Element | undefined, change: () => voi
                 control.setSelectionRange(...followSelection(value, control.value, start, end!), selectionDirection ?? undefined);
             }
             control.scrollTop = scrollTop;
-            unnoticed.get(control)?.abort();
+            unnoticed.get(control)?.ended.abort();
             if (!isFull || control.localName === "textarea") {
                 markUnnoticed(control);
             }

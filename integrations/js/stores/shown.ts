@@ -1,5 +1,6 @@
 // What forms and threads share with the elements for the status and the history, so that a page shows each problem once.
 
+import type { Problem } from "../forms/options.js";
 import type { RejectedEdit, UnsentEdit } from "../thalweg.js";
 import type { Unsubscribe } from "./store.js";
 
@@ -31,6 +32,16 @@ export interface UnsavedField {
     readonly sent: unknown;
 }
 
+/** What a request that waits for the edits of a document needs from its forms. */
+export interface Forms {
+    /** How many rejections were about values that the user had corrected already. */
+    readonly corrections: number;
+    /** Writes the values that the user is typing. Returns false if one cannot be written, or was rejected before the user could see that. */
+    finishTyping(): boolean;
+    /** Returns the text of the option `describe`. */
+    describe(problem: Problem): string | undefined;
+}
+
 const MAX_EDITS = 1000;
 
 /* Each listener of a container receives its own copy of an edit. */
@@ -44,6 +55,7 @@ class Displays {
     /** Returns the bound controls of a field, whose name is its path without the indexes of rows. */
     controlsOf: ((part: string, name: string) => readonly Element[] | undefined) | undefined;
     unsavedFields: (() => readonly UnsavedField[]) | undefined;
+    forms: Forms | undefined;
     /** Oldest first. */
     readonly removedRows = new Set<RemovedRow>();
 

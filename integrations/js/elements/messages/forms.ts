@@ -24,10 +24,28 @@ export const de: typeof en = {
     formWhichYear: (year) => `Meinen Sie das Jahr ${year}? Geben Sie sonst alle vier Ziffern ein.`,
     formChanged: (value) => `Während Ihrer Eingabe wurde das Feld in „${value}“ geändert.`,
     formEmptied: "Während Ihrer Eingabe wurde das Feld geleert.",
+    formJustChanged: (value) => `Kurz vor Ihrer Eingabe wurde das Feld in „${value}“ geändert.`,
+    formJustEmptied: "Kurz vor Ihrer Eingabe wurde das Feld geleert.",
+    formRowDisplaced: "Diese Zeile wurde gerade erst hinzugefügt oder hierher verschoben.",
+    formValueDisplaced: (value) => `Diese Zeile wurde gerade erst hinzugefügt oder hierher verschoben. Sie hat den Wert „${value}“.`,
     formOtherInvalid: "Das wird gespeichert, sobald die markierten Felder korrigiert sind.",
     formSave: "Meinen Wert speichern",
     formDiscard: "Meinen Wert verwerfen",
     formKeepBoth: "Beides behalten",
     formConfirm: "Sind Sie sicher?",
     formRowRemoved: "Diese Zeile wurde entfernt. Was Sie hier eingeben, wird nicht gespeichert. Weiter mit der Escape-Taste.",
+    formSendWaiting: "Ihre letzten Änderungen sind noch nicht gespeichert. Danach wird automatisch gesendet. Wenn Sie jetzt senden, können sie verloren gehen.",
+    formSendFailed: "Eine Ihrer Änderungen ist nicht gespeichert, daher wurde nichts gesendet. Bitte prüfen Sie Ihre Änderungen.",
+    formSendAnyway: "Trotzdem senden",
+    formCancel: "Abbrechen",
 };
+
+/** For some texts, the key of an older one with the same values. A page's translation of that is better than another language. */
+export const FALLBACKS = [
+    ["formWhichMeaning", "formMeanings"],
+    ["formWhichYear", "formYear"],
+    ["formJustChanged", "formChanged"],
+    ["formJustEmptied", "formEmptied"],
+    ["formValueDisplaced", "formChanged"],
+    ["formCancel", "cancel"],
+] as const;

@@ -55,6 +55,7 @@ final class FormUser implements AutoCloseable {
     private boolean warned;
     private boolean hasStore;
     boolean online = true;
+    boolean isCareful;
     /** Whether the service may lack keys of the shared notes. A lock, or a reload without a store, would return or drop them. */
     boolean hasUnsentNotes;
     View view;
@@ -145,6 +146,11 @@ final class FormUser implements AutoCloseable {
         if (unfinished != null) {
             finished.add(unfinished);
         }
+    }
+
+    /** Call it when the user has seen that their keys have replaced the text of another control, and discards them. */
+    void overwrite(String key) {
+        (view.inDraft() ? drafted : owed).remove(key);
     }
 
     void escape() {

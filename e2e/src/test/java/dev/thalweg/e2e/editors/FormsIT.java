@@ -165,9 +165,9 @@ class FormsIT extends OrderForms {
 
         type(control(ada, "article").first(), "rasp");
         bob.evaluate("() => order.lines.removeAt(0)");
-        assertThat(ada.locator("form > [role=alert]")).hasText("This was not saved: rasp (Article) Dismiss");
         assertThat(ada.locator(".thalweg-removed textarea")).hasValue("rasp");
         ada.keyboard().press("Escape");
+        assertThat(ada.locator("form > [role=alert]")).hasText("This was not saved: rasp (Article) Dismiss");
         ada.getByText("Dismiss").click();
         ada.evaluate("() => order.lines.push(...['a', 'b', 'c'].map(article => ({ article, count: 1 })))");
         assertThat(ada.locator("form > [role=alert]")).hasText("At most three lines");

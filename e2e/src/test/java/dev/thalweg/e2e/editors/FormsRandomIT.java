@@ -50,7 +50,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
  * Two users perform intentions, such as to replace the count of a row by 1015, with real keys and clicks in plain HTML,
- * React with MUI, and Vue. Between two keys, the other user edits and removes rows. Whenever a page says "Saved", the
+ * React with MUI, and Vue. Between two keys, the other user edits, adds, moves and removes rows. Whenever a page says "Saved", the
  * service has accepted all that it shows. No field gets a value that its user has not intended and finished. In the end,
  * each intended value has been in the document, or its author has replaced it or sees that it is not saved.
  *
@@ -64,6 +64,8 @@ class FormsRandomIT {
     private static final List<String> PAGES = List.of("random-plain", "random-mui", "random-vue");
     private static final int STEPS = 30;
     private static final String NOTES = "Notes";
+    /** Stands for the key of the unbound input below the list. */
+    private static final String BELOW = "below";
 
     enum Priority { LOW, HIGH }
 
@@ -202,7 +204,8 @@ class FormsRandomIT {
                 boolean withStore = random.nextInt(3) > 0;
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
-                String options = random.nextBoolean() ? "&careful" : "";
+                user.isCareful = random.nextBoolean();
+                String options = user.isCareful ? "&careful" : "";
                 steps.add(user.name + " opens " + page + options + (withStore ? " with a store" : ""));
                 user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token + options), withStore,
                         accepted, finished);
@@ -227,6 +230,8 @@ class FormsRandomIT {
             setOnline(user, !user.online);
         } else if ((choice < 14 || choice < 30 && user.view.inDraft()) && user.online) {
             draft(user);
+        } else if (choice < 30 && user.isCareful) {
+            goOnToNextRow(user);
         } else if (choice < 68) {
             replace(user, FormsRandomIT::isText, true);
         } else if (choice < 70 && !locked) {
@@ -355,6 +360,60 @@ class FormsRandomIT {
         });
     }
 
+    /**
+     * Replaces the count of a row, and goes on with Tab to the next article, or from the last row to the input below the list.
+     * Meanwhile the other user changes the list. Only a careful form asks before these keys change another row.
+     */
+    private void goOnToNextRow(FormUser user) {
+        Element control = pick(user.lookPastNotice().controls().stream()
+                .filter(each -> each.key().endsWith("/count") && each.enabled())).findAny().orElse(null);
+        if (control == null || !user.hits(control) || !user.view.active().equals(control.key())) {
+            return;
+        }
+        String row = rowOf(control.key());
+        String next = user.view.controls().stream().map(Element::key).dropWhile(key -> !key.equals(control.key()))
+                .skip(1).findFirst().orElse(BELOW);
+        Value count = newValue(control.key());
+        Value article = newValue(next);
+        log(user, "types " + count + ", and goes on to " + article);
+        List<Runnable> acts = new ArrayList<>();
+        acts.add(() -> user.page.keyboard().press("Control+a"));
+        addKeys(acts, user, count.value());
+        acts.add(() -> {
+            user.intend(count);
+            user.finish();
+        });
+        int firstTab = acts.size();
+        long buttons = user.view.buttons().stream().filter(button -> button.value().equals(row)).count();
+        acts.addAll(Collections.nCopies((int) buttons + 1, () -> user.page.keyboard().press("Tab")));
+        addKeys(acts, user, article.value());
+        perform(acts, firstTab, gap -> {
+            FormUser other = otherThan(user);
+            log(user, "is disturbed before act " + gap);
+            click(other, next.equals(BELOW) || random.nextInt(4) == 0 ? "add" : "move", "");
+            user.receiveFrom(other);
+        });
+        boolean hasArrived = user.look().active().equals(next);
+        if (hasArrived) {
+            user.intend(article);
+            user.finish();
+        }
+        if (!user.view.active().isEmpty()) {
+            user.page.keyboard().press("Enter");
+        }
+        if (!hasArrived && !user.look().active().isEmpty()) {
+            String reached = user.view.active();
+            assertThat(user.view.showsAsNotSaved(new Value(reached, article.value())))
+                    .as("the page of %s asks about %s in %s", user.name, article, reached).isTrue();
+            user.overwrite(reached);
+            user.page.keyboard().press("Escape");
+        }
+    }
+
+    private static String rowOf(String key) {
+        return key.substring(0, key.indexOf('/'));
+    }
+
     /** Lets the other user change the field, or remove or move a row. A lock comes only once the user has begun to type. */
     private void disturb(FormUser user, String key, boolean isTyping) {
         FormUser other = otherThan(user);
@@ -367,7 +426,7 @@ class FormsRandomIT {
             replace(other, key::equals, false);
         } else {
             // A row can also come under the pointer, or leave it.
-            String row = choice < 8 ? key.substring(0, key.indexOf('/')) : "";
+            String row = choice < 8 ? rowOf(key) : "";
             click(other, choice == 9 ? "move" : "remove", row);
         }
         if (!locked) {

@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,6 +55,8 @@ abstract class OrderForms {
     static final String TOO_MUCH = "At most <b>5000</b>";
     /** A title on which the rule fails, so that the service defers the edit. */
     static final String UNDECIDED = "Undecided";
+    /** An article for which the rule rejects the count, and names its row by the index. */
+    static final String SOLD_OUT = "anvil";
     static final String EDITOR = "data-thalweg-editor";
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -79,7 +82,7 @@ abstract class OrderForms {
 
     record Parts(TypedTree<Order> order, SharedMap extras, DocumentObjects objects) {}
 
-    private static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
+    static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
             parts.tree("order", TreeTypes.of("shop", Order.class)), parts.object("extras", SharedMap.TYPE),
             parts.objects()));
 
@@ -124,10 +127,13 @@ abstract class OrderForms {
         if (edit.changes().stream().anyMatch(change -> String.valueOf(change.after()).contains("#"))) {
             edit.reject("No number signs");
         }
+        List<Line> lines = edit.after().order().root().value().lines();
+        IntStream.range(0, lines.size()).filter(index -> lines.get(index).article().equals(SOLD_OUT))
+                .forEach(index -> edit.reject("lines." + index + ".count", "Sold out"));
         if (edit.after().order().root().value().title().equals(UNDECIDED)) {
             throw new IllegalStateException("the rule fails on purpose");
         }
-        if (edit.after().order().root().value().lines().size() > 3) {
+        if (lines.size() > 3) {
             edit.reject("At most three lines");
         }
     }
