@@ -2,6 +2,9 @@
 // usage: node browsers.test.mjs DRIVER_URL PAGE_URL SERVICE_URL
 import assert from "node:assert/strict";
 import { randomUUID } from "node:crypto";
+import { once } from "node:events";
+import { createServer } from "node:http";
+import { text as textOf } from "node:stream/consumers";
 import { after, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
 import { isDeepStrictEqual } from "node:util";
@@ -108,6 +111,31 @@ test("a typo in a number leaves the stored one, and undo removes it", async () =
     await control("z");
     await type(`5${TAB}`);
     await until("bob.fields.get('amount')", 125);
+});
+
+test("a submission waits for an edit, and has the values and files of its click", async (t) => {
+    const bodies = [];
+    const server = createServer(async (received, response) => {
+        bodies.push(...received.method === "POST" ? [await textOf(received)] : []);
+        response.setHeader("Content-Type", "text/html").end("<script>errors = []</script>");
+    }).listen(0, "127.0.0.1");
+    t.after(() => server.close().closeAllConnections());
+    await once(server, "listening");
+    await open();
+    await evaluate(`document.body.insertAdjacentHTML("afterbegin", \`<form id="send" method="post" enctype="multipart/form-data">
+        <input name="to" value="pier"><input name="scan" type="file"><input name="none" type="file">
+        <button name="copies" value="2" formaction="http://127.0.0.1:${server.address().port}/sent">Send</button></form>\`)`);
+    await evaluate(`((files) => (files.items.add(new File(["Signed"], "slip.txt")), document.forms.send.scan.files = files.files, true))(new DataTransfer())`);
+    await evaluate("ada.connections[0].disconnect()");
+    await click(AMOUNT);
+    await type("12");
+    await click("#send button");
+    await evaluate("document.forms.send.reset()");
+    await until("document.querySelector('.thalweg-unsaved:modal') !== null");
+    await evaluate("void ada.connections[0].connect()");
+    await until("location.pathname", "/sent");
+    assert.equal(bodies.length, 1);
+    assert.match(bodies[0], /"to"\s+pier\s.+filename="slip.txt".+Signed\s.+"none"; filename="".+"copies"\s+2\s/s);
 });
 
 test("keys reach a code block that begins with the caret of another user", async () => {

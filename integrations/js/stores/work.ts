@@ -7,8 +7,10 @@ import type { Container, ReturnedWork } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
 import type { Backlog } from "./backlog.js";
 import { piecesOf, type Piece } from "./pieces.js";
+import { isAwaited, isRequestWaiting, isSentAnyway, waitFor } from "./saving.js";
 import type { LocalFirst, Status } from "./status.js";
 import { all, type Unsubscribe } from "./store.js";
+import { holdSubmissions } from "./submissions.js";
 import { typedValuesOf } from "./typed.js";
 
 export type Link = Container | Session<unknown>;
@@ -31,6 +33,8 @@ export const CLEARED = "the store was cleared";
 /** The channel on which an ending page announces the work that it leaves in a store, with the document's prefix. */
 export const ENDED_PAGES = "thalweg/ended";
 const GONE = 410;
+/* What a user gives up by sending a form although the page has told them of unsaved changes. */
+const SENT_WITHOUT: readonly Piece["kind"][] = ["edits", "upload", "values", "returned", "file"];
 
 const works = new WeakMap<Link, DocumentWork>();
 // Documents report this only as an event, which may come before a component asks.
@@ -173,11 +177,10 @@ export class DocumentWork implements Author {
     /**
      * Returns whether some of the work would end with the page.
      *
-     * @param submitted whether a form is being submitted. It has only just made its last edit, which will arrive
+     * @param except the kinds that do not count
      */
-    atRisk(submitted = false): boolean {
-        const arrives = submitted && !this.isDraft && this.link.connectionState === "connected";
-        return this.pieces.some(({ kind, stored }) => !stored && !(arrives && kind === "edits"));
+    atRisk(except: readonly Piece["kind"][] = []): boolean {
+        return this.pieces.some(({ kind, stored }) => !stored && !except.includes(kind));
     }
 
     items<Kind extends Item["kind"]>(kind: Kind): Extract<Item, { kind: Kind }>[] {
@@ -350,6 +353,17 @@ export function pageChanged(): void {
     }
 }
 
+/**
+ * Call it before a request that acts on what the page shows. It writes the values that the user is typing, and waits until the service has
+ * the edits of all open containers. If one cannot be saved or takes long, it asks the user whether to send the request anyway.
+ *
+ * @param key a later call with the same key replaces this one, so that a double click sends once
+ * @returns undefined if there is nothing to wait for, and otherwise whether to send the request
+ */
+export function awaitEdits(key: object): Promise<boolean> | undefined {
+    return waitFor(key, trackedWork().filter((work) => belongsTo(work)), watchPage);
+}
+
 function announceEnd(): void {
     for (const { link, unsaved } of tracked) {
         const prefix = storagePrefixOf(link);
@@ -363,20 +377,17 @@ function announceEnd(): void {
 
 function warnBeforeLeaving(): Unsubscribe {
     const view = (globalThis.document as Document | undefined)?.defaultView;
-    let submit: Event | undefined;
-    const record = (event: Event) => (submit = event);
+    let agreed = false;
     const warn = (event: Event) => {
-        if (trackedWork().some((work) => belongsTo(work) && work.atRisk(submit?.defaultPrevented === false))) {
+        if (isRequestWaiting() || trackedWork().some((work) => belongsTo(work) && work.atRisk(agreed && isAwaited(work) ? SENT_WITHOUT : []))) {
             event.preventDefault();
         }
-        submit = undefined;
+        agreed = false;
     };
-    view?.addEventListener("submit", record);
     view?.addEventListener("beforeunload", warn);
     view?.addEventListener("pagehide", announceEnd);
-    return () => {
-        view?.removeEventListener("submit", record);
+    return all(view ? holdSubmissions(view, () => awaitEdits(view), () => (agreed = isSentAnyway())) : undefined, () => {
         view?.removeEventListener("beforeunload", warn);
         view?.removeEventListener("pagehide", announceEnd);
-    };
+    });
 }

@@ -1,0 +1,128 @@
+// Lets a request wait until the service has the page's edits, because the backend would otherwise act on the earlier values.
+
+import { askToSend, type SendingQuestion } from "../forms/sending.js";
+import { displaysOf } from "./shown.js";
+import type { Unsubscribe } from "./store.js";
+import type { DocumentWork } from "./work.js";
+
+const PATIENCE_MILLIS = 3000;
+
+/** Whether requests wait for a document. Nothing but a merge sends the edits of a draft, and no backend rejects local-first ones. */
+export const isAwaited = ({ container, isDraft, closed }: DocumentWork): boolean =>
+    container !== undefined && !isDraft && !closed && container.attachState !== "detached";
+
+/** One wait, which all requests share that are made before its end. */
+class Wait {
+    readonly #ended = new AbortController();
+    readonly #requests = new Map<object, (send: boolean) => void>();
+    /* With the number of files that each had failed to add before. */
+    readonly #documents = new Map<DocumentWork, number>();
+    /** Whether the user has ended it, and sends without the edits. */
+    overruled = false;
+    #failed = false;
+    #question: SendingQuestion | undefined;
+
+    constructor(watch: (listener: () => void) => Unsubscribe) {
+        const timer = setTimeout(() => this.#ask(), PATIENCE_MILLIS);
+        this.#untilEnd(() => clearTimeout(timer));
+        // A rejection is reported after its document has ceased to be dirty, and a button with data-set then makes its edit.
+        this.#untilEnd(watch(() => setTimeout(() => this.#check())));
+        // A page that Back restores must not send anything.
+        document.defaultView!.addEventListener("pagehide", () => this.#end(false), this.#ended);
+        document.defaultView!.addEventListener("popstate", () => this.#question && this.#end(false), this.#ended);
+    }
+
+    get ended(): boolean {
+        return this.#ended.signal.aborted;
+    }
+
+    /** @param failed whether the user has made a change that cannot be saved */
+    add(key: object, documents: readonly DocumentWork[], failed: boolean): Promise<boolean> {
+        documents.forEach((work) => this.#follow(work));
+        if (failed) {
+            this.#fail();
+        }
+        this.#requests.get(key)?.(false);
+        return new Promise((resolve) => this.#requests.set(key, resolve));
+    }
+
+    #untilEnd(stop: Unsubscribe): void {
+        this.#ended.signal.addEventListener("abort", stop);
+    }
+
+    #follow(work: DocumentWork): void {
+        const container = work.container!;
+        if (!this.#documents.has(work)) {
+            const { forms } = displaysOf(container);
+            let corrections = forms?.corrections;
+            // A new listener first gets the earlier rejections that no other has received.
+            this.#untilEnd(container.onRejectedEdit(() => {
+                if (this.#documents.has(work) && forms?.corrections === corrections) {
+                    this.#fail();
+                }
+                corrections = forms?.corrections;
+            }));
+            this.#documents.set(work, work.items("file").length);
+        }
+        // This sends the keys that wait for the end of a typing interval.
+        container.synced(this.#ended).catch(() => {});
+    }
+
+    #check(): void {
+        const documents = [...this.#documents];
+        if (documents.some(([work, files]) => work.closed && work.link.dirty || work.items("file").length > files)) {
+            this.#fail();
+        } else if (!this.#failed && !documents.some(([work]) => work.sending)) {
+            this.#end(true);
+        }
+    }
+
+    #fail(): void {
+        this.#failed = true;
+        this.#ask();
+    }
+
+    #ask(): void {
+        if (!this.ended) {
+            const forms = [...this.#documents.keys()].map(({ link }) => displaysOf(link).forms).find(Boolean);
+            this.#question ??= askToSend((problem) => forms?.describe(problem), (send) => {
+                this.overruled ||= send;
+                this.#end(send);
+            });
+            this.#question.show(this.#failed);
+        }
+    }
+
+    #end(send: boolean): void {
+        if (!this.ended) {
+            this.#ended.abort();
+            this.#question?.close();
+            this.#requests.forEach((resolve) => resolve(send));
+        }
+    }
+}
+
+let current: Wait | undefined;
+
+/** Whether a request is waiting, and would be lost with the page. */
+export const isRequestWaiting = (): boolean => current?.ended === false;
+
+/** Whether the user has ended the latest wait by sending anyway. */
+export const isSentAnyway = (): boolean => current?.overruled === true;
+
+/**
+ * Writes the values that the user is typing, and waits for the edits of some documents. See `awaitEdits`.
+ *
+ * @param watch adds a listener for changes of their work
+ */
+export function waitFor(key: object, all: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
+    const documents = all.filter(isAwaited);
+    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping() === false).length > 0;
+    if (!isRequestWaiting()) {
+        if (!failed && !documents.some((work) => work.sending)) {
+            return undefined;
+        }
+        current = new Wait(watch);
+    }
+    return current!.add(key, documents, failed);
+}
