@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryStore;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -34,10 +35,10 @@ public record LatestSummary(String handle, int sequenceNumber) {
             return null;
         }
         boolean empty = WatershedSummaries.isEmpty(objects, scribe.latest());
-        LatestSummary uploaded = empty ? uploaded(store, key, header.headSequenceNumber()) : null;
-        // If it is damaged, clients read the whole log.
-        if (uploaded != null && WatershedSummaries.fault(objects, uploaded.handle()) == null) {
-            return uploaded;
+        // The search reads no more messages than watershed's client has to. If the summary is damaged, that reads all.
+        List<WatershedSummaries.Accepted> uploaded = empty ? WatershedSummaries.latest(store, key, 1) : List.of();
+        if (!uploaded.isEmpty() && WatershedSummaries.fault(objects, uploaded.getFirst().tree()) == null) {
+            return new LatestSummary(uploaded.getFirst().tree(), uploaded.getFirst().message().sequenceNumber());
         }
         int last = scribe.summarySequenceNumber();
         LatestSummary latest = last == 0 ? null : new LatestSummary(scribe.latest(), last);
@@ -50,19 +51,5 @@ public record LatestSummary(String handle, int sequenceNumber) {
             }
         }
         return latest;
-    }
-
-    /* Searches backwards for the last summary of watershed's client, which has to read all messages after it anyway. */
-    private static @Nullable LatestSummary uploaded(DocumentStore store, DocumentKey key, int head)
-            throws ProtocolException, StoreException {
-        for (int end = head; end > 0; end -= RECENT) {
-            for (LoggedMessage message : store.quorumMessages(key, Math.max(0, end - RECENT), end + 1).reversed()) {
-                NamedSummary named = NamedSummary.of(message);
-                if (named != null && GitObject.isId(named.handle())) {
-                    return new LatestSummary(named.handle(), message.sequenceNumber());
-                }
-            }
-        }
-        return null;
     }
 }

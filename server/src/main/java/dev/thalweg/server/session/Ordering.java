@@ -429,7 +429,8 @@ final class Ordering {
         String clientId = sender.member.clientId();
         Runnable undo = sequencer.savepoint(clientId);
         List<SequencedMessage> messages = new ArrayList<>(batch.size());
-        WatershedProposal proposal = sender.phoenix ? WatershedProposal.of(batch, sender.claims) : null;
+        WatershedProposal proposal = sender.phoenix ? WatershedProposal.of(batch, sender.member.client(), sender.claims)
+                : null;
         for (DocumentMessage message : batch) {
             Ticket ticket = proposal == null ? sequencer.ticket(clientId, message, round.now)
                     : proposal.ticket(sequencer, clientId, round.now);

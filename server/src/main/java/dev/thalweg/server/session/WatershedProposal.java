@@ -1,6 +1,7 @@
 package dev.thalweg.server.session;
 
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  */
 record WatershedProposal(DocumentMessage message, String tree) {
     /** Returns the proposal that a batch consists of, or null if it is none or the token does not permit it. */
-    static @Nullable WatershedProposal of(List<DocumentMessage> batch, TokenClaims claims) {
-        String tree = batch.size() == 1 ? WatershedSummaries.proposedTree(batch.getFirst()) : null;
+    static @Nullable WatershedProposal of(List<DocumentMessage> batch, Client sender, TokenClaims claims) {
+        String tree = batch.size() == 1 ? WatershedSummaries.proposedTree(batch.getFirst(), sender) : null;
         return tree != null && claims.allows(Scopes.WRITE) && claims.allows(Scopes.SUMMARY_WRITE)
                 ? new WatershedProposal(batch.getFirst(), tree) : null;
     }
@@ -41,11 +42,13 @@ record WatershedProposal(DocumentMessage message, String tree) {
                 MessageType.SUMMARIZE, message.contents(), null, null, null, now));
     }
 
-    /** Adds the sequenced message to a round, either as accepted or with a summaryNack. Blocks. */
+    /** Adds the sequenced message to a round, with its acknowledgement or a summaryNack. Blocks. */
     void answer(SessionContext context, DocumentKey key, Ordering.Round round, SequencedMessage sequenced) {
         String refusal = refusal(context, key);
         if (refusal == null) {
             round.append(WatershedSummaries.accepted(sequenced));
+            round.append(round.sequencer().system(MessageType.CONTROL,
+                    WatershedSummaries.acknowledgement(sequenced, tree), sequenced.timestamp()));
         } else {
             round.append(sequenced);
             round.answer(sequenced, Summaries.refusal(sequenced, refusal));

@@ -2,13 +2,17 @@ package dev.thalweg.service.levee;
 
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonLimits;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonReader;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.json.RawJson;
 import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.http.LatestSummary;
 import java.util.ArrayList;
@@ -22,6 +26,7 @@ final class ConnectResponse {
     private static final String SIGNALS = "submit_signals_v2";
     private static final Set<String> UNCHANGED = Set.of("claims", "clientId", "existing", "maxMessageSize", "mode",
             "serviceConfiguration", "initialSignals");
+    private static final Set<String> SUMMARY_TYPES = Set.of(MessageType.ACCEPT.wireName(), MessageType.CONTROL.wireName());
 
     private ConnectResponse() {}
 
@@ -73,8 +78,11 @@ final class ConnectResponse {
             int last = messages.size() == 0 ? 0 : JsonCasts.object(messages.get(messages.size() - 1), "message")
                     .integer("sequenceNumber", 0, Integer.MAX_VALUE);
             String type = Client.read(request.object("client")).type();
-            if (last + 1 == joined.sequenceNumber() || type == null || !type.startsWith("watershed")) {
+            if (type == null || !type.startsWith("watershed")) {
                 return messages;
+            }
+            if (last + 1 == joined.sequenceNumber()) {
+                return withSummaries(messages);
             }
             JsonWriter writer = new JsonWriter();
             joined.write(writer);
@@ -82,6 +90,18 @@ final class ConnectResponse {
         } catch (ProtocolException e) {
             throw new IllegalStateException("an invalid connection was accepted", e);
         }
+    }
+
+    /* A client that has lost its connection may still wait for the acknowledgement of its summary. */
+    private static JsonArray withSummaries(JsonArray messages) throws ProtocolException {
+        List<JsonValue> converted = new ArrayList<>();
+        for (JsonValue each : messages.values()) {
+            RawJson summary = SUMMARY_TYPES.contains(JsonCasts.object(each, "message").string("type"))
+                    ? DocumentEvent.forWatershed(SequencedMessage.read(new JsonReader(each.toJson(), JsonLimits.DEFAULT)))
+                    : null;
+            converted.add(summary == null ? each : ForwardedJson.read(summary));
+        }
+        return new JsonArray(converted);
     }
 
     private static JsonArray array(JsonObject object, String name) {

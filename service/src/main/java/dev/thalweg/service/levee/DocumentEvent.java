@@ -15,11 +15,13 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.server.http.NamedSummary;
 import dev.thalweg.server.session.Frame;
+import dev.thalweg.server.session.internal.WatershedSummaries;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,8 +87,8 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
         // Clients of Levee receive an acknowledgement twice, also as an event of its own.
         List<Frame> acknowledgements = new ArrayList<>();
         Map<String, SequencedMessage> joined = new HashMap<>();
-        boolean named = NamedSummary.mayBeIn(messages.text());
-        if (named || has(messages, MessageType.JOIN) || has(messages, MessageType.SUMMARY_ACK)) {
+        boolean converts = NamedSummary.mayBeIn(messages.text()) || has(messages, MessageType.CONTROL);
+        if (converts || has(messages, MessageType.JOIN) || has(messages, MessageType.SUMMARY_ACK)) {
             JsonWriter all = new JsonWriter().beginArray();
             JsonReader each = new JsonReader(messages.text(), JsonLimits.DEFAULT);
             each.beginArray();
@@ -103,16 +105,28 @@ record DocumentEvent(String name, List<Frame> frames, @Nullable String subject, 
                     acknowledgements.add(frame(serializer, topic, ACK, json(message, null, MessageType.SUMMARY_ACK,
                             MessageBody.summaryAckContents(
                                     new MessageBody.SummaryAck(summary.handle(), message.sequenceNumber())))));
+                } else {
+                    raw = Objects.requireNonNullElse(forWatershed(message), raw);
                 }
                 all.raw(raw);
             }
-            messages = named ? new RawJson(all.endArray().toString()) : messages;
+            messages = converts ? new RawJson(all.endArray().toString()) : messages;
         }
         List<Frame> frames = new ArrayList<>();
         frames.add(frame(serializer, topic, "op",
                 new RawJson("{\"documentId\":" + documentId.text() + ",\"op\":" + messages.text() + "}")));
         frames.addAll(acknowledgements);
         return new DocumentEvent("op", List.copyOf(frames), null, Map.copyOf(joined), JsonObject.EMPTY);
+    }
+
+    /** Returns the summarize or summaryAck of watershed's client that a message of the log stands for, or else null. */
+    static @Nullable RawJson forWatershed(SequencedMessage message) throws ProtocolException {
+        WatershedSummaries.Accepted summary = WatershedSummaries.of(message);
+        if (summary != null) {
+            return json(message, message.clientId(), MessageType.SUMMARIZE, summary.proposal());
+        }
+        JsonValue ack = WatershedSummaries.ackIn(message);
+        return ack == null ? null : json(message, null, MessageType.SUMMARY_ACK, ack);
     }
 
     /* Returns a message with the same numbers, but another sender, type and contents. */

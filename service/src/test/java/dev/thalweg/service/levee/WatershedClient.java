@@ -3,6 +3,7 @@ package dev.thalweg.service.levee;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.driver.ServiceEndpoint;
+import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.storage.Blobs;
@@ -31,6 +32,7 @@ public final class WatershedClient implements AutoCloseable {
     final JsonObject connected;
     final PhoenixClient socket;
     private final String address;
+    private final String document;
     private final String token;
     private final Deque<JsonValue> unread = new ArrayDeque<>();
 
@@ -40,6 +42,7 @@ public final class WatershedClient implements AutoCloseable {
 
     WatershedClient(String address, String document, List<String> scopes) throws Exception {
         this.address = address;
+        this.document = document;
         token = LeveeService.token(TENANT, document, scopes, 3600, KEY);
         socket = new PhoenixClient(address, Serializer.JSON, "document:" + TENANT + ":" + document);
         socket.push("phx_join", "{}");
@@ -56,6 +59,12 @@ public final class WatershedClient implements AutoCloseable {
     /** Proposes an uploaded tree. */
     public void summarize(int number, String tree) throws Exception {
         submit("summarize", "{'handle':'" + tree + "','head':'" + tree + "','message':'','parents':[]}", number);
+    }
+
+    /** Proposes an uploaded tree as newer clients do. The previous version is empty for the first one. */
+    void publish(int number, String tree, String previous) throws Exception {
+        submit("summarize", "{'handle':'" + tree + "','head':'" + previous + "','message':'number " + number
+                + "','parents':[" + (previous.isEmpty() ? "" : "'" + previous + "'") + "]}", number);
     }
 
     /** @param contents JSON with apostrophes instead of quotation marks */
@@ -104,14 +113,36 @@ public final class WatershedClient implements AutoCloseable {
 
     /** Returns the text of the summary that this client was offered. */
     String load() throws Exception {
-        JsonObject header = (JsonObject) git("trees/" + summary(), null).array("tree").get(0);
+        return load(summary());
+    }
+
+    /** Returns the text of a version. Newer clients take its id for that of a tree if there is no such commit. */
+    String load(@Nullable String version) throws Exception {
+        assertThat(HTTP.send(request("git/commits/" + version).build(), BodyHandlers.discarding()).statusCode())
+                .isEqualTo(404);
+        JsonObject header = (JsonObject) git("trees/" + version, null).array("tree").get(0);
         assertThat(header.string("path")).isEqualTo("header");
         return Blobs.decodeText(git("blobs/" + header.string("sha"), null).string("content"));
     }
 
-    private JsonObject git(String path, @Nullable String body) throws Exception {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(address + "repos/" + TENANT + "/git/" + path))
+    /** Returns the latest versions. The header lets the request look like that of another client. */
+    List<JsonObject> versions(int count, String... header) throws Exception {
+        HttpRequest.Builder request = request("commits?sha=" + document + "&count=" + count);
+        if (header.length > 0) {
+            request.setHeader(header[0], header[1].replace("TOKEN", token));
+        }
+        HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
+        assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+        return ((JsonArray) JsonValue.parse(response.body())).values().stream().map(JsonObject.class::cast).toList();
+    }
+
+    private HttpRequest.Builder request(String path) {
+        return HttpRequest.newBuilder(URI.create(address + "repos/" + TENANT + "/" + path))
                 .header("Authorization", "Bearer " + token);
+    }
+
+    private JsonObject git(String path, @Nullable String body) throws Exception {
+        HttpRequest.Builder request = request("git/" + path);
         HttpResponse<String> response = HTTP.send(
                 (body == null ? request : request.POST(BodyPublishers.ofString(json(body)))).build(),
                 BodyHandlers.ofString());

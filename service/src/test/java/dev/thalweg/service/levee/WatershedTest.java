@@ -26,6 +26,7 @@ import dev.thalweg.storage.GitBlob;
 import dev.thalweg.testkit.async.Futures;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -250,6 +251,80 @@ class WatershedTest {
         restart(SETTINGS);
         assertThat(connect("doc:read").load()).isEqualTo("lower gate");
         assertThat(store.ref(DOCUMENT, ID)).isEqualTo(commit);
+    }
+
+    /* Returns the id of the version. */
+    private static String publish(WatershedClient client, int number, String text, String previous) throws Exception {
+        client.publish(number, client.upload("header", text), previous);
+        JsonObject proposal = client.next("type", "summarize");
+        JsonObject ack = client.next("type", "summaryAck");
+        assertThat(ack.number("sequenceNumber")).isEqualTo(proposal.number("sequenceNumber") + 1);
+        assertThat(ack.object("contents").object("summaryProposal").number("summarySequenceNumber"))
+                .isEqualTo(proposal.number("sequenceNumber"));
+        return ack.object("contents").string("handle");
+    }
+
+    @Test
+    void aNewerClientGetsASequencedAcknowledgementAndListsItsVersions() throws Exception {
+        String oldest = summarize("sill");
+        WatershedClient client = connect();
+        String first = publish(client, 1, "upper gate", "");
+        client.edit(IntStream.rangeClosed(2, 1201).toArray());
+        String second = publish(client, 1202, "lower gate", first);
+        client.edit(1203);
+        assertThat(client.stored()).isEqualTo(1203);
+        restart(SETTINGS);
+
+        WatershedClient reader = connect("doc:read");
+        assertThat(reader.summary()).isEqualTo(second);
+        assertThat(reader.versions(10)).extracting(version -> version.string("sha")).containsExactly(second, first, oldest);
+        assertThat(List.of(reader.load(second), reader.load(first))).containsExactly("lower gate", "upper gate");
+        assertThat(reader.versions(1)).singleElement().satisfies(version -> {
+            JsonObject commit = version.object("commit");
+            assertThat(commit.object("tree").string("sha")).isEqualTo(second);
+            assertThat(commit.string("message")).isEqualTo("number 1202");
+            assertThat(Instant.parse(commit.object("committer").string("date")))
+                    .isBetween(Instant.now().minusSeconds(3600), Instant.now());
+            assertThat(version.array("parents").toJson()).contains(first);
+        });
+    }
+
+    @Test
+    void aClientThatWasDisconnectedLearnsOfTheAcknowledgement() throws Exception {
+        String version = publish(connect(), 1, "upper gate", "");
+        WatershedClient client = connect();
+        assertThat(client.connected.array("initialMessages").values())
+                .extracting(message -> ((JsonObject) message).string("type")).endsWith("summaryAck");
+        request(client, 0);
+        assertThat(client.next("type", "summaryAck").object("contents").string("handle")).isEqualTo(version);
+    }
+
+    @Test
+    void otherClientsSeeNeitherTheAcknowledgementNorTheVersions() throws Exception {
+        WatershedClient client = connect();
+        publish(client, 1, "upper gate", "");
+        // They would look for a commit with the handle of a summaryAck.
+        assertThat(store.messages(DOCUMENT, 0, 100, 100)).extracting(message -> message.read().type().wireName())
+                .containsExactly("join", "accept", "control");
+        assertThat(store.commits(DOCUMENT)).hasSize(1);
+        for (String[] header : new String[][] {{"Authorization", "Basic TOKEN"}, {"Content-Type", "application/json"}}) {
+            assertThat(client.versions(10, header)).extracting(version -> version.string("sha"))
+                    .containsExactly(store.ref(DOCUMENT, ID));
+        }
+    }
+
+    @Test
+    void noClientCanForgeAnAcknowledgementOrAVersion() throws Exception {
+        WatershedClient client = connect("doc:read", "doc:write");
+        String tree = connect().upload("header", "unchecked");
+        client.submit("accept", "{'summary':{'handle':'" + tree + "'}},'data':'{\\'checked\\':true}'", 1);
+        client.stored();
+        client.publish(2, tree, "");
+        assertThat(client.refused()).startsWith("403");
+        WatershedClient other = connect();
+        other.submit("control", "{'type':'summaryAck','contents':{'handle':'" + tree + "'}}", 1);
+        assertThat(other.refused()).startsWith("400");
+        assertThat(other.versions(10)).extracting(version -> version.string("sha")).containsExactly(store.ref(DOCUMENT, ID));
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.thalweg.bytes.Percent;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.json.ProtocolException;
@@ -199,6 +200,13 @@ public final class GitRoutes {
             return withContents(key, id, commit, packs,
                     Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1));
         }
+        // Other clients could not read watershed's summaries. Fluid's and Thalweg's do not send bearer tokens.
+        if (LeveeDialect.of(call.request()) && !LeveeDialect.ofDriver(call.request()) && wanted.equals(key.documentId())) {
+            List<JsonValue> uploaded = uploadedVersions(key, scopes, id, count);
+            if (!uploaded.isEmpty()) {
+                return RestResponse.ok(new JsonArray(uploaded));
+            }
+        }
         List<JsonValue> versions = new ArrayList<>();
         while (versions.size() < count) {
             // One read decides, because retention can delete it at any moment.
@@ -217,6 +225,32 @@ public final class GitRoutes {
             id = commit.parents().get(0);
         }
         return RestResponse.ok(new JsonArray(versions));
+    }
+
+    /*
+     * Returns the summaries of watershed's client in the form of commits. The id of each is that of its tree, which that
+     * client reads when it finds no such commit.
+     */
+    private List<JsonValue> uploadedVersions(DocumentKey key, List<String> scopes, String latest, int count)
+            throws Refusal, ProtocolException, StoreException {
+        SummaryStore objects = objects(key);
+        if (!(objects.objects().get(latest) instanceof GitCommit first) || !first.parents().isEmpty()
+                || !WatershedSummaries.isEmpty(objects, latest)) {
+            return List.of();
+        }
+        List<WatershedSummaries.Accepted> summaries = WatershedSummaries.latest(store, key, count + 1);
+        List<JsonValue> versions = new ArrayList<>();
+        for (int i = 0; i < Math.min(count, summaries.size()); i++) {
+            WatershedSummaries.Accepted summary = summaries.get(i);
+            if (!documents.limits().permits(key, scopes, summary.tree())) {
+                break;
+            }
+            List<String> parents = i + 1 < summaries.size() ? List.of(summaries.get(i + 1).tree()) : List.of();
+            String message = summary.proposal().get("message") instanceof JsonString text ? text.value() : "";
+            versions.add(GitJson.commit(summary.tree(), new GitCommit(summary.tree(), parents, "", "",
+                    Math.floor(summary.message().timestamp() / 1000), message)));
+        }
+        return versions;
     }
 
     /* Returns a commit with all that a client needs to open the document: its tree and the messages after it. */
