@@ -57,6 +57,11 @@ final class DemoClients implements Endpoint, AutoCloseable {
             .object("or-map", SharedOrMap.TYPE).object("claims", SharedClaims.TYPE).build();
     private static final String[] GAUGES = {"mill-race", "kettle-run", "low-ford"};
 
+    record Request(String document) {}
+
+    /** @param started false when the document has such a client already */
+    record Answer(boolean started) {}
+
     private final DemoTokens tokens;
     private final Supplier<String> address;
     private final int most;
@@ -83,12 +88,9 @@ final class DemoClients implements Endpoint, AutoCloseable {
         var unused = clock.scheduleWithFixedDelay(this::edit, editMillis, editMillis, TimeUnit.MILLISECONDS);
     }
 
-    /**
-     * Receives {@code {"document"}} and returns {@code {"started"}}: false when the document has such a client already.
-     */
     @Override
     public CompletionStage<JsonObject> answerLater(JsonObject request) throws ProtocolException {
-        String documentId = request.string("document");
+        String documentId = Bodies.read(request, Request.class, "document").document();
         // Anyone can send this request. A URL would make the service connect to another one.
         if (documentId.isEmpty() || DocumentUrl.isUrl(documentId)) {
             throw new ProtocolException("document must be the id of a document, was \"" + documentId + '"');
@@ -109,7 +111,7 @@ final class DemoClients implements Endpoint, AutoCloseable {
     }
 
     private static JsonObject started(boolean started) {
-        return JsonObject.of("started", JsonValue.of(started));
+        return Bodies.write(new Answer(started));
     }
 
     private boolean reserve(String documentId) throws ProtocolException {

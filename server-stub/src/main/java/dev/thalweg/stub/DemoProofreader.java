@@ -3,7 +3,6 @@ package dev.thalweg.stub;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.Draft;
@@ -43,6 +42,11 @@ final class DemoProofreader implements Endpoint {
     private static final int MOST_WAITING = 16;
     private static final int LIMIT_SECONDS = 30;
 
+    record Request(String document) {}
+
+    /** @param found whether the text has words to replace */
+    record Answer(boolean found) {}
+
     private final DemoTokens tokens;
     private final Supplier<String> address;
     /* One request at a time, so that each sees the suggestions of the previous one and does not repeat them. */
@@ -56,10 +60,9 @@ final class DemoProofreader implements Endpoint {
         this.address = address;
     }
 
-    /** Receives {@code {"document"}}, and returns {@code {"found"}}: whether the text has words to replace. */
     @Override
     public JsonObject answer(JsonObject request) throws ProtocolException {
-        String documentId = request.string("document");
+        String documentId = Bodies.read(request, Request.class, "document").document();
         if (!documentId.startsWith(PREFIX)) {
             throw new ProtocolException("document must begin with " + PREFIX + ", was \"" + documentId + '"');
         }
@@ -73,7 +76,7 @@ final class DemoProofreader implements Endpoint {
                 draft.edit(text -> RichTexts.setMarkdown(Suggestions.by(AUTHOR, text), revised));
                 await(draft.merge());
             }
-            return JsonObject.of("found", JsonValue.of(found));
+            return Bodies.write(new Answer(found));
         }
     }
 

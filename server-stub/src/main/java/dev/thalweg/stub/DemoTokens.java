@@ -7,13 +7,20 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.http.Endpoint;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
+import org.jspecify.annotations.Nullable;
 
 /** Issues tokens of one tenant to the demo page, so that the page contains no key. Everyone can request one. */
 final class DemoTokens implements Endpoint {
     static final String PATH = "/api/demo/token";
 
     private static final int LONGEST_NAME = 40;
+
+    /** @param fixedId whether the user's id is {@code demo-} and the name. Otherwise each token has a new user */
+    record Request(@Nullable String document, @Nullable String name, boolean fixedId) {}
+
+    record Answer(String tenantId, String token) {}
 
     private final String tenant;
     private final String key;
@@ -27,21 +34,13 @@ final class DemoTokens implements Endpoint {
         this.key = key;
     }
 
-    /**
-     * Receives {@code {"document", "name"}}, both of which may be empty, and returns {@code {"tenantId", "token"}}. Each
-     * token has a new user, unless {@code "fixedId"} is true: then the user's id is {@code demo-} and the name.
-     */
     @Override
-    public JsonObject answer(JsonObject request) throws ProtocolException {
-        String document = request.optionalString("document");
-        String given = request.optionalString("name");
-        String name = given == null ? "" : given;
+    public JsonObject answer(JsonObject body) throws ProtocolException {
+        Request request = Bodies.read(body, Request.class);
+        String name = Objects.requireNonNullElse(request.name(), "");
         // The prefix prevents a visitor from choosing the id of another user of the tenant.
-        InsecureTokenProvider provider = request.optionalBool("fixedId", false) ? provider("demo-" + cut(name), name)
-                : provider(name);
-        return JsonObject.builder().put("tenantId", tenant)
-                .put("token", provider.sign(tenant, document == null ? "" : document))
-                .build();
+        InsecureTokenProvider provider = request.fixedId() ? provider("demo-" + cut(name), name) : provider(name);
+        return Bodies.write(new Answer(tenant, provider.sign(tenant, Objects.requireNonNullElse(request.document(), ""))));
     }
 
     /** Returns a provider of tokens for a user name. */

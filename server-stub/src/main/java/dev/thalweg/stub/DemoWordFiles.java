@@ -2,9 +2,7 @@ package dev.thalweg.stub;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.driver.ServiceEndpoint;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
@@ -25,10 +23,23 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Exports the text of the demo page's tab "Document" as a Word file, and merges a reviewed one. */
 final class DemoWordFiles implements Endpoint {
     static final String PATH = "/api/demo/word";
+
+    /** @param file a reviewed file in Base64, or null to get one */
+    record Request(String document, @Nullable String file) {}
+
+    /** @param file in Base64: an export, or a redline after an upload */
+    record Exported(String file) {}
+
+    /** The answer to a file for a document without a text. Omissions are named by their kinds. */
+    record Created(boolean created, List<String> omissions) {}
+
+    record Merged(int suggestions, int comments, int conflicts, List<String> omissions,
+            List<WordFiles.Decision> decisions) {}
 
     private record Report(SharedString text, Comments comments) {}
 
@@ -54,15 +65,11 @@ final class DemoWordFiles implements Endpoint {
         this.address = address;
     }
 
-    /**
-     * Receives {@code {"document"}}, and returns {@code {"file"}} in Base64: an export, or a redline after an upload.
-     * With a {@code "file"}, returns the numbers of {@code "suggestions"}, {@code "comments"} and {@code "conflicts"}, the
-     * {@code "decisions"}, and the kinds of its {@code "omissions"}. A document without a text is {@code "created"}.
-     */
     @Override
-    public JsonObject answer(JsonObject request) throws ProtocolException {
-        String id = request.string("document");
-        String file = request.optionalString("file");
+    public JsonObject answer(JsonObject body) throws ProtocolException {
+        Request request = Bodies.read(body, Request.class, "document");
+        String id = request.document();
+        String file = request.file();
         if (!id.startsWith(DemoProofreader.PREFIX)) {
             throw new ProtocolException("document must begin with " + DemoProofreader.PREFIX + ", was \"" + id + '"');
         }
@@ -71,19 +78,16 @@ final class DemoWordFiles implements Endpoint {
             if (file == null) {
                 byte[] bytes = await(WORD.hasOriginal(client, id)
                         .thenCompose(has -> has ? WORD.redline(client, id, EDITOR) : WORD.export(client, id))).bytes();
-                return JsonObject.of("file", JsonValue.of(Base64.getEncoder().encodeToString(bytes)));
+                return Bodies.write(new Exported(Base64.getEncoder().encodeToString(bytes)));
             }
             byte[] bytes = decoded(file);
             if (await(isEmpty(client, id))) {
-                return JsonObject.of("created", JsonValue.of(true), "omissions",
-                        kinds(await(WORD.create(client, id, bytes))));
+                return Bodies.write(new Created(true, kinds(await(WORD.create(client, id, bytes)))));
             }
             WordFiles.Response response = await(WORD.receive(client, id, bytes, SENDER));
             WordFiles.Review review = response.review();
-            return JsonObject.builder().put("suggestions", review.suggestions()).put("comments", review.comments())
-                    .put("conflicts", review.conflicts().size()).put("omissions", kinds(review.omissions()))
-                    .put("decisions", new JsonArray(response.decisions().stream().map(DemoWordFiles::toJson).toList()))
-                    .build();
+            return Bodies.write(new Merged(review.suggestions(), review.comments(), review.conflicts().size(),
+                    kinds(review.omissions()), response.decisions()));
         }
     }
 
@@ -93,14 +97,8 @@ final class DemoWordFiles implements Endpoint {
                         ? CompletableFuture.completedFuture(true) : CompletableFuture.failedFuture(e));
     }
 
-    private static JsonArray kinds(List<Omission> omissions) {
-        return JsonArray.ofStrings(omissions.stream().map(Omission::kind).distinct().toList());
-    }
-
-    private static JsonValue toJson(WordFiles.Decision decision) {
-        return JsonObject.builder().putIfPresent("suggestion", decision.suggestion())
-                .put("accepted", decision.accepted()).put("before", decision.before()).put("after", decision.after())
-                .build();
+    private static List<String> kinds(List<Omission> omissions) {
+        return omissions.stream().map(Omission::kind).distinct().toList();
     }
 
     /* Asynchronous, because the client loads the document from this service, which needs free threads for that. */

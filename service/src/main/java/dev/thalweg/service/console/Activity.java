@@ -1,13 +1,9 @@
 package dev.thalweg.service.console;
 
-import dev.thalweg.json.JsonArray;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
@@ -31,25 +27,18 @@ final class Activity implements ServerMonitor {
      * @param operations per second
      * @param memory used part of the heap in megabytes
      */
-    private record Sample(double time, double clients, double documents, double operations, double median, double slow,
-            double write, double memory) {
-        JsonObject toJson() {
-            return JsonObject.builder().put("time", time).put("clients", clients).put("documents", documents)
-                    .put("operations", round(operations)).put("p50", round(median)).put("p99", round(slow))
-                    .put("write", round(write)).put("memory", round(memory)).build();
-        }
+    record Sample(long time, int clients, int documents, double operations, double p50, double p99, double write,
+            double memory) {}
 
-        private static double round(double value) {
-            return Math.round(value * 100) / 100.0;
-        }
-    }
+    /** @param full the reason why clients cannot write at the moment, or null if they can */
+    record Recent(List<Sample> samples, @Nullable String full) {}
 
     private final LongAdder operations = new LongAdder();
     private final Recorder latency = new Recorder(MAX_NANOS, 2);
     private final Recorder writes = new Recorder(MAX_NANOS, 2);
     private final Deque<Sample> samples = new ArrayDeque<>();
     private long measured = System.nanoTime();
-    private volatile @Nullable String full;
+    private @Nullable String full;
 
     @Override
     public void broadcast(DocumentKey document, int count, long nanos) {
@@ -71,32 +60,24 @@ final class Activity implements ServerMonitor {
         Histogram times = latency.getIntervalHistogram();
         Runtime runtime = Runtime.getRuntime();
         samples.add(new Sample(System.currentTimeMillis(), server.clients(), server.documents(),
-                operations.sumThenReset() / seconds, percentile(times, 50), percentile(times, 99),
+                round(operations.sumThenReset() / seconds), percentile(times, 50), percentile(times, 99),
                 percentile(writes.getIntervalHistogram(), 50),
-                (runtime.totalMemory() - runtime.freeMemory()) / (1024.0 * 1024)));
+                round((runtime.totalMemory() - runtime.freeMemory()) / (1024.0 * 1024))));
         if (samples.size() > SAMPLES) {
             samples.remove();
         }
     }
 
     private static double percentile(Histogram times, double percentile) {
-        return times.getTotalCount() == 0 ? 0 : times.getValueAtPercentile(percentile) / MILLI;
+        return times.getTotalCount() == 0 ? 0 : round(times.getValueAtPercentile(percentile) / MILLI);
     }
 
-    /** Returns the reason why clients cannot write at the moment, or null if they can. */
-    @Nullable
-    String full() {
-        return full;
+    private static double round(double value) {
+        return Math.round(value * 100) / 100.0;
     }
 
     /** Returns the samples that were added after a time in milliseconds since 1970. */
-    synchronized JsonArray since(double time) {
-        List<JsonValue> newer = new ArrayList<>();
-        for (Sample sample : samples) {
-            if (sample.time() > time) {
-                newer.add(sample.toJson());
-            }
-        }
-        return new JsonArray(newer);
+    synchronized Recent since(double time) {
+        return new Recent(samples.stream().filter(sample -> sample.time() > time).toList(), full);
     }
 }

@@ -4,9 +4,7 @@ import static dev.thalweg.server.http.internal.route.Permission.ADMINISTRATOR;
 import static dev.thalweg.server.http.internal.route.Permission.ADMIN_OF_ANY_TENANT;
 import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
 
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.server.http.HttpEndpoint.Request;
@@ -127,14 +125,11 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
     }
 
     private Response activity(Request request) throws ProtocolException {
-        return Response.json(200, JsonObject.builder().put("samples", activity.since(number(request, "after", 0)))
-                .putIfPresent("full", activity.full()).build());
+        return Bodies.ok(activity.since(number(request, "after", 0)));
     }
 
-    private Response usage(String tenantId) throws StoreException {
-        ManagedStore.Usage usage = store.usage(tenantId);
-        return Response.json(200, JsonObject.builder().put("documents", usage.documents()).put("bytes", usage.bytes())
-                .build());
+    private Response usage(String tenantId) throws ProtocolException, StoreException {
+        return Bodies.ok(store.usage(tenantId));
     }
 
     private Response clients(Permissions permissions) throws SQLException, ProtocolException {
@@ -175,11 +170,13 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
         return names;
     }
 
-    private Response tenants(Permissions permissions) throws SQLException {
-        List<JsonValue> visible = new ArrayList<>();
-        names(permissions).forEach((id, name) -> visible.add(JsonObject.builder().put("id", id).put("name", name)
-                .put("configured", configured.contains(id)).put("clients", clients.count(id)).build()));
-        return Response.json(200, JsonObject.of("tenants", new JsonArray(visible), "developmentKey",
-                JsonValue.of(developmentKey)));
+    private record Tenant(String id, String name, boolean configured, int clients) {}
+
+    private record Tenants(List<Tenant> tenants, boolean developmentKey) {}
+
+    private Response tenants(Permissions permissions) throws ProtocolException, SQLException {
+        List<Tenant> visible = new ArrayList<>();
+        names(permissions).forEach((id, name) -> visible.add(new Tenant(id, name, configured.contains(id), clients.count(id))));
+        return Bodies.ok(new Tenants(visible, developmentKey));
     }
 }

@@ -144,6 +144,14 @@ class ConsoleTest {
     }
 
     @Test
+    void theActivityHasRoundedSamples() throws Exception {
+        await().until(() -> get("activity", KEY).array("samples").size() > 0);
+        assertThat(get("activity", KEY).array("samples").get(0).toJson()).matches("""
+                \\{"time":\\d{13},"clients":0,"documents":0,"operations":0,"p50":0,"p99":0,"write":0,"memory":\\d+(\\.\\d\\d?)?}""");
+        assertThat(get("activity?after=1e13", KEY).toJson()).isEqualTo("{\"samples\":[]}");
+    }
+
+    @Test
     void findsDocumentsOfManagedTenantsInPages() throws Exception {
         for (String tenant : List.of("acme", "beta", "gamma")) {
             for (int i = 0; i < 60; i++) {
@@ -162,7 +170,9 @@ class ConsoleTest {
         String admin = session("beta", "admin");
         assertThat(ids(get("documents?text=159", admin))).containsExactly("beta/plan-159");
         assertThat(ids(get("documents?text=159&tenant=acme", admin))).isEmpty();
-        assertThat(get("tenants", admin).array("tenants").values()).hasSize(1);
+        assertThat(get("tenants", admin).toJson()).isEqualTo("""
+                {"tenants":[{"id":"beta","name":"beta","configured":false,"clients":0}],"developmentKey":true}""");
+        assertThat(get("tenants/beta/usage", admin).toJson()).matches("\\{\"documents\":60,\"bytes\":\\d+}");
         assertThat(send("GET", "api/console/documents/acme/plan-100", admin, "").statusCode()).isEqualTo(404);
         assertThat(send("DELETE", "api/console/documents/acme/plan-100", admin, "").statusCode()).isEqualTo(404);
         assertThat(send("GET", "api/console/activity", admin, "").statusCode()).isEqualTo(403);
