@@ -114,7 +114,7 @@ class ApprovalSampleIT {
         button(ada, "New request").click();
         assertThat(ada.locator("#connection")).hasText("Saved");
         assertThat(headers(responses, "/importmap.js")).containsEntry("cache-control", "no-cache")
-                .doesNotContainKey("last-modified");
+                .containsEntry("content-encoding", "br").containsKey("etag").doesNotContainKey("last-modified");
         assertThat(headers(responses, "/thalweg-app.js")).containsEntry("content-encoding", "br")
                 .containsEntry("cache-control", "max-age=31536000, public, immutable");
         assertThat(ada.locator("link[rel=modulepreload][href$='/forms/index.js']")).hasCount(1);
