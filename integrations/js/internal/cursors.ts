@@ -412,12 +412,14 @@ export function caretElement(editor: Editor, { name, color }: Pick<RemoteCursor,
     const caret = document.createElement("span");
     caret.className = "thalweg-caret";
     caret.setAttribute("aria-hidden", "true");
-    caret.style.cssText = "position:relative;margin:0 -1px;border-left:2px solid;pointer-events:none;user-select:none;-webkit-user-select:none";
+    // If a line begins with text that cannot be selected, Home leads to the start of the editor in WebKit.
+    caret.style.cssText = "position:relative;margin:0 -1px;border-left:2px solid;pointer-events:none";
     caret.style.borderColor = color;
     const label = document.createElement("span");
     label.className = "thalweg-caret-name";
     label.style.cssText = "position:absolute;left:-2px;bottom:100%;max-width:12em;overflow:hidden;text-overflow:ellipsis;"
-        + "white-space:nowrap;padding:0 3px;border-radius:3px 3px 3px 0;font:600 11px/14px system-ui,sans-serif;color:#fff";
+        + "white-space:nowrap;padding:0 3px;border-radius:3px 3px 3px 0;font:600 11px/14px system-ui,sans-serif;color:#fff;"
+        + "user-select:none;-webkit-user-select:none";
     label.style.backgroundColor = color;
     label.textContent = name;
     // Word joiners give the caret the height of the line, and keep it from breaking a word.

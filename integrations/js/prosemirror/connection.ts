@@ -372,8 +372,9 @@ export class Connection {
         const decorations = this.binding.cursors().filter(({ id }) => !this.#hidden.has(id)).flatMap((cursor) => {
             const [anchor, head] = [cursor.anchor, cursor.head].map((offset) => doc.resolve(this.mirror.toEditor(offset)));
             const { from, to, head: caret } = TextSelection.between(anchor!, head!);
+            // Without ignoreSelection, ProseMirror takes the selection out of the widget, where Firefox puts it for Home.
             const widget = Decoration.widget(caret, (view) => caretElement(view, cursor),
-                { cursor: cursor.id, key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1, ignoreSelection: true });
+                { cursor: cursor.id, key: JSON.stringify([cursor.id, cursor.name, cursor.color]), side: 1 });
             const style = `background-color: ${selectionColor(cursor)}`;
             return from < to ? [widget, Decoration.inline(from, to, { class: "thalweg-selection", style }, { cursor: cursor.id })] : [widget];
         });
