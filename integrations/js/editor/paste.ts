@@ -2,6 +2,8 @@
 
 import { Fragment, Slice, type Node } from "prosemirror-model";
 import type { EditorProps } from "prosemirror-view";
+import { BLACK, contrast, painted, READABLE, WHITE } from "./contrast.js";
+import { restoreLists } from "./lists.js";
 
 const COMMENTS = "[style*='mso-element:comment'], [style*='mso-special-character:comment'], .msocomanchor";
 const DELETIONS = ".msoDel, del[cite], del[datetime]";
@@ -10,9 +12,8 @@ const PLAIN = {
     "color": /^(?:black|windowtext|rgb\(0, 0, 0\))$/,
     "background-color": /^(?:transparent|white|rgb\(255, 255, 255\)|rgba\(.*, 0\))$/,
 };
-const NUMBER = /^\(?(?:(\d{1,9})|[a-z]{1,5})[.)]$/i;
-/* Such as "4.1", which no list can show. */
-const LABEL = /[\p{L}\p{N}].|\p{N}/u;
+/* Text that is this close to white had a background, even if the clipboard does not show it, as when it was a picture. */
+const NEARLY_WHITE = 235;
 
 /* Word hides text directly, or by a named style. Browsers would drop its property from a rule, unless that is a custom one. */
 function hiddenElements(root: DocumentFragment): Element[] {
@@ -26,35 +27,38 @@ function hiddenElements(root: DocumentFragment): Element[] {
     ];
 }
 
-/* In Word, an item is a paragraph with a level, and its bullet is text. */
-function restoreLists(root: DocumentFragment): void {
-    let open: { list: Element; id: string; level: number }[] = [];
-    for (const paragraph of root.querySelectorAll("p[style*=mso-list]")) {
-        const [, id, digit] = /mso-list:\s*(l\d+)\s+level(\d)/.exec(paragraph.getAttribute("style")!) ?? [];
-        const bullet = [...paragraph.querySelectorAll("span[style]")]
-            .find((each) => /mso-list:\s*ignore/i.test(each.getAttribute("style")!));
-        const sign = bullet?.textContent.trim() ?? "";
-        const number = NUMBER.exec(sign);
-        if (!id || !number && LABEL.test(sign)) {
-            continue;
+/* Returns the nearest element that has a colour, and that colour on white. */
+function nearest(start: HTMLElement | null, cssOf: (element: HTMLElement) => string) {
+    for (let element = start; element; element = element.parentElement) {
+        const css = cssOf(element);
+        const color = /^(?:transparent|rgba\(.*, 0\))$/.test(css) ? undefined : painted(css, WHITE);
+        if (color) {
+            return { element, css, color };
         }
-        bullet?.remove();
-        const level = Number(digit);
-        open = open[0]?.list !== paragraph.previousElementSibling ? []
-            : open.filter((each) => each.level < level || each.level === level && each.id === id);
-        if (open.at(-1)?.level !== level) {
-            const list = root.ownerDocument.createElement(number ? "ol" : "ul");
-            if (number?.[1]) {
-                list.setAttribute("start", number[1]);
-            } else if (/^\(?[ai][.)]$/i.test(sign)) {
-                list.setAttribute("type", sign.at(-2)!);
-            }
-            paragraph.before(list);
-            open.at(-1)?.list.lastElementChild!.append(list);
-            open.push({ list, id, level });
-        }
-        open.at(-1)!.list.appendChild(root.ownerDocument.createElement("li")).append(paragraph);
     }
+    return undefined;
+}
+
+/* The text keeps the colours of spans, but not those of blocks. So a colour must not depend on one of the block. */
+function keepReadable(root: DocumentFragment): void {
+    const dropped = new Set<HTMLElement>();
+    const added = new Map<HTMLElement, string>();
+    const walker = root.ownerDocument.createTreeWalker(root, NodeFilter.SHOW_TEXT);
+    while (walker.nextNode()) {
+        const { parentElement } = walker.currentNode;
+        const text = nearest(parentElement, (each) => each.style.color || (each.matches("font") && each.getAttribute("color") || ""));
+        const behind = text && nearest(parentElement, (each) => each.style.backgroundColor || (each.getAttribute("bgcolor") ?? ""));
+        if (behind?.element.matches("span, mark")) {
+            if (contrast(BLACK, behind.color) < READABLE) {
+                added.set(parentElement!.closest<HTMLElement>("span") ?? behind.element, text!.css);
+            }
+        } else if (text && contrast(text.color, WHITE) < READABLE
+            && (Math.min(...text.color) >= NEARLY_WHITE || behind && contrast(text.color, behind.color) > contrast(text.color, WHITE))) {
+            dropped.add(text.element);
+        }
+    }
+    dropped.forEach(({ style }) => style.removeProperty("color"));
+    added.forEach((color, { style }) => (style.color = color));
 }
 
 function cleanHtml(html: string): string {
@@ -71,6 +75,7 @@ function cleanHtml(html: string): string {
     all("li + :is(ul, ol)").forEach((each) => each.previousElementSibling!.append(each));
     // Classes, targets and relations belong to the page that the link was in.
     all("a").forEach((each) => ["class", "target", "rel"].forEach((name) => each.removeAttribute(name)));
+    keepReadable(template.content);
     for (const { style } of all("[style]")) {
         Object.entries(PLAIN).forEach(([name, plain]) => plain.test(style.getPropertyValue(name)) && style.removeProperty(name));
     }
