@@ -1,4 +1,4 @@
-// A bound form with thalweg-editor, beside thalweg-threads. EditorElementIT calls `render` and then `start`.
+// A bound form with thalweg-editor, beside thalweg-threads. Tests call `render`, and then `start` or `startBoth`.
 import { SharedMap, SharedString, ThalwegClient } from "thalweg/app";
 import { Comments } from "thalweg/comments";
 import "thalweg/editor";
@@ -51,15 +51,35 @@ window.start = async ({ url, id }) => {
         new Promise((resolve, reject) => window.uploads.push({ file, resolve, reject })) });
 };
 
-/** Selects words, or puts the caret behind them. */
-window.select = ([words, behind]) => new Promise((resolve) => {
-    const box = $("thalweg-editor [role=textbox]");
+/** Adds the editor of a second user below the form. */
+window.startBoth = async ({ url, id, tokens: [own, other] }) => {
+    window.errors = [];
+    addEventListener("error", ({ message }) => window.errors.push(message));
+    addEventListener("unhandledrejection", ({ reason }) => window.errors.push(String(reason)));
+    window.issueToken = () => own;
+    await window.start({ url, id });
+    const container = await new ThalwegClient({ url, tokenProvider: { fetchToken: () => other } }).openExisting(id, SCHEMA);
+    await container.connected();
+    window.colleague = Object.assign(document.body.appendChild(document.createElement("thalweg-editor")),
+        { text: "body", tools: "", container, suggestions: new Suggestions({ container, text: container.initialObjects.body }) });
+};
+
+/** The name of a menu's button ends with its active item. */
+window.tool = (name) => window.element.querySelector(`[role=toolbar] :is([aria-label="${name}"], [aria-label^="${name}: "])`);
+
+window.textNode = (words, box = window.element.dom) => {
     const walker = document.createTreeWalker(box, NodeFilter.SHOW_TEXT);
     while (walker.nextNode() && !walker.currentNode.data.includes(words));
-    const end = walker.currentNode.data.indexOf(words) + words.length;
-    box.focus();
+    return walker.currentNode;
+};
+
+/** Selects words, or puts the caret behind them. */
+window.select = ([words, behind]) => new Promise((resolve) => {
+    const node = window.textNode(words);
+    const end = node.data.indexOf(words) + words.length;
+    window.element.dom.focus();
     getSelection().removeAllRanges();
-    getSelection().setBaseAndExtent(walker.currentNode, behind ? end : end - words.length, walker.currentNode, end);
+    getSelection().setBaseAndExtent(node, behind ? end : end - words.length, node, end);
     document.addEventListener("selectionchange", resolve, { once: true });
 });
 

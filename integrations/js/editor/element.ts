@@ -16,18 +16,18 @@ import type { SharedString } from "../thalweg-string.js";
 import type { Container } from "../thalweg.js";
 import { Collaboration } from "../tiptap/index.js";
 import { WordKit } from "../word/tiptap.js";
+import { isAddress } from "./addresses.js";
+import { ReadableDisplay } from "./display.js";
 import { FURTHER_NODES } from "./nodes.js";
 import { pasteProps } from "./paste.js";
 import { pictures, type Upload } from "./pictures.js";
 import { Toolbar } from "./toolbar.js";
 import type { EditorProperties } from "./types.js";
 
-/* In pixels. The toolbar stays at the top of the window, and must not cover the caret. */
-const CLEARANCE = { top: 64, right: 5, bottom: 24, left: 5 };
 /* Signs at the start of a line begin these blocks. Inside a line they stay text, as in "20 * 30 * 40". */
 const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horizontalRule", "orderedList", "taskItem"];
 /* Default values are not stored. With Tiptap's, a letter that is typed in a link would lack that link's target and relation. */
-const LINKS = { openOnClick: false, defaultProtocol: "https", HTMLAttributes: { target: null, rel: null } };
+const LINKS = { openOnClick: false, defaultProtocol: "https", shouldAutoLink: isAddress, HTMLAttributes: { target: null, rel: null } };
 
 /* A reader stays in the document, whatever the link's target is. */
 function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
@@ -39,14 +39,15 @@ function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
 }
 
 export class EditorElement extends BaseElement implements EditorProperties {
-    static override readonly properties = ["container", "text", "comments", "suggestions", "upload"];
-    static override readonly observedAttributes = ["text", "upload", "aria-label", "aria-labelledby", "aria-describedby"];
+    static override readonly properties = ["container", "text", "comments", "suggestions", "upload", "tools"];
+    static override readonly observedAttributes = ["text", "upload", "tools", "aria-label", "aria-labelledby", "aria-describedby"];
 
     declare container: EditorProperties["container"];
     declare text: EditorProperties["text"];
     declare comments: EditorProperties["comments"];
     declare suggestions: EditorProperties["suggestions"];
     declare upload: EditorProperties["upload"];
+    declare tools: EditorProperties["tools"];
 
     #running: { readonly editor: Editor; readonly toolbar: Toolbar } | undefined;
     #name: string | undefined;
@@ -85,6 +86,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
             return undefined;
         }
         const element = h("div", "editor-text");
+        // In pixels. The toolbar stays at the top of the window, and must not cover the caret.
+        const clearance = { get top() { return (element.previousElementSibling?.clientHeight ?? 0) + 20; }, right: 5, bottom: 24, left: 5 };
         const editor = new Editor({
             element,
             injectCSS: false,
@@ -93,8 +96,8 @@ export class EditorElement extends BaseElement implements EditorProperties {
             extensions: this.#extensions(container, text),
             editorProps: {
                 attributes: { "aria-multiline": "true", "tabindex": "0" },
-                scrollMargin: CLEARANCE,
-                scrollThreshold: CLEARANCE,
+                scrollMargin: clearance,
+                scrollThreshold: clearance,
                 ...pasteProps,
                 handleDOMEvents: { click: openLink, keydown: (_, event) => toolbar.pressedInText(event) },
             },
@@ -134,6 +137,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
         return [
             WordKit.configure({ starterKit: { link: LINKS } }),
             ...FURTHER_NODES,
+            ReadableDisplay,
             Collaboration.configure({ text, container, suggestions, user: { name } }),
             ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
             ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),
@@ -160,7 +164,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
                 "aria-description": view.editable && texts.editorKeys,
                 "aria-readonly": String(!view.editable),
             });
-            toolbar.update(texts, this.#upload !== undefined);
+            toolbar.update(texts, this.tools, this.#upload !== undefined);
         }
     }
 }

@@ -1,10 +1,11 @@
 // The menus and the small dialogs of the toolbar. They are popovers, which no scrolling element clips.
 
 import type { Editor } from "@tiptap/core";
-import { button, h, icon, isComposing, setAttributes, showBelow } from "../elements/dom.js";
+import { button, h, icon, isComposing, setAttributes, setText, showBelow } from "../elements/dom.js";
 import type { EditorMessages } from "../elements/messages/editor.js";
 import type { Messages } from "../elements/messages/index.js";
 import { randomId } from "../internal/hash.js";
+import { followTarget, selected } from "./target.js";
 import { labelOf, type Action, type Menu, type Question } from "./tools.js";
 
 const HIGHLIGHT = "thalweg-editor-selection";
@@ -28,11 +29,24 @@ export function perform({ run, enabled }: Action, editor: Editor): void {
     }
 }
 
-/** At most one menu or dialog. It closes when it loses the focus. */
+/* A dialog whose button is not in the toolbar opens below the whole bar. */
+function setExpanded(opener: HTMLElement | undefined, isExpanded: boolean): void {
+    if (opener?.hasAttribute("aria-expanded")) {
+        opener.setAttribute("aria-expanded", String(isExpanded));
+    }
+}
+
+function swatchOf(color: string): HTMLElement {
+    const swatch = h("span", "editor-swatch");
+    swatch.style.backgroundColor = color;
+    return swatch;
+}
+
+/** At most one menu or dialog. It closes when it loses the focus, and does nothing if what it was opened for is gone. */
 export class Popup {
     #open: { readonly box: HTMLElement; readonly opener: HTMLElement; readonly closed: AbortController } | undefined;
 
-    constructor(private readonly editor: Editor, private readonly parent: HTMLElement) {}
+    constructor(private readonly editor: Editor, private readonly parent: HTMLElement, private readonly report: (message: string) => void) {}
 
     /** The button whose menu or dialog is open. */
     get opener(): HTMLElement | undefined {
@@ -43,11 +57,11 @@ export class Popup {
         const open = this.#open;
         this.#open = undefined;
         open?.closed.abort();
-        open?.opener.setAttribute("aria-expanded", "false");
+        setExpanded(open?.opener, false);
         open?.box.remove();
     }
 
-    #show(box: HTMLElement, opener: HTMLElement, first: HTMLElement): void {
+    #show(box: HTMLElement, opener: HTMLElement, first: HTMLElement): AbortSignal {
         const origin = opener.matches(":focus") ? opener : this.editor.view;
         this.close();
         const closed = new AbortController();
@@ -55,7 +69,7 @@ export class Popup {
         const place = () => showBelow(box, opener.getBoundingClientRect());
         this.#open = { box, opener, closed };
         setAttributes(box, { popover: "manual", tabindex: "-1" });
-        opener.setAttribute("aria-expanded", "true");
+        setExpanded(opener, true);
         this.parent.append(box);
         place();
         first.focus({ preventScroll: true });
@@ -72,13 +86,18 @@ export class Popup {
                 origin.focus();
             }
         }, options);
+        return closed.signal;
     }
 
     showMenu(menu: Menu, opener: HTMLElement, texts: Texts): void {
         const { editor } = this;
         const itemOf = (action: Action) => {
-            const item = button(action.icon && icon(action.icon), () => {
-                if (action.enabled?.(editor) !== false) {
+            const item = button(action.swatch ? swatchOf(action.swatch) : action.icon && icon(action.icon), () => {
+                if (!isThere()) {
+                    this.close();
+                    editor.view.focus();
+                    this.report(texts.editorTargetGone);
+                } else if (action.enabled?.(editor) !== false) {
                     this.close();
                     perform(action, editor);
                 }
@@ -97,7 +116,8 @@ export class Popup {
         const box = h("div", "editor-popup", { "role": "menu", "aria-label": labelOf(menu, texts) },
             ...groups.flatMap((group, i) => [i > 0 && h("div", "", { role: "separator" }), ...group]));
         box.addEventListener("keydown", (event) => moveFocus(event, items, "ArrowUp", "ArrowDown"));
-        this.#show(box, opener, items.find((each) => each.ariaChecked === "true") ?? items.find((each) => !each.ariaDisabled) ?? items[0]!);
+        const first = items.find((each) => each.ariaChecked === "true") ?? items.find((each) => !each.ariaDisabled) ?? items[0]!;
+        const isThere = followTarget(editor, menu.scope ?? selected, this.#show(box, opener, first));
     }
 
     /* It may be inside a form of the page. So it is no form, and its input has neither a name nor constraints. */
@@ -108,9 +128,9 @@ export class Popup {
             ...(question.isAddress && { inputmode: "url", autocapitalize: "none", spellcheck: "false", dir: "ltr" }) });
         const leave = () => (this.close(), editor.view.focus());
         const answer = (value: string) => {
-            const problem = question.answer(editor, value.trim());
+            const problem = isThere() ? question.answer(editor, value.trim()) : "editorTargetGone";
             if (problem) {
-                error.textContent = texts[problem];
+                setText(error, texts[problem]);
                 input.ariaInvalid = "true";
                 input.focus();
             } else {
@@ -126,20 +146,22 @@ export class Popup {
         });
         const remove = question.remove && input.value !== "" && button(texts[question.remove], () => answer(""), "quiet", false);
         const buttons = [remove, button(texts.cancel, leave, "", false), button(texts.save, () => answer(input.value), "primary", false)];
-        this.#show(h("div", "editor-popup", { "role": "dialog", "aria-label": labelOf(question, texts) },
+        const closed = this.#show(h("div", "editor-popup", { "role": "dialog", "aria-label": labelOf(question, texts) },
             h("label", "", {}, texts[question.field], input), error, h("div", "actions", {}, ...buttons)), opener, input);
+        // It stays open, because the next keys would replace whatever is selected now.
+        const isThere: () => boolean = followTarget(editor, question.scope ?? selected, closed, () => isThere() || setText(error, texts.editorTargetGone));
         input.select();
-        this.#markSelection();
+        this.#markSelection(closed);
     }
 
     /* The input has taken the browser's selection. */
-    #markSelection(): void {
+    #markSelection(closed: AbortSignal): void {
         const { view } = this.editor;
         const [from, to] = [view.domAtPos(view.state.selection.from), view.domAtPos(view.state.selection.to)];
         const range = new Range();
         range.setStart(from.node, from.offset);
         range.setEnd(to.node, to.offset);
         CSS.highlights?.set(HIGHLIGHT, new Highlight(range));
-        this.#open?.closed.signal.addEventListener("abort", () => CSS.highlights?.delete(HIGHLIGHT));
+        closed.addEventListener("abort", () => CSS.highlights?.delete(HIGHLIGHT));
     }
 }

@@ -6,40 +6,61 @@ import { CLOSE } from "../elements/threads/icons.js";
 import { insertImages } from "../images/prosemirror.js";
 import { CHEVRON } from "./icons.js";
 import { moveFocus, perform, Popup, type Texts } from "./popup.js";
-import { labelOf, LINK, TOOLS, type Tool } from "./tools.js";
+import { leaveFullScreen } from "./screen.js";
+import { labelOf, LINK, toolsOf, type Tool } from "./tools.js";
 
 const isApple = () => /Mac|iP/.test(navigator.platform);
 
 export class Toolbar {
-    readonly #buttons = new Map(TOOLS.flat().map((tool) => [tool, this.#buttonOf(tool)]));
-    readonly #bar = h("div", "", { role: "toolbar" },
-        ...TOOLS.map((group) => h("div", "", {}, ...group.map((tool) => this.#buttons.get(tool)))));
+    #buttons = new Map<Tool, HTMLButtonElement>();
+    /* The value of the attribute `tools` that they are for. */
+    #names: string | undefined | null = null;
+    readonly #bar = h("div", "", { role: "toolbar" });
     /* It takes the place of the toolbar, so that the text does not move. */
     readonly #readOnly = h("div", "editor-note");
     readonly #alert = h("div", "", { role: "alert" });
     readonly element = h("div", "editor-bar", {}, this.#bar, this.#readOnly, this.#alert);
     readonly #popup: Popup;
-    #current = this.#buttons.values().next().value!;
+    #current: HTMLButtonElement | undefined;
     #texts: Texts | undefined;
     #previousKey = "";
 
     constructor(private readonly editor: Editor) {
         const bar = this.#bar;
-        this.#popup = new Popup(editor, this.element);
+        this.#popup = new Popup(editor, this.element, (message) => this.report(message));
         // The text keeps the focus and its selection.
         bar.addEventListener("mousedown", (event) => event.target !== bar && event.preventDefault());
         bar.addEventListener("focusin", ({ target }) => this.#setTabStop(target as HTMLButtonElement));
         bar.addEventListener("keydown", (event) => {
             const [previous, next] = bar.matches(":dir(rtl)") ? ["ArrowRight", "ArrowLeft"] as const : ["ArrowLeft", "ArrowRight"] as const;
-            moveFocus(event, [...this.#buttons.values()].filter(({ hidden }) => !hidden), previous, next);
+            moveFocus(event, this.#offered(), previous, next);
             if (event.key === "Escape") {
                 event.preventDefault();
+                // A modal around the editor would close.
+                event.stopPropagation();
                 editor.view.focus();
-            } else if (event.key === "ArrowDown" && this.#current.ariaHasPopup === "menu") {
+            } else if (event.key === "ArrowDown" && this.#current?.ariaHasPopup === "menu") {
                 event.preventDefault();
                 this.#current.click();
             }
         });
+    }
+
+    #offered(): HTMLButtonElement[] {
+        return [...this.#buttons.values()].filter(({ hidden }) => !hidden);
+    }
+
+    #setTools(names: string | undefined): void {
+        const hadFocus = this.element.matches(":focus-within");
+        const groups = toolsOf(this.#names = names);
+        this.#popup.close();
+        leaveFullScreen(this.editor);
+        this.#current = undefined;
+        this.#buttons = new Map(groups.flat().map((tool) => [tool, this.#buttonOf(tool)]));
+        this.#bar.replaceChildren(...groups.map((group) => h("div", "", {}, ...group.map((tool) => this.#buttons.get(tool)))));
+        if (hadFocus) {
+            this.editor.view.focus();
+        }
     }
 
     #buttonOf(tool: Tool): HTMLButtonElement {
@@ -50,15 +71,17 @@ export class Toolbar {
         return element;
     }
 
-    #setTabStop(element: HTMLButtonElement): void {
-        this.#current.tabIndex = -1;
-        this.#current = element;
-        element.tabIndex = 0;
+    #setTabStop(element: HTMLButtonElement | undefined): void {
+        if (element !== this.#current) {
+            this.#current?.setAttribute("tabindex", "-1");
+            element?.setAttribute("tabindex", "0");
+            this.#current = element;
+        }
     }
 
     #use(tool: Tool): void {
         const { editor } = this;
-        const opener = this.#buttons.get(tool)!;
+        const opener = this.#buttons.get(tool) ?? this.element;
         if (this.#popup.opener === opener) {
             this.#popup.close();
             editor.view.focus();
@@ -92,7 +115,7 @@ export class Toolbar {
         this.#previousKey = key === "Shift" ? previous : key;
         if (altKey && key === "F10") {
             event.preventDefault();
-            this.#current.focus();
+            this.#current?.focus();
         } else if (key === "k" && (isApple() ? event.metaKey : event.ctrlKey) && !altKey && !shiftKey && this.editor.view.editable) {
             event.preventDefault();
             this.#use(LINK);
@@ -107,20 +130,26 @@ export class Toolbar {
         this.#alert.replaceChildren(h("span", "", {}, message), dismiss);
     }
 
-    update(texts: Texts, canUpload: boolean): void {
+    update(texts: Texts, names: string | undefined, canUpload: boolean): void {
         const { editor } = this;
         const { editable } = editor.view;
         const hadFocus = !editable && this.element.matches(":focus-within");
         this.#texts = texts;
-        setAttributes(this.#bar, { "aria-label": texts.editorToolbar, "hidden": !editable });
+        if (names !== this.#names) {
+            this.#setTools(names);
+        }
+        // Without the right to edit, the buttons are invisible, but they still determine the height of the bar.
+        this.#buttons.forEach((element, tool) => this.#show(tool, element, texts, tool.kind !== "file" || canUpload));
+        this.#setTabStop(this.#current?.hidden === false ? this.#current : this.#offered()[0]);
+        setAttributes(this.#bar, { "aria-label": texts.editorToolbar, "hidden": !this.#current });
         setAttributes(this.#readOnly, { hidden: editable });
         setText(this.#readOnly, texts.editorReadOnly);
         if (!editable) {
-            this.#popup.close();
-            return hadFocus && !this.#alert.matches(":focus-within") ? editor.view.dom.focus() : undefined;
+            this.close();
+            if (hadFocus && !this.#alert.matches(":focus-within")) {
+                editor.view.dom.focus();
+            }
         }
-        this.#buttons.forEach((element, tool) => this.#show(tool, element, texts, tool.kind !== "file" || canUpload));
-        this.#setTabStop(this.#current.hidden ? this.#buttons.values().next().value! : this.#current);
     }
 
     #show(tool: Tool, element: HTMLButtonElement, texts: Texts, isOffered: boolean): void {
@@ -142,14 +171,10 @@ export class Toolbar {
         } else {
             setText(element.firstElementChild!, labelOf(chosen ?? tool, texts));
         }
-        // Another user has deleted the picture that the dialog is about.
-        if (!isEnabled && this.#popup.opener === element) {
-            this.#popup.close();
-            editor.view.focus();
-        }
     }
 
     close(): void {
         this.#popup.close();
+        leaveFullScreen(this.editor);
     }
 }

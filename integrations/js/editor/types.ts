@@ -3,7 +3,7 @@ import type { Suggestions } from "../suggestions/index.js";
 import type { Container } from "../thalweg.js";
 
 /**
- * The properties of `thalweg-editor`. A new value of any but `upload` starts a new editor, which keeps the caret but not the undo steps.
+ * The properties of `thalweg-editor`. A new value of any but `upload` and `tools` starts a new editor, which keeps the caret but not the undo steps.
  * Name the text with `aria-label` or `aria-labelledby`, and not with a `label` around the element.
  *
  * While the user may not edit the text, "Read-only" replaces the toolbar.
@@ -33,4 +33,13 @@ export interface EditorProperties {
      * 401, 403, 413 and 415. The attribute does not set this property, which wins.
      */
     upload?: ((file: File) => Promise<string>) | undefined;
+    /**
+     * The names of the buttons, with `|` between groups, such as `"bold italic | link"`. Also an attribute. An unknown name is left out,
+     * and an error on the console lists the valid ones. Without any name, there is no toolbar.
+     *
+     * It does not limit the content: shortcuts, pasting and other clients can still add any format. By default, it is
+     * `"undo redo | style | bold italic underline strike link clear | bullets numbers list-outdent list-indent quote align | picture
+     * picture-text table"`.
+     */
+    tools?: string | undefined;
 }

@@ -88,6 +88,8 @@ export function showBelow(popover: HTMLElement, { left, right, top, bottom }: DO
     Object.assign(style, {
         margin: "0",
         right: "auto",
+        // WebKit would stretch a grid down to the default of 0.
+        bottom: "auto",
         left: `${Math.max(GAP, Math.min(start, document.documentElement.clientWidth - width - GAP))}px`,
         top: `${bottom + GAP + height > end && top > height ? top - height - GAP : bottom + GAP}px`,
     });

@@ -31,6 +31,7 @@ import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -266,6 +267,34 @@ class EditorElementIT {
         assertThat(alert()).hasText("Pictures cannot be added to this text.");
         alert().getByLabel("Dismiss").click();
         assertThat(alert()).isEmpty();
+    }
+
+    @Test
+    void theAttributeUploadPostsOnlyToTheOwnOrigin() {
+        browser.expect("the attribute upload must be a URL of|status of 401");
+        open(SHORT);
+        List<String> posted = new ArrayList<>();
+        page.route("**/thalweg/csrf", route -> route.fulfill(new Route.FulfillOptions().setBody("{\"_csrf\":\"7\"}")));
+        page.route("**/upload", route -> {
+            posted.add(route.request().url());
+            route.fulfill(new Route.FulfillOptions().setStatus(posted.size() == 1 ? 401 : 201)
+                    .setHeaders(Map.of("Location", pages.address("/pictures/posted.png"))));
+        });
+        page.evaluate("url => element.setAttribute('upload', url)", service.address() + "/upload");
+        caretBehind("motor");
+        transfer("paste", "");
+        answer(0, "reject(new Error('The property wins.'))");
+        assertThat(alert()).containsText("The property wins.");
+        page.evaluate("element.upload = undefined");
+        transfer("paste", "");
+        assertThat(alert()).containsText("Please try again.");
+        assertThat(posted).isEmpty();
+
+        assertThat(page.evaluate("element.setAttribute('upload', '/upload'), element.upload")).isNull();
+        transfer("paste", "");
+        assertThat(alert()).containsText("You are no longer logged in.");
+        transfer("paste", "");
+        await(html -> html.contains("<img src=\"/pictures/posted.png\">"));
     }
 
     @Test
