@@ -14,6 +14,8 @@ const DARK = { page: [31, 34, 40], text: [231, 234, 238], link: [138, 184, 255],
 const ADJUSTED_CONTRAST = 6;
 /* Text with less contrast to a light page was meant for a dark background, and gets one. */
 const INVISIBLE = 1.5;
+/* The channels of a neutral colour differ by less. */
+const NEUTRAL = 16;
 const BACKDROP: Color = [60, 66, 74];
 const TINY = /^(?:0[a-z%]*|[0-4](?:\.\d+)?p[xt])$/;
 const LIST_STYLES = new Map([["a", "lower-alpha"], ["A", "upper-alpha"], ["i", "lower-roman"], ["I", "upper-roman"]]);
@@ -38,9 +40,11 @@ function shownIn(scheme: typeof LIGHT, { color, backgrounds, isLink }: Stored): 
     if (found >= scheme.minimum) {
         return {};
     }
+    // Black and white must not look like grey, which users can choose.
+    const wanted = Math.max(...text) - Math.min(...text) < NEUTRAL ? 2 * ADJUSTED_CONTRAST : ADJUSTED_CONTRAST;
     return found < INVISIBLE && contrast(background, WHITE) === 1
         ? { color: toCss(withContrast(text, BACKDROP, ADJUSTED_CONTRAST)), backdrop: toCss(BACKDROP) }
-        : { color: toCss(withContrast(text, background, ADJUSTED_CONTRAST)) };
+        : { color: toCss(withContrast(text, background, wanted)) };
 }
 
 function makeReadable(element: HTMLElement, known: Map<string, readonly [Shown, Shown]>): void {
