@@ -1,4 +1,5 @@
 // Makes seeded chains of edits with Tiptap in the texts of KeptMarkupIT, and records the stored contents after each edit.
+// A chain begins with edits that are undone at once, and ends by undoing all others.
 // usage: node markup-edits.mjs TEXTS CHAINS
 import { readFileSync, writeFileSync } from "node:fs";
 import { input } from "./dom.mjs";
@@ -15,6 +16,7 @@ import { Collaboration } from "thalweg/tiptap";
 import { seeds } from "./seeds.mjs";
 
 const EDITS = 10;
+const UNDONE_EDITS = 5;
 const HOSTILE = ["<script>go()</script>", "</textarea></xmp></noscript></style><img src=x onerror=go()>", "--><svg onload=go()>",
     "\" onclick=\"go()", "script>", "amp;", "]]>"];
 
@@ -44,6 +46,7 @@ function edits(editor, random) {
         command("setImage", 0, { src: "/new.png", alt: "" }), command("insertTable", 0, { rows: 2, cols: 2 }),
         command(any(["addRowAfter", "addRowBefore", "deleteRow"]), 0),
         command(any(["addColumnAfter", "addColumnBefore", "deleteColumn"]), 0),
+        key("Control+x", 60), key("Control+v", 0), ["replace all", 0, () => editor.commands.selectAll() && type("ж")],
         ["paste", 0, () => editor.view.pasteHTML("<p>жж <b onclick='go()'>жжж</b></p><ul><li>ж</li></ul>")]];
 }
 
@@ -81,7 +84,14 @@ async function chain({ name, contents }, seed) {
     });
     await new Promise((resolve) => editor.on("create", resolve));
     const steps = [];
-    for (let attempt = 0; steps.length < EDITS && attempt < 5 * EDITS; attempt++) {
+    function undoAll() {
+        const { doc } = editor.state;
+        for (let count = 0; count < 5 * EDITS && editor.can().undo(); count++) {
+            editor.commands.undo();
+        }
+        steps.push({ edit: "undo all", inWords: false, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
+    }
+    for (let attempt = 0, made = 0; made < UNDONE_EDITS + EDITS && attempt < 10 * EDITS; attempt++) {
         const all = edits(editor, random);
         const [edit, length, run] = all[random(all.length)];
         select(editor, random, length);
@@ -98,8 +108,12 @@ async function chain({ name, contents }, seed) {
             const inWords = edit === "type" && selection.empty
                 && Boolean(selection.$from.nodeBefore?.isText && selection.$from.nodeAfter?.isText);
             steps.push({ edit, inWords, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
+            if (++made <= UNDONE_EDITS) {
+                undoAll();
+            }
         }
     }
+    undoAll();
     editor.destroy();
     return { name, seed, steps };
 }

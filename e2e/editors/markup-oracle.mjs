@@ -1,4 +1,5 @@
 // Compares the columns before and after each edit of KeptMarkupIT with jsdom's parser, and prints each violation.
+// The last lines tell how many undos have given the first value's DOM.
 // usage: node markup-oracle.mjs EDITS
 import { readFileSync } from "node:fs";
 import { JSDOM } from "jsdom";
@@ -43,15 +44,42 @@ const active = ({ elements }) => elements.flatMap((element) => [
     ...[...element.attributes].filter(({ name, value }) => /^(on|x-on|data-hx|id$)/.test(name) || /^\W*javascript:/i.test(value))
         .map(({ name, value }) => `${name}=${value}`)]);
 
-function* violations({ before, after, exported, untouched, inWords }) {
+const count = (text, part) => text.split(part).length - 1;
+const TEMPLATE_TAG = /\{\{[^{}<]*}}|\{%[^%<]*%}|\$\{[^{}<]*}|<%[^%<]*%>|<\/?#[^<>]*>/g;
+const betweenRows = (html) => html.match(/(?<=<(?:\/tr|table|tbody)[^>]*>[^<]*)\{\{[^{}<]*}}/g) ?? [];
+
+/* A tag that the editor still shows as one run of text, or has never shown, keeps its spelling and its place. */
+function* brokenTags({ before, after, previous, exported }) {
+    const [was, is] = [previous, exported].map((html) => parse(html).nodes.filter(isShown).map((node) => node.data).join("\n"));
+    for (const source of new Set(before.match(TEMPLATE_TAG))) {
+        const shown = count(was, source) > 0;
+        if ((shown ? count(is, source) >= count(was, source) : source.startsWith("</")) && (count(after, source) < count(before, source)
+            || betweenRows(before).includes(source) && !betweenRows(after).includes(source))) {
+            yield source;
+        }
+    }
+    if (/key="(?!pumps"}})/.test(after)) {
+        yield "the address";
+    }
+}
+
+function* violations(edit) {
+    const { first, before, after, previous, exported, untouched, inWords, restored } = edit;
     const [old, now] = [parse(before), parse(after)];
+    for (const source of brokenTags(edit)) {
+        yield `${source} was changed or moved`;
+    }
+    const links = (html) => parse(html).root.querySelectorAll("a, button").length;
+    if (edit.name.endsWith("(type)") && links(exported) <= links(previous) && links(after) > links(before) && !restored) {
+        yield "typing has split a link or a button";
+    }
     if (letters(now) !== letters(parse(exported))) {
         yield "the text is not that of the editor";
     }
     if (unshown(old) !== unshown(now)) {
         yield "something that editors do not show has changed";
     }
-    const allowed = active(old);
+    const allowed = active(restored ? parse(first) : old);
     for (const each of active(now)) {
         if (allowed.includes(each)) {
             allowed.splice(allowed.indexOf(each), 1);
@@ -61,17 +89,26 @@ function* violations({ before, after, exported, untouched, inWords }) {
     }
     const [was, is] = [surroundings(old), surroundings(now)];
     const moved = untouched.flatMap(words).find((word) => was.get(word) && is.get(word) && was.get(word) !== is.get(word));
-    if (moved) {
+    if (moved && !restored) {
         yield `"${moved}" was in ${was.get(moved)}, and is in ${is.get(moved)}`;
     }
     const blocks = ({ elements }) => elements.filter((element) => !element.matches("br")).map(tag).join("");
-    if (inWords && blocks(old) !== blocks(now)) {
+    if (inWords && !restored && blocks(old) !== blocks(now)) {
         yield "typing has changed elements";
     }
 }
 
+/* A colleague types the letter ǂ. */
+const dom = (html) => parse(html.replaceAll("ǂ", "")).root.innerHTML;
+const undos = {};
 for (const edit of JSON.parse(readFileSync(process.argv[2], "utf8"))) {
     for (const violation of violations(edit)) {
         console.log(`${edit.name}: ${violation}`);
     }
+    if (edit.undo) {
+        (undos[edit.undo] ??= []).push(dom(edit.after) === dom(edit.first));
+    }
+}
+for (const [kind, results] of Object.entries(undos)) {
+    console.log(`undone ${kind}: ${results.filter(Boolean).length} of ${results.length}`);
 }

@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import dev.thalweg.testkit.process.ProcessCommand;
 import dev.thalweg.text.CollaborativeText;
@@ -23,6 +24,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -35,8 +39,14 @@ import org.junit.jupiter.api.Test;
 class KeptMarkupIT {
     private static final RichTextFormat FORMAT = RichTextFormat.forColumns().format();
     private static final KeptMarkup MARKUP = new KeptMarkup(RichTextFormat.forColumns());
-    /* Some edits are inside a formula or raw text, and must be refused. */
+    /* Some edits are inside a formula or raw text, or would break a template tag, and must be refused. */
     private static final int MAX_REFUSED_PERCENT = 3;
+    private static final int MIN_UNDONE_PERCENT = 98;
+    private static final Pattern UNDONE = Pattern.compile("undone [a-z ]+: (\\d+) of (\\d+)");
+    private static final Pattern WORD = Pattern.compile("(?<=[ >])\\p{L}{4,}(?=[ .,][^<>]*<|<)");
+
+    /** A column with what the owner of its document knows about it. */
+    private record State(String column, String export, Boundaries boundaries, EditHistory history) {}
 
     private final Map<String, String> values = new TreeMap<>();
     private final List<JsonValue> applied = new ArrayList<>();
@@ -63,8 +73,14 @@ class KeptMarkupIT {
         }
         write(folder.resolve("refused.json"), refused);
         System.out.println(applied.size() + " edits were applied, and " + refused.size() + " refused");
-        assertThat(node(project, "markup-oracle.mjs", write(folder.resolve("edits.json"), applied).toString()))
-                .isBlank();
+        List<String> report = node(project, "markup-oracle.mjs", write(folder.resolve("edits.json"), applied).toString())
+                .lines().toList();
+        report.forEach(System.out::println);
+        assertThat(report).allMatch(UNDONE.asMatchPredicate()).hasSize(2).allSatisfy(line -> {
+            MatchResult counts = UNDONE.matcher(line).results().findFirst().orElseThrow();
+            assertThat(100 * Integer.parseInt(counts.group(1)))
+                    .isGreaterThanOrEqualTo(MIN_UNDONE_PERCENT * Integer.parseInt(counts.group(2)));
+        });
         assertThat(refused.size()).as("refused edits").isLessThanOrEqualTo(applied.size() * MAX_REFUSED_PERCENT / 100);
         assertThat(applied).hasSizeGreaterThan(5 * values.size());
     }
@@ -94,29 +110,59 @@ class KeptMarkupIT {
     }
 
     private void play(JsonObject chain) throws ProtocolException {
-        String column = values.get(chain.string("name"));
-        String before = FORMAT.export(imported(chain.string("name"))).stripTrailing();
-        Boundaries boundaries = MARKUP.check(column, before);
+        String value = values.get(chain.string("name"));
+        String export = FORMAT.export(imported(chain.string("name"))).stripTrailing();
+        Boundaries boundaries = MARKUP.check(value, export);
         assertThat(boundaries).as("%s is editable", chain.string("name")).isNotNull();
+        State first = new State(value, export, boundaries, EditHistory.EMPTY);
+        State state = first;
         int count = 0;
-        for (JsonValue value : chain.array("steps").values()) {
-            JsonObject step = (JsonObject) value;
+        for (JsonValue each : chain.array("steps").values()) {
+            JsonObject step = (JsonObject) each;
             String after = export(step.array("contents"));
+            boolean undo = step.string("edit").equals("undo all");
             JsonObject edit = JsonObject.builder()
                     .put("name", "%s, seed %s, edit %d (%s)".formatted(chain.string("name"), chain.get("seed").toJson(),
                             ++count, step.string("edit")))
-                    .put("before", column).put("previous", before).put("exported", after)
-                    .put("untouched", step.array("untouched")).put("inWords", step.get("inWords")).build();
-            KeptMarkup.Revised revised = MARKUP.apply(column, before, after, boundaries);
-            if (revised == null) {
-                refused.add(edit);
-                return;
+                    .put("first", value).put("untouched", step.array("untouched")).put("inWords", step.get("inWords"))
+                    .build();
+            if (undo && state != null) {
+                undoAfterColleague(state, after, edit);
+                save(state, after, "ada", edit.with("undo", JsonValue.of("alone")));
             }
-            applied.add(edit.with("after", JsonValue.of(revised.column())));
-            column = revised.column();
-            boundaries = revised.boundaries();
-            before = after;
+            // The edits after a refused one would not have been made.
+            state = undo ? first : state == null ? null : save(state, after, "ada", edit);
         }
+    }
+
+    /* The colleague types behind a word that the undo does not concern. */
+    private void undoAfterColleague(State state, String undone, JsonObject edit) {
+        WORD.matcher(state.export).results().map(MatchResult::group)
+                .filter(word -> Stream.of(state.export, undone).allMatch(html -> html.split(word, -1).length == 2))
+                .filter(word -> edit.get("untouched").toJson().contains(word)).findFirst().ifPresent(word -> {
+                    State typed = save(state, state.export.replace(word, word + "ǂ"), "bob",
+                            edit.with("untouched", new JsonArray(List.of())));
+                    if (typed != null) {
+                        save(typed, undone.replace(word, word + "ǂ"), "ada",
+                                edit.with("undo", JsonValue.of("after a colleague")));
+                    }
+                });
+    }
+
+    /* Returns null if the edit is refused. */
+    private State save(State state, String after, String user, JsonObject description) {
+        KeptMarkup.Revised restored = MARKUP.restore(state.column, state.export, after, state.boundaries, state.history, user);
+        KeptMarkup.Revised revised = restored != null ? restored
+                : MARKUP.apply(state.column, state.export, after, state.boundaries);
+        JsonObject edit = description.with("before", JsonValue.of(state.column)).with("previous", JsonValue.of(state.export))
+                .with("exported", JsonValue.of(after)).with("restored", JsonValue.of(restored != null));
+        if (revised == null || revised.brokenTag() != null) {
+            refused.add(edit.with("brokenTag", JsonValue.of(revised == null ? "" : revised.brokenTag())));
+            return null;
+        }
+        applied.add(edit.with("after", JsonValue.of(revised.column())));
+        return new State(revised.column(), after, revised.boundaries(),
+                state.history.with(user, state.column, revised.column(), state.export, after));
     }
 
     private static String export(JsonArray contents) throws ProtocolException {

@@ -1,13 +1,14 @@
 package dev.thalweg.richtext;
 
+import static dev.thalweg.richtext.EditedColumn.FORMAT;
+import static dev.thalweg.richtext.EditedColumn.export;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.HtmlTrace;
+import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
-import dev.thalweg.text.CollaborativeText;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jsoup.nodes.Document;
@@ -18,21 +19,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** What single edits make of a column with markup of its own. {@code KeptMarkupIT} has chains of Tiptap's edits. */
 class KeptMarkupTest {
-    private static final ColumnFormat FORMAT = RichTextFormat.forColumns();
-
     private final KeptMarkup markup = new KeptMarkup(FORMAT);
 
-    private static String export(String html) {
-        CollaborativeText text = SharedString.TYPE.create("text", "test").collaborative();
-        var unusedOmissions = FORMAT.format().set(text, html);
-        return html.isEmpty() ? "" : FORMAT.format().export(text).stripTrailing();
-    }
-
-    private String edit(String column, String edited) {
-        Boundaries boundaries = markup.check(column, export(column));
-        assertThat(boundaries).as("is editable").isNotNull();
-        KeptMarkup.Revised revised = markup.apply(column, export(column), export(edited), boundaries);
-        return revised == null ? "refused" : revised.column();
+    private static String edit(String column, String edited) {
+        return new EditedColumn(column).set("ada", edited);
     }
 
     /* Each case has three lines: the column, what the editor has afterwards, and the new column. */
@@ -182,6 +172,32 @@ class KeptMarkupTest {
                 """);
     }
 
+    @ParameterizedTest
+    @CsvSource({"<ul><li>, </li></ul>", "<table><tbody><tr><td>, </td></tr></tbody></table>", "<p>, </p>", "'', ''"})
+    void aLinkWithIconsStaysOneLink(String start, String end) {
+        for (String content : List.of("<i class=a></i> Manual", "<i class=a></i>Manual", "Manual<i class=a></i>",
+                "<i class=a></i> Manual <i class=b></i>")) {
+            String link = "<a id=m href=/m download>" + content + "</a>";
+            String shown = "<a href=/m>Manual</a>";
+            String column = start + link + end;
+            // A space beside an icon would become a part of the text.
+            assertThat(edit(column, start + "x" + shown + end)).isEqualToIgnoringWhitespace(start + "x" + link + end);
+            assertThat(edit(column, start + shown + "x" + end)).isEqualToIgnoringWhitespace(start + link + "x" + end);
+            for (String words : List.of("xManual", "Maxnual", "Manualx")) {
+                assertThat(edit(column, start + shown.replace("Manual", words) + end))
+                        .isEqualTo(column.replace("Manual", words));
+            }
+        }
+    }
+
+    @Test
+    void aLetterAfterALineBreakReplacesTheBreakThatGaveItsLineAHeight() {
+        String broken = edit("<ul><li class=a>one</li></ul>", "<ul><li>one<br><br></li></ul>");
+        assertThat(broken).isEqualTo("<ul><li class=a>one<br><br></li></ul>");
+        assertThat(edit(broken, "<ul><li>one<br>x</li></ul>")).isEqualTo("<ul><li class=a>one<br>x</li></ul>");
+        assertThat(edit("<p class=a>one<br></p>", "<p>ones</p>")).isEqualTo("<p class=a>ones<br></p>");
+    }
+
     @Test
     void noEditAddsCode() {
         check("""
@@ -231,10 +247,50 @@ class KeptMarkupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', ''", "<div class=page>, </div>"})
+    @CsvSource({"'', ''", "<div class=page>, </div>", "<style>.b { font-weight: bold }</style>, ''",
+        "<!doctype html><html><head><style>.b { color: red }</style></head><body>, </body></html>"})
     void aBurstReadsOnlyTheBlocksAroundIt(String start, String end) {
         AtomicLong nodes = new AtomicLong();
-        KeptMarkup counting = new KeptMarkup(new ColumnFormat() {
+        KeptMarkup counting = counting(nodes);
+        String others = "<p class=a>other</p>\n".repeat(200);
+        String column = start + others + "<p class=b>x</p>" + others + end;
+        String before = export(column);
+        KeptMarkup.Revised revised = new KeptMarkup.Revised(column, markup.check(column, before), null);
+        for (String words : List.of("x y", "x y</p>\n<p>z", "x")) {
+            String after = export(column.replace(">x<", ">" + words.replace("<p>", "<p class=b>") + "<"));
+            revised = counting.apply(revised.column(), before, after, revised.boundaries());
+            before = after;
+            assertThat(export(revised.column())).isEqualTo(after);
+        }
+        assertThat(revised.column()).isEqualTo(column);
+        assertThat(nodes.get()).isLessThan(400);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"<table class=t><tr><td colspan=2>head</td></tr>, <tr class=r><td>1</td><td class=c>%s</td></tr>, </table>",
+        "<h1>Title</h1><ol start=3>, <li class=i>%s</li>, </ol>",
+        "<table><tr><td class=page>, <p class=a>%s</p>, </td></tr></table>"})
+    void aBurstAndItsUndoReadOnlyAPieceOfALargeContainer(String start, String piece, String end) {
+        AtomicLong nodes = new AtomicLong();
+        String others = piece.formatted("other words ".repeat(10) + "end").repeat(200);
+        String value = start + others + piece.formatted("x <span id=s>y</span>") + others + end;
+        EditedColumn column = new EditedColumn(value, counting(nodes));
+        long whole = nodes.getAndSet(0);
+        assertThat(column.replace("ada", "x y", "x")).isEqualTo(value.replace(" <span id=s>y</span>", ""));
+        assertThat(column.replace("ada", ">x<", ">x y<")).isEqualTo(value);
+        assertThat(column.replace("ada", "x y", "xz y")).isEqualTo(value.replace(">x ", ">xz "));
+        assertThat(nodes.get()).isLessThan(whole / 2);
+    }
+
+    @Test
+    void anOlderJsoupIsNamed() {
+        assertThat(JsoupVersion.problem()).isNull();
+        assertThat(JsoupVersion.problem("1.100.1")).isNull();
+        assertThat(JsoupVersion.problem("1.9.2")).contains("need jsoup 1.21.2 or later, but the application has 1.9.2");
+    }
+
+    private static KeptMarkup counting(AtomicLong nodes) {
+        return new KeptMarkup(new ColumnFormat() {
             @Override
             public RichTextFormat format() {
                 return FORMAT.format();
@@ -246,17 +302,5 @@ class KeptMarkupTest {
                 return FORMAT.read(document, trace);
             }
         });
-        String others = "<p class=a>other</p>\n".repeat(200);
-        String column = start + others + "<p class=b>x</p>" + others + end;
-        String before = export(column);
-        KeptMarkup.Revised revised = new KeptMarkup.Revised(column, markup.check(column, before));
-        for (String words : List.of("x y", "x y</p>\n<p>z", "x")) {
-            String after = export(column).replace(">x<", ">" + words + "<");
-            revised = counting.apply(revised.column(), before, after, revised.boundaries());
-            before = after;
-            assertThat(export(revised.column())).isEqualTo(after);
-        }
-        assertThat(revised.column()).isEqualTo(column);
-        assertThat(nodes.get()).isLessThan(400);
     }
 }

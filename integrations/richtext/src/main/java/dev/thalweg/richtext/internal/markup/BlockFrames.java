@@ -46,9 +46,9 @@ final class BlockFrames {
         this.export = export;
         this.matching = matching;
         this.models = models;
-        for (Part part : column.parts) {
-            for (int i = part.shared; i < part.block.path.size(); i++) {
-                ancestors.put(part.block.path.get(i), part.block.path.subList(0, i));
+        for (LocatedBlock block : column.blocks) {
+            for (int i = block.shared; i < block.content.path.size(); i++) {
+                ancestors.put(block.content.path.get(i), block.content.path.subList(0, i));
             }
         }
     }
@@ -59,44 +59,49 @@ final class BlockFrames {
      * @param previous the last block of the column that was written
      * @param runsOn   tells for some frames whether text directly in them would continue the block before
      */
-    List<Frame> of(Part part, @Nullable Part previous, Predicate<List<Frame>> runsOn) {
-        Part model = models.of(part);
+    List<Frame> of(LocatedBlock block, @Nullable LocatedBlock previous, Predicate<List<Frame>> runsOn) {
+        LocatedBlock model = models.of(block);
         model = model == null || model.isRepair() ? null : model;
-        Part near = model == null ? previous : model;
-        List<Container> path = part.block.path;
+        LocatedBlock near = model == null ? previous : model;
+        List<Container> path = block.content.path;
         Inside inside = new Inside(List.of(), true, Map.of());
         for (int depth = 0; depth < path.size(); depth++) {
             Inside known = insides.get(path.get(depth));
-            inside = known == null ? enter(part, depth, inside, near) : known;
+            inside = known == null ? enter(block, depth, inside, near) : known;
             insides.put(path.get(depth), inside);
         }
-        boolean sameContainer = model != null && follows(model.block.path, path);
+        boolean sameContainer = model != null && follows(model.content.path, path);
         boolean inPlace = inside.inPlace() && sameContainer;
         List<Frame> frames = new ArrayList<>(inside.frames());
-        if (model != null && inPlace && matching.source(part) != null) {
+        boolean isNew = matching.source(block) == null;
+        if (model != null && inPlace && !isNew) {
             frames = new ArrayList<>(inside.along(model.around()));
         } else if (near != null) {
-            addWrappers(near.around(), part, near, frames);
+            addWrappers(near.around(), block, near, frames);
         }
-        if (!frames.isEmpty() && export.has(frames.getLast().origin())) {
-            frames.addAll(Frame.of(part.around().subList(part.around().indexOf(frames.getLast().origin()) + 1,
-                    part.around().size())));
+        boolean inNewContainer = !frames.isEmpty() && export.has(frames.getLast().origin());
+        if (inNewContainer) {
+            frames.addAll(Frame.of(block.around().subList(block.around().indexOf(frames.getLast().origin()) + 1,
+                    block.around().size())));
         }
-        boolean heir = matching.isHeir(part);
         if (model != null && model.own != null) {
-            addOwn(part, model, model.own, inPlace, frames);
-        } else if (!part.isAtom()) {
-            boolean inContainer = model != null && !path.isEmpty() && !model.path.isEmpty()
-                    && Frame.indexOf(frames, model.path.getLast()) == frames.size() - 1;
-            boolean bare = model != null && model.kind().equals(part.kind()) && !model.isAtom()
-                    && (heir ? inPlace || inContainer : inContainer && part.shared < path.size())
-                    && !runsOn.test(frames)
-                    && changedLayout(part, frames).stream().noneMatch(part.attributes::has);
-            if (!bare) {
-                frames.add(exported(part));
-            }
+            addOwn(block, model, model.own, inPlace, frames);
+        } else if (!block.isAtom() && (model == null || !canStayBare(block, model, inPlace, frames) || runsOn.test(frames))) {
+            frames.add(exported(block));
         }
         return frames;
+    }
+
+    /* Returns whether a block can do without an element of its own, as its model does. */
+    private boolean canStayBare(LocatedBlock block, LocatedBlock model, boolean inPlace, List<Frame> frames) {
+        List<Container> path = block.content.path;
+        boolean sameKind = model.kind().equals(block.kind()) && !model.isAtom();
+        boolean directlyInContainer = !path.isEmpty() && !model.path.isEmpty()
+                && Frame.indexOf(frames, model.path.getLast()) == frames.size() - 1;
+        boolean beginsContainer = block.shared < path.size();
+        boolean placedAsModel = matching.isHeir(block) ? inPlace || directlyInContainer
+                : directlyInContainer && beginsContainer;
+        return sameKind && placedAsModel && changedLayout(block, frames).stream().noneMatch(block.attributes::has);
     }
 
     /* Returns whether the innermost of some containers has the innermost of others as its model. */
@@ -104,12 +109,12 @@ final class BlockFrames {
         return old.size() == now.size() && (old.isEmpty() || old.getLast().equals(models.of(now.getLast())));
     }
 
-    private Inside enter(Part part, int depth, Inside outside, @Nullable Part near) {
-        Container container = part.block.path.get(depth);
+    private Inside enter(LocatedBlock block, int depth, Inside outside, @Nullable LocatedBlock near) {
+        Container container = block.content.path.get(depth);
         Container model = models.of(container);
         Element element = column.containers.get(model);
         boolean inPlace = outside.inPlace() && model != null && (element != null || container.kind != Kind.CELL)
-                && follows(Objects.requireNonNull(ancestors.get(model)), part.block.path.subList(0, depth));
+                && follows(Objects.requireNonNull(ancestors.get(model)), block.content.path.subList(0, depth));
         Element exported = export.containers.get(container);
         // The levels of a flat list share its element, and so its type.
         Frame flat = element == null ? null : outside.changed().get(element);
@@ -118,7 +123,7 @@ final class BlockFrames {
         if (element == null && (inPlace || exported == null)) {
             return new Inside(outside.frames(), inPlace, outside.changed());
         }
-        Frame frame = ContainerFrames.of(part.block.path.subList(0, depth + 1), Objects.requireNonNull(exported), model,
+        Frame frame = ContainerFrames.of(block.content.path.subList(0, depth + 1), Objects.requireNonNull(exported), model,
                 element, models.isHeir(container), inPlace, outside.frames());
         if (inPlace) {
             Map<Element, Frame> changed = new HashMap<>(outside.changed());
@@ -129,18 +134,18 @@ final class BlockFrames {
         if (container.kind == Kind.ROW) {
             frames.add(Frame.of(Objects.requireNonNull(frame.origin().parent())));
         } else if (container.kind != Kind.ITEM && container.kind != Kind.CELL && near != null) {
-            addWrappers(element == null ? near.around() : column.path(element), part, near, frames);
+            addWrappers(element == null ? near.around() : column.path(element), block, near, frames);
         }
         frames.add(frame);
         return new Inside(frames, false, outside.changed());
     }
 
     /* Adds those wrappers of a path that are not inside a container which the block has left. */
-    private void addWrappers(List<Element> path, Part part, Part near, List<Frame> frames) {
+    private void addWrappers(List<Element> path, LocatedBlock block, LocatedBlock near, List<Frame> frames) {
         for (Element element : path) {
             if (Frame.indexOf(frames, element) < 0 && !SECTIONS.contains(element.normalName())) {
                 if (column.isContainer(element) || element.is("ul, ol, table")
-                        || matching.source(part) == null && !takesNewBlocks(element, near)) {
+                        || matching.source(block) == null && !takesNewBlocks(element, near)) {
                     return;
                 }
                 frames.add(Frame.of(element));
@@ -149,53 +154,58 @@ final class BlockFrames {
     }
 
     /* A block behind a figure or behind the wrapper of a table does not belong into it. */
-    private boolean takesNewBlocks(Element wrapper, Part near) {
-        boolean continues = near.index + 1 < column.parts.size()
-                && column.parts.get(near.index + 1).path.contains(wrapper);
+    private boolean takesNewBlocks(Element wrapper, LocatedBlock near) {
+        boolean continues = near.index + 1 < column.blocks.size()
+                && column.blocks.get(near.index + 1).path.contains(wrapper);
         return continues || column.rules.isBlock(wrapper) && !wrapper.is("figure, dl") && (wrapper.childrenSize() > 1
-                || !near.block.isAtom() && near.around().getLast().equals(wrapper));
+                || !near.content.isAtom() && near.around().getLast().equals(wrapper));
     }
 
-    private void addOwn(Part part, Part model, Element own, boolean inPlace, List<Frame> frames) {
-        boolean isNew = matching.source(part) == null;
-        boolean sameKind = model.kind().equals(part.kind());
-        boolean renamed = !sameKind && TEXT_ELEMENTS.contains(own.normalName()) && part.own != null
-                && TEXT_ELEMENTS.contains(part.own.normalName());
-        Object copyFor = matching.isHeir(part) ? null : part;
-        if (part.isAtom()) {
+    private void addOwn(LocatedBlock block, LocatedBlock model, Element own, boolean inPlace, List<Frame> frames) {
+        boolean isNew = matching.source(block) == null;
+        boolean sameKind = model.kind().equals(block.kind());
+        boolean renamed = !sameKind && TEXT_ELEMENTS.contains(own.normalName()) && block.own != null
+                && TEXT_ELEMENTS.contains(block.own.normalName());
+        Object copyFor = matching.isHeir(block) ? null : block;
+        boolean splitOff = copyFor != null;
+        boolean fits = isNew ? sameKind && !block.content.isAtom() && isRepeatable(own) : sameKind || renamed;
+        boolean unchanged = !isNew && inPlace && sameKind && model.attributes.equals(block.attributes);
+        if (block.isAtom()) {
             frames.addAll(isNew ? List.of() : List.of(Frame.of(own)));
-        } else if (renamed && copyFor != null) {
+        } else if (renamed && splitOff) {
             // The class of a paragraph is not meant for a heading that is split off it, as by the undo of a join.
-            frames.add(exported(part));
-        } else if (isNew
-                ? !sameKind || part.block.isAtom() || !own.hasText() || own.is("figure, figcaption, caption, legend")
-                : !sameKind && !renamed) {
+            frames.add(exported(block));
+        } else if (!fits) {
             // A division with a class stays around the heading that its text has become.
             if (!isNew && model.type.equals("paragraph") && !own.nameIs("p")) {
                 frames.add(Frame.of(own));
             }
-            frames.add(exported(part));
-        } else if (inPlace && sameKind && model.attributes.equals(part.attributes) && !isNew) {
+            frames.add(exported(block));
+        } else if (unchanged) {
             frames.add(new Frame(own, own, copyFor, ""));
         } else {
             Element look = Spellings.copy(own);
-            Element exported = Objects.requireNonNull(part.own);
+            Element exported = Objects.requireNonNull(block.own);
             if (renamed) {
                 look.tagName(exported.normalName());
             }
             frames.add(new Frame(own, look, copyFor, ""));
-            changedLayout(part, frames).forEach(name -> Spellings.take(look, name, exported));
+            changedLayout(block, frames).forEach(name -> Spellings.take(look, name, exported));
         }
     }
 
-    private List<String> changedLayout(Part part, List<Frame> frames) {
+    private static boolean isRepeatable(Element own) {
+        return own.hasText() && !own.is("figure, figcaption, caption, legend");
+    }
+
+    private List<String> changedLayout(LocatedBlock block, List<Frame> frames) {
         JsonObject layout = Frame.inside(frames, Inherited.NOTHING, column.rules).layout();
-        return Spellings.differences(layout, part.attributes).stream().filter(Part.LAYOUT::contains).toList();
+        return Spellings.differences(layout, block.attributes).stream().filter(LocatedBlock.LAYOUT::contains).toList();
     }
 
     /* The style for a space at the end of a burst would otherwise stay forever. */
-    private static Frame exported(Part part) {
-        Element own = Objects.requireNonNull(part.own);
+    private static Frame exported(LocatedBlock block) {
+        Element own = Objects.requireNonNull(block.own);
         Element look = Spellings.copy(own);
         Spellings.remove(look, "preservesSpace");
         return new Frame(own, look, null, "");

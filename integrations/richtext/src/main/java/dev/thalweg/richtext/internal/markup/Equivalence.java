@@ -3,7 +3,7 @@ package dev.thalweg.richtext.internal.markup;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Container;
-import dev.thalweg.richtext.internal.markup.Part.Unit;
+import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -14,10 +14,10 @@ final class Equivalence {
     private Equivalence() {}
 
     static boolean holds(ParsedHtml column, ParsedHtml export) {
-        boolean spare = export.endsWithSpareParagraph() && export.parts.size() == column.parts.size() + 1;
+        boolean spare = export.endsWithSpareParagraph() && export.blocks.size() == column.blocks.size() + 1;
         return export.source.html.isEmpty()
-                ? column.parts.stream().allMatch(part -> part.block.isBlank() && part.block.path.isEmpty())
-                : all(column.parts, spare ? export.parts.subList(0, column.parts.size()) : export.parts,
+                ? column.blocks.stream().allMatch(block -> block.content.isBlank() && block.content.path.isEmpty())
+                : all(column.blocks, spare ? export.blocks.subList(0, column.blocks.size()) : export.blocks,
                         Equivalence::same);
     }
 
@@ -26,10 +26,10 @@ final class Equivalence {
                 && IntStream.range(0, found.size()).allMatch(i -> same.test(found.get(i), wanted.get(i)));
     }
 
-    private static boolean same(Part found, Part wanted) {
+    private static boolean same(LocatedBlock found, LocatedBlock wanted) {
         return found.kind().equals(wanted.kind()) && found.shared == wanted.shared
                 && includes(found.attributes, wanted.attributes)
-                && all(found.block.path, wanted.block.path, Equivalence::same)
+                && all(found.content.path, wanted.content.path, Equivalence::same)
                 && all(visible(found), visible(wanted), Equivalence::same);
     }
 
@@ -38,10 +38,10 @@ final class Equivalence {
     }
 
     private static boolean same(Unit found, Unit wanted) {
-        if (found.isSpace() && wanted.isSpace() && !wanted.part.block.isCode()) {
+        if (found.isSpace() && wanted.isSpace() && !wanted.block.content.isCode()) {
             return true;
         }
-        boolean marked = !found.part.block.isAtom() && !wanted.part.block.isAtom();
+        boolean marked = !found.block.content.isAtom() && !wanted.block.content.isAtom();
         return found.key.equals(wanted.key) && found.values.equals(wanted.values)
                 && (!marked ? found.marks.has("link") == wanted.marks.has("link")
                         : Attributes.without(found.completedMarks, "textStyle")
@@ -54,12 +54,12 @@ final class Equivalence {
         return Attributes.filter(found, wanted::has).equals(wanted);
     }
 
-    private static List<Unit> visible(Part part) {
-        if (part.block.isCode()) {
-            return part.units;
+    private static List<Unit> visible(LocatedBlock block) {
+        if (block.content.isCode()) {
+            return block.units;
         }
         List<Unit> units = new ArrayList<>();
-        for (Unit unit : part.units) {
+        for (Unit unit : block.units) {
             if (unit.isLineBreak() && !units.isEmpty() && units.getLast().isSpace()) {
                 units.removeLast();
             }

@@ -5,7 +5,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.internal.markup.ColumnFormat.Inherited;
-import dev.thalweg.richtext.internal.markup.Part.Unit;
+import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,7 +27,7 @@ final class InlineFrames {
     private record Question(List<Element> path, List<Element> exported, boolean typed) {}
 
     private final ColumnFormat.Reading rules;
-    private final Inherited block;
+    private final Inherited inherited;
     private final boolean code;
     private final Map<Question, Chosen> answers = new HashMap<>();
     /* Equal frames must be the same, so that neighbours share them. */
@@ -36,12 +36,12 @@ final class InlineFrames {
     InlineFrames(ColumnFormat.Reading rules, List<Frame> frames, boolean code) {
         this.rules = rules;
         this.code = code;
-        block = Frame.inside(frames, Inherited.NOTHING, rules);
+        inherited = Frame.inside(frames, Inherited.NOTHING, rules);
     }
 
     Chosen ofKept(Unit unit, Leaf leaf) {
         // An image that is a block of its own has no marks, whatever is around it.
-        return unit.part.block.isAtom() && !gives(leaf.inline()).has(LINK) ? new Chosen(Frame.of(leaf.inline()), false)
+        return unit.block.content.isAtom() && !gives(leaf.inline()).has(LINK) ? new Chosen(Frame.of(leaf.inline()), false)
                 : choose(unit, leaf.inline(), false);
     }
 
@@ -56,7 +56,7 @@ final class InlineFrames {
         }
         List<Element> path = neighbours.stream().map(Leaf::inline).filter(each -> gives(each).equals(unit.marks))
                 .findFirst()
-                .orElse(neighbours.isEmpty() || unit.part.isAtom() ? List.of() : neighbours.getFirst().inline());
+                .orElse(neighbours.isEmpty() || unit.block.isAtom() ? List.of() : neighbours.getFirst().inline());
         return choose(unit, path.stream().takeWhile(element -> !element.is(REPLACED) || neighbours.size() > 1
                 && neighbours.stream().allMatch(each -> each.path.contains(element))).toList(), true);
     }
@@ -66,7 +66,7 @@ final class InlineFrames {
     }
 
     private JsonObject gives(List<Element> path) {
-        return Schema.STANDARD.marks(Frame.inside(Frame.of(path), block, rules).marks());
+        return Schema.STANDARD.marks(Frame.inside(Frame.of(path), inherited, rules).marks());
     }
 
     private JsonObject own(Element element) {
@@ -74,7 +74,7 @@ final class InlineFrames {
     }
 
     private Chosen choose(Unit unit, List<Element> path, boolean typed) {
-        if (code || unit.part.isAtom()) {
+        if (code || unit.block.isAtom()) {
             return new Chosen(Frame.of(path), code);
         }
         return answers.computeIfAbsent(new Question(path, exported(unit), typed), question -> {
@@ -87,7 +87,7 @@ final class InlineFrames {
                 }
             }
             addMissing(unit, frames);
-            return new Chosen(frames, Frame.inside(frames, block, rules).preservesSpace());
+            return new Chosen(frames, Frame.inside(frames, inherited, rules).preservesSpace());
         });
     }
 
@@ -140,7 +140,7 @@ final class InlineFrames {
     }
 
     private void addMissing(Unit unit, List<Frame> frames) {
-        JsonObject present = Frame.inside(frames, block, rules).marks();
+        JsonObject present = Frame.inside(frames, inherited, rules).marks();
         List<String> missing = new ArrayList<>(differing(Attributes.without(unit.marks, STYLE), present));
         JsonValue style = unit.marks.get(STYLE);
         if (style != null

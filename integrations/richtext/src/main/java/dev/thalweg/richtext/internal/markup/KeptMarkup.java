@@ -1,7 +1,5 @@
 package dev.thalweg.richtext.internal.markup;
 
-import dev.thalweg.richtext.internal.markup.Boundaries.Cut;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +10,41 @@ import org.jspecify.annotations.Nullable;
  * parses to exactly the intended nodes, and is imported as the export.
  */
 public final class KeptMarkup {
-    /** A new value of the column, and its boundaries for the next edit. */
-    public record Revised(String column, Boundaries boundaries) {}
+    /**
+     * A new value of the column, and its boundaries for the next edit.
+     *
+     * @param brokenTag a template tag that the edit has changed or displaced although its user has not touched it, or null
+     */
+    public record Revised(String column, Boundaries boundaries, @Nullable String brokenTag) {}
+
+    private record Result(ParsedHtml column, ParsedHtml export, @Nullable String brokenTag) {}
+
+    /* Rewrites a column or an excerpt of it, given the exports of the same range. */
+    private interface Step {
+        @Nullable
+        Result apply(ParsedHtml column, String before, String after);
+    }
 
     private final ColumnFormat format;
 
     public KeptMarkup(ColumnFormat format) {
         this.format = format;
+    }
+
+    /** Returns a column with LF between its lines. Browsers send forms with CRLF, and read it as LF. */
+    static String lines(String column) {
+        return column.replace("\r\n", "\n").replace('\r', '\n');
+    }
+
+    /** Returns the boundaries of a column, or null if it cannot be written back as it is. */
+    public @Nullable Boundaries check(String column, String export) {
+        ParsedHtml parsed = new ParsedHtml(lines(column), format);
+        if (export.isEmpty()) {
+            return Safety.isAmbiguous(parsed.source.document) ? null : Boundaries.NONE;
+        }
+        Result same = rewrite(parsed, export);
+        return same != null && same.column.source.html.equals(parsed.source.html) ? Boundaries.of(parsed, same.export)
+                : null;
     }
 
     /**
@@ -29,97 +55,125 @@ public final class KeptMarkup {
      * @param boundaries of the column and {@code before}
      */
     public @Nullable Revised apply(String column, String before, String after, Boundaries boundaries) {
-        // Browsers send forms with CRLF, and read it as LF.
-        String lines = column.replace("\r\n", "\n").replace('\r', '\n');
+        String lines = lines(column);
+        return withLineEnds(column, revise(lines, lines, before, after, boundaries, this::edit));
+    }
+
+    /**
+     * Does the same for an edit that brings back what its user has removed or changed, with the markup that it had.
+     * Returns null for any other edit.
+     *
+     * @param history ends with this column and {@code before}
+     */
+    public @Nullable Revised restore(String column, String before, String after, Boundaries boundaries,
+            EditHistory history, String user) {
+        if (history.isEmpty()) {
+            return null;
+        }
+        String lines = lines(column);
+        String earlier = history.columnOf(user, lines, before, after);
+        if (earlier != null) {
+            // That column has been verified already, so only its boundaries are needed.
+            Revised near = reviseExcerpt(lines, earlier, before, after, boundaries, this::unchanged);
+            return withLineEnds(column, near == null ? new Revised(earlier, Boundaries.NONE, null) : near);
+        }
+        EditHistory.Reverted reverted = history.revert(user, lines, before, after);
+        Revised revised = reverted == null ? null
+                : revise(lines, reverted.column(), before, after, boundaries, reverted.inPlace() ? this::edit : this::paste);
+        return revised == null || revised.brokenTag != null ? null : withLineEnds(column, revised);
+    }
+
+    private static @Nullable Revised withLineEnds(String column, @Nullable Revised revised) {
+        return revised == null || !column.contains("\r\n") ? revised
+                : new Revised(revised.column.replace("\n", "\r\n"), revised.boundaries, revised.brokenTag);
+    }
+
+    /** @param base the version of the column to rewrite */
+    private @Nullable Revised revise(String column, String base, String before, String after, Boundaries boundaries,
+            Step step) {
         try {
-            Revised revised = boundaries.cuts.isEmpty() || after.isEmpty() ? null
-                    : applyNearEdit(lines, before, after, boundaries);
-            revised = revised == null ? apply(new ParsedHtml(lines, format), after, -1) : revised;
-            return revised == null || !column.contains("\r\n") ? revised
-                    : new Revised(revised.column().replace("\n", "\r\n"), revised.boundaries());
+            Revised near = reviseExcerpt(column, base, before, after, boundaries, step);
+            Result whole = near != null || !ColumnLimits.canEdit(base, before, after) ? null
+                    : step.apply(new ParsedHtml(base, format), before, after);
+            if (whole == null) {
+                return near;
+            }
+            String html = whole.column.source.html;
+            return new Revised(after.isEmpty() && html.isBlank() ? "" : html, Boundaries.of(whole.column, whole.export),
+                    whole.brokenTag);
         } catch (IllegalArgumentException nestedTooDeeply) {
             return null;
         }
     }
 
-    /** Returns the boundaries of a column, or null if it cannot be written back as it is. */
-    public @Nullable Boundaries check(String column, String export) {
-        ParsedHtml parsed = new ParsedHtml(column.replace("\r\n", "\n").replace('\r', '\n'), format);
-        if (export.isEmpty()) {
-            return Safety.isAmbiguous(parsed.source.document) ? null : Boundaries.NONE;
+    /* Returns null if the blocks near the edit are not enough. */
+    private @Nullable Revised reviseExcerpt(String column, String base, String before, String after,
+            Boundaries boundaries, Step step) {
+        if (boundaries.cuts.isEmpty() || after.isEmpty()) {
+            return null;
         }
-        Revised same = apply(parsed, export, -1);
-        return same != null && same.column().equals(parsed.source.html) ? same.boundaries() : null;
+        boolean reverted = !base.equals(column);
+        Excerpt excerpt = new Excerpt(boundaries, Splice.between(before, after),
+                reverted ? Splice.between(column, base) : null);
+        if (excerpt.isWhole() || !ColumnLimits.canEdit(excerpt.ofColumn(base), excerpt.ofExport(before), excerpt.ofExport(after))) {
+            return null;
+        }
+        ParsedHtml near = new ParsedHtml(new Source(excerpt.ofColumn(column)), format, boundaries.sheets);
+        if (!Equivalence.holds(near, new ParsedHtml(excerpt.ofExport(before), format))) {
+            return null;
+        }
+        String sheets = near.source.sheets();
+        near = reverted ? new ParsedHtml(new Source(excerpt.ofColumn(base)), format, boundaries.sheets) : near;
+        Result result = step.apply(near, excerpt.ofExport(before), excerpt.ofExport(after));
+        return result == null || !result.column.source.sheets().equals(sheets) ? null
+                : excerpt.putInto(column, result.column, result.export, result.brokenTag);
     }
 
-    /** @param depth that of the boundaries, or -1 to find it */
-    private @Nullable Revised apply(ParsedHtml column, String html, int depth) {
+    private @Nullable Result unchanged(ParsedHtml column, String unusedBefore, String after) {
+        ParsedHtml export = new ParsedHtml(after, format);
+        return Equivalence.holds(column, export) ? new Result(column, export, null) : null;
+    }
+
+    private @Nullable Result edit(ParsedHtml column, String unusedBefore, String after) {
+        return rewrite(column, after);
+    }
+
+    /* The column still has the pasted content where it was cut. */
+    private @Nullable Result paste(ParsedHtml column, String before, String after) {
+        if (!ColumnLimits.canMove(column.source.html, after)) {
+            return null;
+        }
+        ParsedHtml between = new ParsedHtml(before, format);
+        Matching removal = Matching.of(column, between);
+        ParsedHtml moved = Moves.apply(column, Matching.of(between, new ParsedHtml(after, format)), removal);
+        return moved == null ? null : rewrite(moved, after);
+    }
+
+    private @Nullable Result rewrite(ParsedHtml column, String html) {
         if (Safety.isAmbiguous(column.source.document)) {
             return null;
         }
         ParsedHtml export = new ParsedHtml(html, format);
-        List<Token> tokens = Rewrite.of(column, export);
-        String replaced = column.source.replace(column.tokens, tokens);
-        ParsedHtml result = replaced.equals(column.source.html) ? column : new ParsedHtml(replaced, format);
-        if (!result.source.consistsOf(tokens)) {
-            result = new ParsedHtml(column.source.respell(tokens), format);
-            if (!result.source.consistsOf(tokens)) {
-                return null;
+        Matching matching = Matching.of(column, export);
+        ParsedHtml moved = ColumnLimits.canMove(column.source.html, html) ? Moves.apply(column, matching, null) : null;
+        if (moved != null) {
+            // A matching is stored in the units of its export.
+            ParsedHtml again = new ParsedHtml(html, format);
+            Result result = write(moved, again, Matching.of(moved, again));
+            if (result != null && result.brokenTag == null) {
+                return result;
             }
         }
-        if (Safety.isAmbiguous(result.source.document) || !Equivalence.holds(result, export)) {
-            return null;
-        }
-        return html.isEmpty() ? new Revised(result.source.html.isBlank() ? "" : result.source.html, Boundaries.NONE)
-                : new Revised(result.source.html,
-                        Boundaries.of(result, export, depth < 0 ? Boundaries.depth(result) : depth));
+        return write(column, export, matching);
     }
 
-    /* Uses only the changed blocks, their neighbours, and the wrappers of all. Returns null if that is not enough. */
-    private @Nullable Revised applyNearEdit(String column, String before, String after, Boundaries boundaries) {
-        int most = Math.min(before.length(), after.length());
-        int head = 0;
-        while (head < most && before.charAt(head) == after.charAt(head)) {
-            head++;
-        }
-        int tail = 0;
-        while (head + tail < most
-                && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
-            tail++;
-        }
-        List<Cut> cuts = boundaries.cuts;
-        int first = 0;
-        while (first + 2 < cuts.size() - 1 && cuts.get(first + 2).export() <= head) {
-            first++;
-        }
-        int last = cuts.size() - 1;
-        while (last - 2 > first && cuts.get(last - 2).export() > before.length() - tail) {
-            last--;
-        }
-        Cut from = cuts.get(first);
-        Cut to = cuts.get(last);
-        String opening = column.substring(0, cuts.getFirst().column());
-        String closing = column.substring(cuts.getLast().column());
-        ParsedHtml near = new ParsedHtml(opening + column.substring(from.column(), to.column()) + closing, format);
-        if (!Equivalence.holds(near, new ParsedHtml(before.substring(from.export(), to.export()), format))) {
+    private static @Nullable Result write(ParsedHtml column, ParsedHtml export, Matching matching) {
+        List<Token> tokens = Strays.withoutBlank(column.tokens, Rewrite.of(column, export, matching));
+        ParsedHtml result = column.with(tokens);
+        result = result == null ? column.parsedAs(column.source.respell(tokens), tokens) : result;
+        if (result == null || Safety.isAmbiguous(result.source.document) || !Equivalence.holds(result, export)) {
             return null;
         }
-        int growth = after.length() - before.length();
-        Revised revised = apply(near, after.substring(from.export(), to.export() + growth), boundaries.depth);
-        List<Cut> inner = revised == null ? List.of() : revised.boundaries().cuts;
-        if (revised == null || inner.isEmpty()
-                || !revised.column().substring(0, inner.getFirst().column()).equals(opening)
-                || !revised.column().substring(inner.getLast().column()).equals(closing)) {
-            return null;
-        }
-        String middle = revised.column().substring(opening.length(), inner.getLast().column());
-        int shift = middle.length() - (to.column() - from.column());
-        List<Cut> moved = new ArrayList<>(cuts.subList(0, first));
-        inner.forEach(cut -> moved
-                .add(new Cut(cut.column() - opening.length() + from.column(), cut.export() + from.export())));
-        cuts.subList(last + 1, cuts.size())
-                .forEach(cut -> moved.add(new Cut(cut.column() + shift, cut.export() + growth)));
-        return new Revised(column.substring(0, from.column()) + middle + column.substring(to.column()),
-                new Boundaries(boundaries.depth, moved));
+        return new Result(result, export, TemplateTags.broken(column, matching, tokens, result.source.html));
     }
 }

@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /** What is kept or deleted as a whole: a character, a run of white space, an object, or a node that the reader skips. */
 final class Leaf {
     final int index;
+    /** The number of tokens before it. */
+    final int position;
     /** Null for the leaf that marks the place of an empty block. */
     final @Nullable Node node;
     /** Empty unless the node is a text. */
@@ -19,11 +21,12 @@ final class Leaf {
     final boolean preserved;
     /** The block that it is in, even if that does not show it. */
     @Nullable
-    Part part;
+    LocatedBlock block;
     boolean shown;
 
-    Leaf(int index, @Nullable Node node, String text, List<Element> path, Token token, boolean preserved) {
+    Leaf(int index, int position, @Nullable Node node, String text, List<Element> path, Token token, boolean preserved) {
         this.index = index;
+        this.position = position;
         this.node = node;
         this.text = text;
         this.path = path;
@@ -32,7 +35,11 @@ final class Leaf {
     }
 
     static boolean isSpace(String text) {
-        return !text.isEmpty() && " \t\n\f\r".indexOf(text.charAt(0)) >= 0;
+        return !text.isEmpty() && isSpace(text.charAt(0));
+    }
+
+    static boolean isSpace(char character) {
+        return " \t\n\f\r".indexOf(character) >= 0;
     }
 
     boolean isCollapsible() {
@@ -59,6 +66,6 @@ final class Leaf {
 
     /** Returns the elements around it inside its block. */
     List<Element> inline() {
-        return path.subList(part == null ? path.size() : Math.min(part.path.size(), path.size()), path.size());
+        return path.subList(block == null ? path.size() : Math.min(block.path.size(), path.size()), path.size());
     }
 }

@@ -2,8 +2,9 @@ package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.richtext.internal.Diff;
 import dev.thalweg.richtext.internal.Schema;
-import dev.thalweg.richtext.internal.markup.Part.Unit;
+import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,23 +15,35 @@ import org.jspecify.annotations.Nullable;
 final class Matching {
     private static final String START = Schema.MARKER;
 
+    /** The blocks of the export that the column should have. */
+    final List<LocatedBlock> export;
     /* The block of the column with which each one of the export begins. */
-    private final Map<Part, Part> sources = new HashMap<>();
+    private final Map<LocatedBlock, LocatedBlock> sources = new HashMap<>();
     /* By the blocks of the column: the one that gets its element, and the last one that has something of it. */
-    private final Map<Part, Part> heirs = new HashMap<>();
-    private final Map<Part, Part> lastUsers = new HashMap<>();
+    private final Map<LocatedBlock, LocatedBlock> heirs = new HashMap<>();
+    private final Map<LocatedBlock, LocatedBlock> lastUsers = new HashMap<>();
 
-    Matching(List<Part> column, List<Part> export) {
-        List<String> oldTexts = column.stream().map(Part::text).toList();
-        List<String> newTexts = export.stream().map(Part::text).toList();
-        List<String> oldKeys = column.stream().map(part -> key(part, oldTexts)).toList();
-        List<String> newKeys = export.stream().map(part -> key(part, newTexts)).toList();
+    static Matching of(ParsedHtml column, ParsedHtml export) {
+        List<LocatedBlock> blocks = export.source.html.isEmpty() ? List.of() : export.blocks;
+        LocatedBlock last = column.blocks.getLast();
+        boolean endsWithEmptyParagraph = last.units.isEmpty() && last.type.equals("paragraph")
+                && last.content.path.isEmpty();
+        return new Matching(column.blocks, export.endsWithSpareParagraph() && !endsWithEmptyParagraph
+                ? blocks.subList(0, blocks.size() - 1) : blocks);
+    }
+
+    private Matching(List<LocatedBlock> column, List<LocatedBlock> export) {
+        this.export = export;
+        List<String> oldTexts = column.stream().map(LocatedBlock::text).toList();
+        List<String> newTexts = export.stream().map(LocatedBlock::text).toList();
+        List<String> oldKeys = column.stream().map(block -> key(block, oldTexts)).toList();
+        List<String> newKeys = export.stream().map(block -> key(block, newTexts)).toList();
         int[] matching = Diff.unmatched(column.size());
         Diff.matchEnds(oldKeys, newKeys, matching);
         Diff.matchEqual(oldTexts, newTexts, matching);
         Diff.matchEnds(oldKeys, newKeys, matching);
         Diff.matchEnds(oldTexts, newTexts, matching);
-        Map<Part, Part> starts = new HashMap<>();
+        Map<LocatedBlock, LocatedBlock> starts = new HashMap<>();
         for (int i = 0; i < matching.length; i++) {
             if (matching[i] != Diff.NONE) {
                 starts.put(export.get(matching[i]), column.get(i));
@@ -45,25 +58,25 @@ final class Matching {
 
     /** Returns null for a new block. */
     @Nullable
-    Part source(Part part) {
-        return sources.get(part);
+    LocatedBlock source(LocatedBlock block) {
+        return sources.get(block);
     }
 
     /** Returns whether a block gets the elements of its source. Others get copies. */
-    boolean isHeir(Part part) {
-        return part.equals(heirs.get(sources.get(part)));
+    boolean isHeir(LocatedBlock block) {
+        return block.equals(heirs.get(sources.get(block)));
     }
 
-    boolean isLastUser(Part part, Part source) {
-        return part.equals(lastUsers.get(source));
+    boolean isLastUser(LocatedBlock block, LocatedBlock source) {
+        return block.equals(lastUsers.get(source));
     }
 
-    private static String key(Part part, List<String> texts) {
-        return place(part) + texts.get(part.index);
+    private static String key(LocatedBlock block, List<String> texts) {
+        return place(block) + texts.get(block.index);
     }
 
-    private static String place(Part part) {
-        return START + part.kind() + part.containerTypes() + part.shared;
+    private static String place(LocatedBlock block) {
+        return START + block.kind() + block.containerTypes() + block.shared;
     }
 
     private static void keep(List<Unit> old, List<Unit> now) {
@@ -72,11 +85,11 @@ final class Matching {
         }
     }
 
-    private static void matchContent(List<Part> column, List<Part> export, Map<Part, Part> starts) {
+    private static void matchContent(List<LocatedBlock> column, List<LocatedBlock> export, Map<LocatedBlock, LocatedBlock> starts) {
         List<List<Unit>> oldWords = words(column);
         List<List<Unit>> newWords = words(export);
         int[] words = Diff.unmatched(oldWords.size());
-        Function<List<Unit>, String> plain = word -> word.getFirst().key.equals(START) ? place(word.getFirst().part)
+        Function<List<Unit>, String> plain = word -> word.getFirst().key.equals(START) ? place(word.getFirst().block)
                 : String.join("", keys(word));
         Function<List<Unit>, String> marked = word -> word.getFirst().marks.toJson() + plain.apply(word);
         Diff.matchEnds(oldWords.stream().map(marked).toList(), newWords.stream().map(marked).toList(), words);
@@ -101,8 +114,8 @@ final class Matching {
             Unit first = word.getFirst();
             // A figure does not become a paragraph.
             if (first.key.equals(START) && first.kept != null
-                    && (!first.kept.part.block.isAtom() || first.part.block.isAtom())) {
-                starts.put(first.part, first.kept.part);
+                    && (!first.kept.block.content.isAtom() || first.block.content.isAtom())) {
+                starts.put(first.block, first.kept.block);
             }
         }
     }
@@ -111,17 +124,19 @@ final class Matching {
         return units.stream().map(unit -> unit.key).toList();
     }
 
-    /* The start of a block is a word, too. */
-    private static List<List<Unit>> words(List<Part> parts) {
+    /* The start of a block is a word, too. So is a template tag, whose brackets could be taken for those of the next. */
+    private static List<List<Unit>> words(List<LocatedBlock> blocks) {
         List<List<Unit>> words = new ArrayList<>();
-        for (Part part : parts) {
-            if (!part.isAtom()) {
-                words.add(List.of(new Unit(part, START, part.attributes, part.attributes)));
+        for (LocatedBlock block : blocks) {
+            if (!block.isAtom()) {
+                words.add(List.of(new Unit(block, START, block.attributes, block.attributes)));
             }
-            for (int from = 0, to = 1; from < part.units.size(); to++) {
-                if (to == part.units.size() || !isLetter(part.units.get(from)) || !isLetter(part.units.get(to))
-                        || !part.units.get(from).marks.equals(part.units.get(to).marks)) {
-                    words.add(part.units.subList(from, to));
+            List<Unit> units = block.units;
+            BitSet inTags = TemplateTags.continuations(units);
+            for (int from = 0, to = 1; from < units.size(); to++) {
+                if (to == units.size() || !inTags.get(to) && (!isLetter(units.get(from)) || !isLetter(units.get(to))
+                        || !units.get(from).marks.equals(units.get(to).marks))) {
+                    words.add(units.subList(from, to));
                     from = to;
                 }
             }
@@ -129,28 +144,28 @@ final class Matching {
         return words;
     }
 
-    private static boolean isLetter(Unit unit) {
+    static boolean isLetter(Unit unit) {
         int point = unit.key.codePointAt(0);
         return Character.isLetterOrDigit(point) && !Character.isIdeographic(point);
     }
 
     /* Blocks with kept characters come first, so that Enter at the start of a heading leaves its id with the words. */
-    private void assign(List<Part> export, Map<Part, Part> starts) {
-        for (Part part : export) {
-            for (Unit unit : part.units) {
-                if (unit.kept != null && sources.putIfAbsent(part, unit.kept.part) == null) {
-                    heirs.putIfAbsent(unit.kept.part, part);
+    private void assign(List<LocatedBlock> export, Map<LocatedBlock, LocatedBlock> starts) {
+        for (LocatedBlock block : export) {
+            for (Unit unit : block.units) {
+                if (unit.kept != null && sources.putIfAbsent(block, unit.kept.block) == null) {
+                    heirs.putIfAbsent(unit.kept.block, block);
                 }
                 if (unit.kept != null) {
-                    lastUsers.put(unit.kept.part, part);
+                    lastUsers.put(unit.kept.block, block);
                 }
             }
         }
-        for (Part part : export) {
-            Part start = starts.get(part);
-            if (start != null && sources.putIfAbsent(part, start) == null
-                    && lastUsers.putIfAbsent(start, part) == null) {
-                heirs.put(start, part);
+        for (LocatedBlock block : export) {
+            LocatedBlock start = starts.get(block);
+            if (start != null && sources.putIfAbsent(block, start) == null
+                    && lastUsers.putIfAbsent(start, block) == null) {
+                heirs.put(start, block);
             }
         }
     }

@@ -9,38 +9,38 @@ import org.jspecify.annotations.Nullable;
 
 /** Chooses for each block and container of the export the one of the column whose markup it gets or repeats. */
 final class Models {
-    private final Map<Part, Part> blocks = new HashMap<>();
+    private final Map<LocatedBlock, LocatedBlock> blockModels = new HashMap<>();
     private final Map<Container, Container> containers = new HashMap<>();
     /* By the containers of the column. */
     private final Map<Container, Container> heirs = new HashMap<>();
 
-    Models(List<Part> export, Matching matching) {
-        for (Part part : export) {
-            Part source = matching.source(part);
+    Models(List<LocatedBlock> export, Matching matching) {
+        for (LocatedBlock block : export) {
+            LocatedBlock source = matching.source(block);
             if (source != null) {
-                blocks.put(part, source);
+                blockModels.put(block, source);
             }
         }
-        List<Part> kept = export.stream().filter(matching::isHeir).toList();
+        List<LocatedBlock> kept = export.stream().filter(matching::isHeir).toList();
         // A block that was indented or lifted must not take the list of those that have stayed.
-        kept.forEach(part -> pair(part, true, false));
-        kept.forEach(part -> pair(part, false, false));
-        export.forEach(part -> pair(part, true, true));
+        kept.forEach(block -> pair(block, true, false));
+        kept.forEach(block -> pair(block, false, false));
+        export.forEach(block -> pair(block, true, true));
         for (int step : new int[] {-1, 1}) {
-            for (Part part : step < 0 ? export : export.reversed()) {
-                Part similar = blocks.containsKey(part) ? null : similar(export, part, step);
-                Part model = similar == null ? null : blocks.get(similar);
+            for (LocatedBlock block : step < 0 ? export : export.reversed()) {
+                LocatedBlock similar = blockModels.containsKey(block) ? null : similar(export, block, step);
+                LocatedBlock model = similar == null ? null : blockModels.get(similar);
                 if (similar != null && model != null) {
-                    blocks.put(part, model);
-                    repeat(part.block.path, similar.block.path);
+                    blockModels.put(block, model);
+                    repeat(block.content.path, similar.content.path);
                 }
             }
         }
     }
 
     @Nullable
-    Part of(Part part) {
-        return blocks.get(part);
+    LocatedBlock of(LocatedBlock block) {
+        return blockModels.get(block);
     }
 
     @Nullable
@@ -52,13 +52,13 @@ final class Models {
         return container.equals(heirs.get(containers.get(container)));
     }
 
-    private void pair(Part part, boolean sameDepth, boolean repeats) {
-        Part source = blocks.get(part);
-        if (source == null || sameDepth != (source.block.path.size() == part.block.path.size())) {
+    private void pair(LocatedBlock block, boolean sameDepth, boolean repeats) {
+        LocatedBlock source = blockModels.get(block);
+        if (source == null || sameDepth != (source.content.path.size() == block.content.path.size())) {
             return;
         }
-        pair(part.block.path.reversed(), source.block.path.reversed(), repeats);
-        pair(part.block.path, source.block.path, repeats);
+        pair(block.content.path.reversed(), source.content.path.reversed(), repeats);
+        pair(block.content.path, source.content.path, repeats);
     }
 
     private void pair(List<Container> now, List<Container> old, boolean repeats) {
@@ -79,16 +79,16 @@ final class Models {
     }
 
     /* Returns the neighbour in the same container, or else a block at the same place of another item, cell or row. */
-    private @Nullable Part similar(List<Part> export, Part part, int step) {
-        List<Container> path = part.block.path;
+    private @Nullable LocatedBlock similar(List<LocatedBlock> export, LocatedBlock block, int step) {
+        List<Container> path = block.content.path;
         Kind last = path.isEmpty() ? Kind.OTHER : path.getLast().kind;
         int common = path.size() - (last == Kind.CELL ? 2 : last == Kind.ITEM ? 1 : 0);
         boolean newRow = last == Kind.CELL && !isHeir(path.get(common));
-        for (int i = part.index + step; i >= 0 && i < export.size(); i += step) {
-            Part other = export.get(i);
-            int shared = Container.shared(path, other.block.path);
-            if (blocks.containsKey(other) && shared >= common && other.containerTypes().equals(part.containerTypes())
-                    && (last != Kind.CELL || (newRow ? other.block.path.getLast().column == path.getLast().column
+        for (int i = block.index + step; i >= 0 && i < export.size(); i += step) {
+            LocatedBlock other = export.get(i);
+            int shared = Container.shared(path, other.content.path);
+            if (blockModels.containsKey(other) && shared >= common && other.containerTypes().equals(block.containerTypes())
+                    && (last != Kind.CELL || (newRow ? other.content.path.getLast().column == path.getLast().column
                             : shared > common))) {
                 return other;
             } else if (shared < common || common == path.size()) {

@@ -2,7 +2,7 @@ package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.Container;
-import dev.thalweg.richtext.internal.markup.Part.Unit;
+import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import org.jsoup.nodes.DataNode;
 import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 import org.jsoup.nodes.Node;
@@ -40,8 +41,8 @@ final class ParsedHtml {
         }
 
         @Override
-        public void merge(List<Block> parts) {
-            parts.forEach(part -> pending.addAll(Objects.requireNonNull(origins.remove(part)).nodes()));
+        public void merge(List<Block> merged) {
+            merged.forEach(each -> pending.addAll(Objects.requireNonNull(origins.remove(each)).nodes()));
         }
 
         @Override
@@ -64,7 +65,7 @@ final class ParsedHtml {
     final ColumnFormat.Reading rules;
     final List<Token> tokens = new ArrayList<>();
     final List<Leaf> leaves = new ArrayList<>();
-    final List<Part> parts = new ArrayList<>();
+    final List<LocatedBlock> blocks = new ArrayList<>();
     /** It lacks those that the reader has made up, such as the lists of Word. */
     final Map<Container, Element> containers = new HashMap<>();
     private final Set<Element> containerElements;
@@ -78,12 +79,26 @@ final class ParsedHtml {
     private final Set<Element> emptyHosts = new HashSet<>();
     /* The first leaf of each node, and the one after its last. */
     private final Map<Node, int[]> ranges = new HashMap<>();
+    private final Map<Element, int[]> tokenRanges = new HashMap<>();
+    private final ColumnFormat format;
+    private final @Nullable String sheets;
 
     ParsedHtml(String html, ColumnFormat format) {
-        source = new Source(html);
+        this(new Source(html), format, null);
+    }
+
+    /** @param sheets the rules of all style sheets if the source is only a piece of a column, or else null */
+    ParsedHtml(Source source, ColumnFormat format, @Nullable String sheets) {
+        this.source = source;
+        this.format = format;
+        this.sheets = sheets;
         Document copy = source.document.clone();
         Iterator<Node> nodes = source.document.nodeStream().iterator();
         copy.nodeStream().forEach(node -> originals.put(node, nodes.next()));
+        if (sheets != null && !sheets.isEmpty()) {
+            copy.getElementsByTag("style").forEach(Element::empty);
+            copy.head().appendElement("style").appendChild(new DataNode(sheets));
+        }
         rules = format.read(copy, new Trace());
         containerElements = new HashSet<>(containers.values());
         origins.values().forEach(this::open);
@@ -91,23 +106,45 @@ final class ParsedHtml {
         Map<Element, Integer> blocksInside = new HashMap<>();
         origins.values()
                 .forEach(origin -> path(origin.host()).forEach(each -> blocksInside.merge(each, 1, Integer::sum)));
-        for (Block block : rules.blocks()) {
-            Part part = new Part(parts.size(), block,
-                    parts.isEmpty() ? 0 : Container.shared(parts.getLast().block.path, block.path));
-            parts.add(part);
-            Origin origin = origins.get(block);
+        for (Block content : rules.blocks()) {
+            LocatedBlock block = new LocatedBlock(blocks.size(), content,
+                    blocks.isEmpty() ? 0 : Container.shared(blocks.getLast().content.path, content.path));
+            blocks.add(block);
+            Origin origin = origins.get(content);
             if (origin != null && ranges.containsKey(origin.host())) {
-                locate(part, origin, !isContainer(origin.host()) && blocksInside.getOrDefault(origin.host(), 0) == 1);
+                locate(block, origin, !isContainer(origin.host()) && blocksInside.getOrDefault(origin.host(), 0) == 1);
             }
         }
+        // The copy takes as much memory as the document.
+        originals.clear();
+        origins.clear();
+    }
+
+    /** Returns this HTML with other tokens in its own spelling, or null if it would not be parsed as these. */
+    @Nullable
+    ParsedHtml with(List<Token> wanted) {
+        String aroundStrays = source.replaceAroundStrays(tokens, wanted);
+        ParsedHtml result = aroundStrays == null ? null : parsedAs(aroundStrays, wanted);
+        result = result == null ? parsedAs(source.replace(tokens, wanted), wanted) : result;
+        return result == null ? parsedAs(source.replaceAll(tokens, wanted), wanted) : result;
+    }
+
+    /** Reads another version of this HTML. Returns null unless it consists of some tokens. */
+    @Nullable
+    ParsedHtml parsedAs(String html, List<Token> wanted) {
+        if (html.equals(source.html)) {
+            return source.consistsOf(wanted) ? this : null;
+        }
+        Source other = new Source(html);
+        return other.consistsOf(wanted) ? new ParsedHtml(other, format, sheets) : null;
     }
 
     /** Returns whether the last block can be the empty paragraph that Tiptap appends by itself to any other kind of block. */
     boolean endsWithSpareParagraph() {
-        Part last = parts.getLast();
-        Part before = parts.get(Math.max(last.index - 1, 0));
-        return last.units.isEmpty() && last.block.path.isEmpty() && last.block.marker.equals(Block.PARAGRAPH)
-                && (!before.type.equals("paragraph") || !before.block.path.isEmpty()
+        LocatedBlock last = blocks.getLast();
+        LocatedBlock before = blocks.get(Math.max(last.index - 1, 0));
+        return last.units.isEmpty() && last.content.path.isEmpty() && last.content.marker.equals(Block.PARAGRAPH)
+                && (!before.type.equals("paragraph") || !before.content.path.isEmpty()
                         || !before.units.isEmpty() && before.units.getLast().isObject());
     }
 
@@ -117,6 +154,22 @@ final class ParsedHtml {
 
     boolean has(Element element) {
         return ranges.containsKey(element);
+    }
+
+    /** Returns the leaves of an element, or none if it is only a descendant of a leaf. */
+    List<Leaf> leavesOf(Element element) {
+        int[] range = tokenRanges.containsKey(element) ? ranges.get(element) : null;
+        return range == null ? List.of() : leaves.subList(range[0], range[1]);
+    }
+
+    /** Returns the index of the first token of an element. */
+    int startOf(Element element) {
+        return Objects.requireNonNull(tokenRanges.get(element))[0];
+    }
+
+    /** Returns the index after the last token of an element. */
+    int endOf(Element element) {
+        return Objects.requireNonNull(tokenRanges.get(element))[1];
     }
 
     /** Returns an element with its ancestors inside the body, outermost first. */
@@ -152,10 +205,11 @@ final class ParsedHtml {
     private void flatten(Element parent, List<Element> path) {
         int first = leaves.size();
         if (emptyHosts.contains(parent)) {
-            leaves.add(new Leaf(leaves.size(), null, "", path, Token.of(""), false));
+            leaves.add(new Leaf(leaves.size(), tokens.size(), null, "", path, Token.of(""), false));
         }
         for (Node child : parent.childNodes()) {
             int from = leaves.size();
+            int firstToken = tokens.size();
             if (child instanceof TextNode text) {
                 boolean preserved = read.getOrDefault(text, false);
                 List<String> pieces = split(text.getWholeText(), preserved);
@@ -171,12 +225,15 @@ final class ParsedHtml {
                 child.nodeStream().filter(read::containsKey)
                         .forEach(node -> ranges.put(node, new int[] {from, from + 1}));
             }
+            if (child instanceof Element element) {
+                tokenRanges.put(element, new int[] {firstToken, tokens.size()});
+            }
         }
         ranges.put(parent, new int[] {first, leaves.size()});
     }
 
     private void add(Node node, String text, List<Element> path, Token token, boolean preserved) {
-        leaves.add(new Leaf(leaves.size(), node, text, path, token, preserved));
+        leaves.add(new Leaf(leaves.size(), tokens.size(), node, text, path, token, preserved));
         tokens.add(token);
     }
 
@@ -185,16 +242,15 @@ final class ParsedHtml {
         List<String> pieces = new ArrayList<>();
         for (int from = 0, to; from < text.length(); from = to) {
             to = text.offsetByCodePoints(from, 1);
-            while (!preserved && to < text.length() && Leaf.isSpace(text.substring(from, from + 1))
-                    && Leaf.isSpace(text.substring(to, to + 1))) {
+            while (!preserved && to < text.length() && Leaf.isSpace(text.charAt(from)) && Leaf.isSpace(text.charAt(to))) {
                 to++;
             }
-            pieces.add(text.substring(from, to));
+            pieces.add(to == from + 1 ? Characters.of(text.charAt(from)) : text.substring(from, to));
         }
         return pieces;
     }
 
-    private void locate(Part part, Origin origin, boolean owns) {
+    private void locate(LocatedBlock block, Origin origin, boolean owns) {
         List<Piece> pieces = new ArrayList<>();
         for (Read each : origin.nodes()) {
             int[] range = ranges.get(originals.get(each.node()));
@@ -209,12 +265,32 @@ final class ParsedHtml {
         int[] host = Objects.requireNonNull(ranges.get(origin.host()));
         var indexes = pieces.stream().map(Piece::leaf).filter(Objects::nonNull).mapToInt(leaf -> leaf.index)
                 .summaryStatistics();
-        part.path = path(origin.host());
-        part.own = owns ? origin.host() : null;
-        part.from = owns || indexes.getCount() == 0 ? host[0] : indexes.getMin();
-        part.to = owns ? host[1] : indexes.getCount() == 0 ? Math.min(host[0] + 1, host[1]) : indexes.getMax() + 1;
-        leaves.subList(part.from, part.to).forEach(leaf -> leaf.part = part);
-        pair(part.units, pieces);
+        block.path = path(origin.host());
+        block.own = owns ? origin.host() : null;
+        block.from = owns || indexes.getCount() == 0 ? host[0] : indexes.getMin();
+        block.to = owns ? host[1] : indexes.getCount() == 0 ? Math.min(host[0] + 1, host[1]) : indexes.getMax() + 1;
+        if (!owns && indexes.getCount() > 0) {
+            includeInlineElements(block);
+        }
+        leaves.subList(block.from, block.to).forEach(leaf -> leaf.block = block);
+        pair(block.units, pieces);
+    }
+
+    /* An icon at the edge of a link belongs to the block that has the words of the link. */
+    private void includeInlineElements(LocatedBlock block) {
+        int depth = block.path.size();
+        while (block.from > 0 && continuesInline(leaves.get(block.from - 1), leaves.get(block.from), depth)) {
+            block.from--;
+        }
+        while (block.to < leaves.size() && continuesInline(leaves.get(block.to), leaves.get(block.to - 1), depth)) {
+            block.to++;
+        }
+    }
+
+    private boolean continuesInline(Leaf leaf, Leaf edge, int depth) {
+        return leaf.block == null && leaf.path.size() > depth && edge.path.size() > depth
+                && leaf.path.get(depth).equals(edge.path.get(depth))
+                && leaf.path.get(depth).stream().noneMatch(rules::isBlock) && !read.containsKey(leaf.node);
     }
 
     private static void pair(List<Unit> units, List<Piece> pieces) {
@@ -236,7 +312,7 @@ final class ParsedHtml {
     }
 
     private static boolean isDropped(Piece piece) {
-        return !piece.preserved() && Leaf.isSpace(piece.text()) || piece.text().matches("[\u00A0\uFEFF\uFFFC]");
+        return !piece.preserved() && Leaf.isSpace(piece.text()) || piece.text().length() == 1 && "\u00A0\uFEFF\uFFFC".contains(piece.text());
     }
 
     private static boolean shows(Unit unit, Piece piece) {

@@ -1,7 +1,7 @@
 package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.richtext.internal.Container;
-import dev.thalweg.richtext.internal.markup.Part.Unit;
+import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
@@ -11,74 +11,81 @@ import org.jspecify.annotations.Nullable;
 final class Rewrite {
     private final ParsedHtml column;
     private final Matching matching;
+    private final List<LocatedBlock> blocks;
     private final BlockFrames blockFrames;
     private final Output out;
     private final SkippedLeaves skipped;
     /* The last block of the column that has been written, and whether nothing has been written since. */
-    private @Nullable Part previous;
+    private @Nullable LocatedBlock previous;
     private boolean adjacent;
     /* The frames of the last block if it has no element of its own. */
     private @Nullable List<Frame> bare;
 
-    private Rewrite(ParsedHtml column, ParsedHtml export, List<Part> parts) {
+    private Rewrite(ParsedHtml column, ParsedHtml export, Matching matching) {
         this.column = column;
-        matching = new Matching(column.parts, parts);
-        parts.forEach(part -> LinkDefaults.adopt(part.units));
-        blockFrames = new BlockFrames(column, export, new Models(parts, matching), matching);
+        this.matching = matching;
+        blocks = matching.export;
+        blocks.forEach(block -> LinkDefaults.adopt(block.units));
+        blockFrames = new BlockFrames(column, export, new Models(blocks, matching), matching);
         out = new Output(column);
         skipped = new SkippedLeaves(column, out);
     }
 
     /** Returns the tokens of the new HTML. */
-    static List<Token> of(ParsedHtml column, ParsedHtml export) {
-        List<Part> parts = export.source.html.isEmpty() ? List.of() : export.parts;
-        Part last = column.parts.getLast();
-        if (export.endsWithSpareParagraph()
-                && !(last.units.isEmpty() && last.type.equals("paragraph") && last.block.path.isEmpty())) {
-            parts = parts.subList(0, parts.size() - 1);
-        }
-        Rewrite rewrite = new Rewrite(column, export, parts);
-        BitSet repairs = rewrite.repairs(parts);
-        parts.stream().filter(part -> !repairs.get(part.index)).forEach(part -> rewrite.write(part,
-                part.index + 1 < export.parts.size() ? export.parts.get(part.index + 1).shared : 0));
+    static List<Token> of(ParsedHtml column, ParsedHtml export, Matching matching) {
+        Rewrite rewrite = new Rewrite(column, export, matching);
+        BitSet repairs = rewrite.repairs();
+        rewrite.blocks.stream().filter(block -> !repairs.get(block.index)).forEach(block -> rewrite.write(block,
+                block.index + 1 < export.blocks.size() ? export.blocks.get(block.index + 1).shared : 0));
         rewrite.skipped.between(column.leaves.size(), List.of());
         rewrite.out.enter(List.of(), List.of());
         return rewrite.out.tokens;
     }
 
     /* Returns the blocks that the column lacks, and that the reader will add again. */
-    private BitSet repairs(List<Part> parts) {
+    private BitSet repairs() {
         BitSet repairs = new BitSet();
-        for (Part part : parts.reversed()) {
-            Part source = matching.source(part);
-            List<Container> path = part.block.path;
-            Part next = part.index + 1 < parts.size() ? parts.get(part.index + 1) : null;
-            boolean empty = part.units.isEmpty() && !path.isEmpty();
-            if (empty && (part.isRepair() || source != null && source.isRepair() && part.hasContentOf(source))) {
-                int shared = next == null ? 0 : next.shared;
-                repairs.set(part.index, part.isRepair() || part.shared < path.size() && switch (path.getLast().kind) {
-                    case ITEM -> next != null && shared == path.size()
-                            && (next.block.path.size() > shared || !next.block.type.equals("paragraph"));
-                    case CELL -> part.shared == path.size() - 1
-                            && (shared < path.size() - 1 || shared < path.size() && repairs.get(part.index + 1));
-                    case DETAILS -> true;
-                    case QUOTE, LIST, TABLE, ROW, CONTENT, OTHER -> false;
-                });
-            }
+        for (LocatedBlock block : blocks.reversed()) {
+            LocatedBlock source = matching.source(block);
+            boolean emptyInContainer = block.units.isEmpty() && !block.content.path.isEmpty();
+            boolean unchangedRepair = source != null && source.isRepair() && block.hasContentOf(source);
+            repairs.set(block.index, emptyInContainer
+                    && (block.isRepair() || unchangedRepair && isAddedAgain(block, repairs.get(block.index + 1))));
         }
         return repairs;
     }
 
+    private boolean isAddedAgain(LocatedBlock block, boolean nextIsRepair) {
+        int depth = block.content.path.size();
+        LocatedBlock next = block.index + 1 < blocks.size() ? blocks.get(block.index + 1) : null;
+        int sharedWithNext = next == null ? 0 : next.shared;
+        boolean beginsContainer = block.shared < depth;
+        return beginsContainer && switch (block.content.path.getLast().kind) {
+            case ITEM -> sharedWithNext == depth && next != null && !canBeginItem(next, depth);
+            case CELL -> {
+                boolean followsCell = block.shared == depth - 1;
+                boolean endsRow = sharedWithNext < depth - 1 || sharedWithNext < depth && nextIsRepair;
+                yield followsCell && endsRow;
+            }
+            case DETAILS -> true;
+            case QUOTE, LIST, TABLE, ROW, CONTENT, OTHER -> false;
+        };
+    }
+
+    private static boolean canBeginItem(LocatedBlock block, int depth) {
+        return block.content.path.size() == depth && block.content.type.equals("paragraph");
+    }
+
     /** @param sharedWithNext how many of its containers the next block is in */
-    private void write(Part part, int sharedWithNext) {
-        Part matched = matching.source(part);
-        Unit lastKept = part.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst()
+    private void write(LocatedBlock block, int sharedWithNext) {
+        LocatedBlock matched = matching.source(block);
+        Unit lastKept = block.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst()
                 .orElse(null);
-        Part source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(part) ? null
+        LocatedBlock source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(block) ? null
                 : matched;
         boolean separated = adjacent && previous != null && source != null && source.index == previous.index + 1;
-        List<Frame> frames = blockFrames.of(part, previous, each -> !separated && each.equals(bare));
-        Part last = lastKept == null ? source : lastKept.part;
+        List<Frame> frames = blockFrames.of(block, previous, each -> !separated && each.equals(bare));
+        LocatedBlock last = lastKept == null ? source : lastKept.block;
         if (source == null) {
             skipped.beforeNew(frames);
         } else {
@@ -86,8 +93,8 @@ final class Rewrite {
         }
         // A cell without content stands for an empty block only as long as it has no other.
         boolean vanishes = source != null && source.units.isEmpty() && source.own == null
-                && Math.max(part.shared, sharedWithNext) == part.block.path.size();
-        if (source != null && source.equals(last) && !vanishes && part.hasContentOf(source)
+                && Math.max(block.shared, sharedWithNext) == block.content.path.size();
+        if (source != null && source.equals(last) && !vanishes && block.hasContentOf(source)
                 && frames.equals(Frame.of(source.path))) {
             for (Leaf leaf : column.leaves.subList(source.from, source.to)) {
                 out.enter(frames, Frame.of(leaf.inline()));
@@ -95,11 +102,11 @@ final class Rewrite {
                 skipped.pass(leaf);
             }
         } else {
-            BlockContent content = new BlockContent(column, out, skipped, part, frames);
+            BlockContent content = new BlockContent(column, out, skipped, block, frames);
             content.write(source);
-            content.end(last != null && matching.isLastUser(part, last) ? last : null);
+            content.end(last != null && matching.isLastUser(block, last) ? last : null);
         }
-        bare = part.isAtom() ? null : frames;
+        bare = block.isAtom() ? null : frames;
         adjacent = last != null;
         previous = last == null ? previous : last;
     }

@@ -3,8 +3,12 @@ package dev.thalweg.richtext.internal.markup;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Schema;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jsoup.Jsoup;
 import org.jsoup.nodes.Attribute;
 import org.jsoup.nodes.CDataNode;
 import org.jsoup.nodes.Comment;
@@ -73,6 +77,25 @@ final class Safety {
     private static boolean isUnclosed(Element element) {
         return element.tag().namespace().equals(Parser.NamespaceHtml) && (element.endSourceRange().isImplicit()
                 || element.endSourceRange().endPos() <= element.sourceRange().endPos());
+    }
+
+    /** Counts what no edit may add or double: ids, handlers and other such attributes, comments, scripts and forms. */
+    static Map<String, Long> unrepeatable(String html) {
+        return Jsoup.parse(html).nodeStream().flatMap(node -> switch (node) {
+            case Comment comment -> Stream.of(Token.canonical(comment));
+            case Element element -> isSealed(element) ? Stream.of(Token.canonical(element)) : unrepeatable(element);
+            default -> Stream.<String>empty();
+        }).collect(Collectors.groupingBy(each -> each, Collectors.counting()));
+    }
+
+    private static Stream<String> unrepeatable(Element element) {
+        Element copy = repeated(element);
+        // Users can add pictures themselves.
+        Set<String> exported = element.nameIs("img") ? Set.of("src", "alt") : Set.of();
+        return Stream.concat(copy.nameIs(element.normalName()) ? Stream.empty() : Stream.of(element.normalName()),
+                element.attributes().asList().stream()
+                        .filter(each -> !copy.hasAttr(each.getKey()) && !exported.contains(each.getKey()))
+                        .map(each -> each.getKey() + "=" + each.getValue()));
     }
 
     /** Returns the element for a second part of an element. It has no id, event handler or unsafe address, and is no form. */

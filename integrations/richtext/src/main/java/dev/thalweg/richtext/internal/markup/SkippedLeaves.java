@@ -5,7 +5,7 @@ import java.util.List;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
-/** Goes through the leaves of the column, and keeps those that editors do not show: comments, frames and white space. */
+/** Goes through the leaves of the column, and keeps those that editors do not show: comments, iframes and white space. */
 final class SkippedLeaves {
     private static final String TABLE = "table, thead, tbody, tfoot, tr";
     /* The reader makes a block or a container of these, even if they are empty. */
@@ -45,7 +45,7 @@ final class SkippedLeaves {
         boolean deleted = false;
         for (; next < end; next++) {
             Leaf leaf = column.leaves.get(next);
-            if (leaf.shown || leaf.part != null && leaf.isDependent()) {
+            if (leaf.shown || leaf.block != null && leaf.isDependent()) {
                 deleted = true;
             } else if (!(leaf.isCollapsible() && spaced && deleted)) {
                 place(leaf, following);
@@ -59,7 +59,7 @@ final class SkippedLeaves {
     void beforeNew(List<Frame> following) {
         int common = Frame.shared(out.open, following);
         int end = next;
-        for (int i = next; i < column.leaves.size() && column.leaves.get(i).part == null; i++) {
+        for (int i = next; i < column.leaves.size() && column.leaves.get(i).block == null; i++) {
             List<Element> path = column.leaves.get(i).path;
             int begins = path.isEmpty() ? -1 : Frame.indexOf(following, path.getLast());
             if (!path.isEmpty() && Frame.indexOf(out.open, path.getLast()) >= common
@@ -124,12 +124,12 @@ final class SkippedLeaves {
                 continue;
             }
             if (Leaf.isSpace(leaf.text)) {
-                if (spaces && leaf.part != null) {
+                if (spaces && leaf.block != null) {
                     // It does not bring back an element whose words are deleted, or have lost their mark.
                     write(leaf, frames, leaf.inline().stream()
                             .filter(each -> !each.hasText() || Frame.indexOf(out.open, each) >= 0).toList());
                 }
-            } else if (leaf.part != null && (atEdge || !separates(leaf))) {
+            } else if (leaf.block != null && (atEdge || !separates(leaf))) {
                 write(leaf, frames, leaf.inline());
             } else if (!leaf.isDependent()) {
                 displaced.add(leaf);

@@ -1,7 +1,13 @@
 package dev.thalweg.richtext.internal.markup;
 
+import static java.util.function.Predicate.not;
+
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -12,11 +18,13 @@ import org.jsoup.nodes.Node;
 import org.jsoup.nodes.Range;
 import org.jsoup.nodes.TextNode;
 import org.jsoup.parser.Parser;
+import org.jspecify.annotations.Nullable;
 
 /** The characters of some HTML, and where its nodes are among them. */
 final class Source {
     private static final Pattern PAGE = Pattern.compile("(?i)\\s*+<(?:!doctype|\\?xml|html|head|body)\\b");
     private static final Pattern ENTITY = Pattern.compile("&#?\\w{1,32};");
+    private static final Pattern CONTINUATION = Pattern.compile("(?s)<.?|&[#\\w]*+;?");
     private static final String BODY = "<body>";
 
     final String html;
@@ -31,6 +39,11 @@ final class Source {
         document.outputSettings().prettyPrint(false);
     }
 
+    /** Returns the rules of all style sheets. */
+    String sheets() {
+        return document.getElementsByTag("style").stream().map(Element::data).collect(Collectors.joining("}"));
+    }
+
     private static boolean isWritten(Range range) {
         return range.isTracked() && range.endPos() > range.startPos();
     }
@@ -40,6 +53,11 @@ final class Source {
                 && last.endPos() <= offset + html.length()
                         ? new Token(token.canonical(), token.node(), first.startPos() - offset, last.endPos() - offset)
                         : token;
+    }
+
+    /** Returns the characters of a token. */
+    String spelling(Token token) {
+        return token.isLocated() ? html.substring(token.start(), token.end()) : token.html();
     }
 
     Token startTag(Element element) {
@@ -75,9 +93,7 @@ final class Source {
             if (escaped || at != Token.UNKNOWN && html.startsWith(piece, at)) {
                 end = escaped ? entity.end() : at + piece.length();
             }
-            // These characters would become markup together with the ones that are typed after them.
-            boolean reusable = end != Token.UNKNOWN && (escaped || !piece.equals("<") && !piece.equals("&"));
-            tokens.add(reusable ? new Token(Token.escape(piece), null, at, end) : Token.of(Token.escape(piece)));
+            tokens.add(end == Token.UNKNOWN ? Token.of(Token.escape(piece)) : new Token(Token.escape(piece), null, at, end));
             at = end;
         }
         return tokens;
@@ -85,6 +101,23 @@ final class Source {
 
     /** Returns this HTML with other tokens. It keeps the characters before the first change, and after the last. */
     String replace(List<Token> old, List<Token> wanted) {
+        return replace(old, wanted, List.of());
+    }
+
+    /** Does the same, and leaves the {@link Strays} in their tables. Returns null if there are none. */
+    @Nullable
+    String replaceAroundStrays(List<Token> old, List<Token> wanted) {
+        Set<Token> strays = Strays.of(old);
+        if (strays.isEmpty()) {
+            return null;
+        }
+        List<Token> kept = wanted.stream().filter(strays::contains).sorted(Comparator.comparingInt(Token::start)).toList();
+        List<Token> others = wanted.stream().filter(not(strays::contains)).toList();
+        List<Token> oldOthers = old.stream().filter(not(strays::contains)).toList();
+        return kept.size() == strays.size() ? replace(oldOthers, others, kept) : write(oldOthers, 0, 0, others, kept);
+    }
+
+    private String replace(List<Token> old, List<Token> wanted, List<Token> strays) {
         int most = Math.min(old.size(), wanted.size());
         int head = 0;
         while (head < most && old.get(head).canonical().equals(wanted.get(head).canonical())) {
@@ -98,23 +131,56 @@ final class Source {
                 && old.reversed().get(tail).canonical().equals(wanted.reversed().get(tail).canonical())) {
             tail++;
         }
-        while (head > 0 && !old.get(head - 1).isLocated()) {
+        while (head > 0 && (!old.get(head - 1).isLocated() || isUnescaped(old.get(head - 1)))) {
             head--;
         }
         while (tail > 0 && !old.reversed().get(tail - 1).isLocated()) {
             tail--;
         }
+        return write(old, head, tail, wanted, strays);
+    }
+
+    /** Returns this HTML with other tokens, without the characters between them that the parser has ignored. */
+    String replaceAll(List<Token> old, List<Token> wanted) {
+        return write(old, 0, 0, wanted, List.of());
+    }
+
+    /* Keeps the characters of some tokens at the start and at the end. */
+    private String write(List<Token> old, int head, int tail, List<Token> wanted, List<Token> strays) {
         // A page keeps what is around its body.
         List<Token> body = offset > 0 ? List.of() : old.stream().filter(Token::isLocated).toList();
         int from = head > 0 ? old.get(head - 1).end()
                 : offset > 0 ? 0 : body.isEmpty() ? html.length() : body.getFirst().start();
         int to = tail > 0 ? old.reversed().get(tail - 1).start()
                 : body.isEmpty() ? html.length() : body.getLast().end();
+        List<Token> changed = Strays.merge(wanted.subList(head, wanted.size() - tail),
+                strays.stream().filter(stray -> from <= stray.start() && stray.end() <= to).toList());
         StringBuilder result = new StringBuilder().append(html, 0, from);
-        for (Token token : wanted.subList(head, wanted.size() - tail)) {
-            append(token.isLocated() ? html.substring(token.start(), token.end()) : token.html(), result);
+        NavigableMap<Integer, Token> unescaped = new TreeMap<>();
+        for (Token token : changed) {
+            if (isUnescaped(token)) {
+                unescaped.put(result.length(), token);
+            }
+            append(spelling(token), result);
         }
-        return result.append(html, to, html.length()).toString();
+        result.append(html, to, html.length());
+        unescaped.descendingMap().forEach((at, token) -> {
+            if (!continuation(result, at).equals(continuation(html, token.start()))) {
+                result.replace(at, at + 1, token.canonical());
+            }
+        });
+        return result.toString();
+    }
+
+    /* Such a character could become markup if other characters follow it than before. */
+    private boolean isUnescaped(Token token) {
+        return token.isLocated() && token.end() == token.start() + 1 && "<&".indexOf(html.charAt(token.start())) >= 0;
+    }
+
+    /* Returns the characters that decide whether a "<" or an "&" is text. */
+    private static String continuation(CharSequence html, int at) {
+        Matcher matcher = CONTINUATION.matcher(html).region(at, html.length());
+        return matcher.lookingAt() ? matcher.group() : "";
     }
 
     /** Returns tokens without the spelling of this HTML, which is of no use if its tags are nested wrongly. */

@@ -34,6 +34,9 @@ record Token(String canonical, @Nullable Node node, int start, int end) {
 
     /** Escapes all that could end a comment, raw text or an attribute value, in case that a browser sees one there. */
     static String escape(String text) {
+        if (text.length() == 1 && "&<>\"\r".indexOf(text.charAt(0)) < 0) {
+            return text;
+        }
         return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace("\"", "&quot;")
                 .replace("\r", "&#13;");
     }

@@ -4,6 +4,9 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.HtmlLosses;
 import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.ColumnLimits;
+import dev.thalweg.richtext.internal.markup.EditHistory;
+import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import java.util.List;
 import java.util.regex.Matcher;
@@ -26,15 +29,36 @@ public final class HtmlText implements TextFormat {
 
     private record Lossy(List<String> losses) implements Writer {}
 
-    private record Keeping(KeptMarkup markup, Boundaries boundaries) implements Writer {
+    private record Exceeding(String exceededLimit) implements Writer {}
+
+    private record Keeping(KeptMarkup markup, Boundaries boundaries, EditHistory history) implements Writer {
         @Override
-        public @Nullable Written write(String value, String before, String after) {
-            // An empty last paragraph may be one that the editor has added by itself.
+        public @Nullable Written write(String value, String before, String after, String user) {
             boolean standard = value.equals(before);
-            KeptMarkup.Revised revised = standard && (!after.endsWith(EMPTY_END) || before.endsWith(EMPTY_END)) ? null
-                    : markup.apply(value, before, after, boundaries);
-            return revised != null ? new Written(revised.column(), new Keeping(markup, revised.boundaries()))
-                    : standard ? new Written(after, new Keeping(markup, Boundaries.NONE)) : null;
+            KeptMarkup.Revised revised = markup.restore(value, before, after, boundaries, history, user);
+            // An empty last paragraph may be one that the editor has added by itself.
+            if (revised == null && (!standard || after.endsWith(EMPTY_END) && !before.endsWith(EMPTY_END))) {
+                revised = markup.apply(value, before, after, boundaries);
+            }
+            if (standard && (revised == null || revised.brokenTag() != null)) {
+                revised = new KeptMarkup.Revised(after, Boundaries.NONE, null);
+            }
+            if (revised == null) {
+                return null;
+            }
+            EditHistory longer = standard && history.isEmpty() ? history
+                    : history.with(user, value, revised.column(), before, after);
+            return new Written(revised.column(), new Keeping(markup, revised.boundaries(), longer), revised.brokenTag());
+        }
+
+        @Override
+        public boolean hasHistory() {
+            return !history.isEmpty();
+        }
+
+        @Override
+        public Writer withoutHistory() {
+            return new Keeping(markup, boundaries, EditHistory.EMPTY);
         }
     }
 
@@ -55,6 +79,11 @@ public final class HtmlText implements TextFormat {
         markup = keepsMarkup ? new KeptMarkup(RichTextFormat.forColumns()) : null;
     }
 
+    /** Returns why texts cannot work with the application's libraries, or null. */
+    static @Nullable String libraryProblem() {
+        return JsoupVersion.problem();
+    }
+
     @Override
     public String export(SharedString text) {
         String html = format.export(text.collaborative()).stripTrailing();
@@ -66,8 +95,17 @@ public final class HtmlText implements TextFormat {
                 .replaceAll(link -> Matcher.quoteReplacement(HARMLESS.matcher(link.group()).replaceAll(" $1")));
     }
 
+    /** A value that exceeds a limit for reading gives a text with only its words, or with nothing. */
     @Override
     public void set(SharedString text, String value) {
+        try {
+            setWhole(text, ColumnLimits.ofImport(value) == null ? value : "");
+        } catch (IllegalArgumentException nestedTooDeeply) {
+            setWhole(text, ColumnLimits.flattened(value));
+        }
+    }
+
+    private void setWhole(SharedString text, String value) {
         // Kept markup lacks the space that a user has just typed. It is no difference if the export lacks it, too.
         String export = markup == null || value.contains("white-space") ? "" : format.export(text.collaborative());
         // The edits that would lose these are rejected.
@@ -85,12 +123,22 @@ public final class HtmlText implements TextFormat {
 
     @Override
     public Writer writer(String export, String value) {
-        if (markup == null) {
-            return new Lossy(losses(value));
+        String tooLarge = ColumnLimits.ofImport(value);
+        tooLarge = tooLarge == null && markup != null ? ColumnLimits.ofKeptMarkup(value, export) : tooLarge;
+        if (tooLarge != null) {
+            return new Exceeding(tooLarge);
         }
+        try {
+            return markup == null ? new Lossy(losses(value)) : keeping(markup, export, value);
+        } catch (IllegalArgumentException nestedTooDeeply) {
+            return new Exceeding(String.valueOf(nestedTooDeeply.getMessage()).replace("the input has", "it has"));
+        }
+    }
+
+    private Writer keeping(KeptMarkup markup, String export, String value) {
         Boundaries boundaries = markup.check(value, export);
         if (boundaries != null) {
-            return new Keeping(markup, boundaries);
+            return new Keeping(markup, boundaries, EditHistory.EMPTY);
         }
         // The text can have more than the value, such as a space at its end.
         return markup.check(value, normalize(value)) == null ? new Lossy(List.of("markup that cannot be kept"))
@@ -99,7 +147,7 @@ public final class HtmlText implements TextFormat {
 
     @Override
     public Writer writer() {
-        return markup == null ? Writer.EXPORT : new Keeping(markup, Boundaries.NONE);
+        return markup == null ? Writer.EXPORT : new Keeping(markup, Boundaries.NONE, EditHistory.EMPTY);
     }
 
     @Override

@@ -2,10 +2,13 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.internal.Declarations;
+import dev.thalweg.spring.RowLink;
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,6 +33,10 @@ final class LinkedTexts {
         link.keptMarkup
                 .forEach(
                         name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
+        String problem = link.texts.values().stream().anyMatch(HtmlText.class::isInstance) ? HtmlText.libraryProblem() : null;
+        if (problem != null) {
+            SafeLog.of(RowLink.class).log(Level.WARNING, problem);
+        }
     }
 
     /** Returns the names of the texts that some changes concern. */

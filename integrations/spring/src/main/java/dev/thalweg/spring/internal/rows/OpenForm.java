@@ -16,7 +16,7 @@ final class OpenForm {
     private static final int REPORTED_DEFERRALS = 3;
 
     private final DocumentKey document;
-    private final TextColumns texts = new TextColumns();
+    private final TextColumns texts;
     private @Nullable Row shown;
     private NormalizedValues normalized = NormalizedValues.NONE;
     /* Null until a token or a poll has compared the texts. */
@@ -32,6 +32,7 @@ final class OpenForm {
 
     OpenForm(DocumentKey document) {
         this.document = document;
+        texts = new TextColumns(document);
     }
 
     DocumentKey document() {

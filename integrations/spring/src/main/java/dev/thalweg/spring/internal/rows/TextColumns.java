@@ -2,6 +2,9 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.spring.RowLink;
+import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -15,13 +18,16 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
 
 /** Tells whether the texts of one document stand for the values of their columns, and finds their new values. Thread-safe. */
 /*
  * A column can differ from the export of its text: it has other markup, or a hook has trimmed it. Copying that back at
  * once would remove the space that a user has just typed. So this class remembers pairs of an export and a value, by
  * their hashes. A pair is true whenever both occur, so it does no harm if the commit or the refresh fails. Polls and
- * refreshes run beside the writes, and may still see the pairs before the latest.
+ * refreshes run beside the writes, and may still see the pairs before the latest. The writer of a pair has the
+ * history that has led to it, so the history ends when the document is unloaded, as it is for an erasure or a deletion.
  */
 final class TextColumns {
     /** Other code has changed the column of an edited text. The edit is deferred until the document has that change. */
@@ -33,6 +39,7 @@ final class TextColumns {
         }
     }
 
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
     /* A hook may change the beginning of a word that it accepts as a whole, so editors see its changes only after this. */
     private static final Duration PAUSE = Duration.ofSeconds(2);
     private static final int MAX_PAIRS = 8;
@@ -56,6 +63,11 @@ final class TextColumns {
     }
 
     private final Map<Table.Text, Map<String, Pair>> pairs = new ConcurrentHashMap<>();
+    private final DocumentKey document;
+
+    TextColumns(DocumentKey document) {
+        this.document = document;
+    }
 
     /** Returns whether an export is known to stand for a value, and lacks no changes of a hook. */
     boolean knows(Table.Text text, String export, String value) {
@@ -72,7 +84,11 @@ final class TextColumns {
         if (wanted != null) {
             format.set(string, wanted);
             export = format.export(string);
-            note(text, export, value, pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
+            // A refresh can see a value that is newer than its draft. The pair of that edit stays.
+            Pair latest = pair == null ? known(text, export, value) : null;
+            if (latest == null || latest.hooked != null || export.equals(value) && !latest.writer.hasHistory()) {
+                note(text, export, value, pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
+            }
         }
         return export;
     }
@@ -103,6 +119,9 @@ final class TextColumns {
                 return null;
             }
             throw new Outdated();
+        } else if (pair.writer.exceededLimit() != null) {
+            throw new Rejected(text.name(), Rejected.READ_ONLY,
+                    "This text cannot be edited here, because " + pair.writer.exceededLimit());
         } else if (isDamaged(text, pair)) {
             throw new Rejected(text.name(), Rejected.READ_ONLY,
                     "This text cannot be edited here, because it would lose "
@@ -112,15 +131,25 @@ final class TextColumns {
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
         }
-        TextFormat.Written written = pair.writer.write(value, before, after);
+        TextFormat.Written written = pair.writer.write(value, before, after, user());
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {
             throw new Rejected(text.name(), Rejected.INVALID,
                     "This change cannot be saved, because it would also change formatting that this editor does not show");
+        } else if (written.brokenTag() != null && !text.simplifies()) {
+            throw new Rejected(text.name(), Rejected.INVALID,
+                    "This change cannot be saved, because it would also change or move the template tag "
+                            + SafeLog.shorten(written.brokenTag(), MAX_LOSS_LENGTH));
         }
         note(text, after, written.value(), new Pair(written.next(), null));
         return written.value().equals(value) && !value.equals(after) ? null : written.value();
+    }
+
+    /* The transaction of a write runs as the author of its edit. */
+    private static String user() {
+        Authentication author = SecurityContextHolder.getContext().getAuthentication();
+        return author == null ? "" : author.getName();
     }
 
     /** Notes what the hooks of a write have made of the texts that it has changed. */
@@ -128,6 +157,7 @@ final class TextColumns {
         for (Difference.Cell cell : merge.updates) {
             Table.Text text = cell.column().text;
             if (text != null && !cell.row().text(text).equals(readBack.text(text))) {
+                forgetHistory(text);
                 note(text, Objects.requireNonNull(edit.after.get(cell.row().id)).text(text), readBack.text(text),
                         new Pair(text.format().writer(), System.nanoTime()));
             }
@@ -142,7 +172,7 @@ final class TextColumns {
     }
 
     private static boolean isDamaged(Table.Text text, @Nullable Pair pair) {
-        return pair != null && !text.simplifies() && !pair.writer.losses().isEmpty();
+        return pair != null && (pair.writer.exceededLimit() != null || !text.simplifies() && !pair.writer.losses().isEmpty());
     }
 
     /* Returns null if the text needs a refresh. */
@@ -155,16 +185,28 @@ final class TextColumns {
         return pair;
     }
 
-    private static Pair imported(Table.Text text, String export, String value) {
-        return new Pair(export.equals(value) ? text.format().writer() : text.format().writer(export, value), null);
+    /* Returns the pair for a value that no known edit has written. */
+    private Pair imported(Table.Text text, String export, String value) {
+        forgetHistory(text);
+        TextFormat.Writer writer = export.equals(value) ? text.format().writer() : text.format().writer(export, value);
+        if (writer.exceededLimit() != null) {
+            LOG.log(Level.WARNING, "The text " + text.name() + " of " + document + " is read-only, because "
+                    + writer.exceededLimit());
+        }
+        return new Pair(writer, null);
+    }
+
+    private void forgetHistory(Table.Text text) {
+        pairs(text).replaceAll((key, pair) -> new Pair(pair.writer.withoutHistory(), pair.hooked));
     }
 
     private @Nullable Pair known(Table.Text text, String export, String value) {
-        return export.equals(value) ? new Pair(text.format().writer(), null) : pairs(text).get(key(export, value));
+        Pair pair = pairs(text).isEmpty() ? null : pairs(text).get(key(export, value));
+        return pair == null && export.equals(value) ? new Pair(text.format().writer(), null) : pair;
     }
 
     private void note(Table.Text text, String export, String value, Pair pair) {
-        if (!export.equals(value)) {
+        if (!export.equals(value) || pair.writer.hasHistory()) {
             pairs(text).put(key(export, value), pair);
         }
     }

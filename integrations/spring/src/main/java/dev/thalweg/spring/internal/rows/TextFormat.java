@@ -16,14 +16,32 @@ public sealed interface TextFormat permits PlainText, HtmlText {
             return List.of();
         }
 
-        /** Returns the value after an edit between two exports, or null if that needs other changes, too. */
-        default @Nullable Written write(String value, String before, String after) {
-            return new Written(after, EXPORT);
+        /** Returns the limit that the value exceeds, so that it cannot be edited at all, or null. */
+        default @Nullable String exceededLimit() {
+            return null;
+        }
+
+        /** Returns the value after a user's edit between two exports, or null if that needs other changes, too. */
+        default @Nullable Written write(String value, String before, String after, String user) {
+            return new Written(after, EXPORT, null);
+        }
+
+        /** Returns whether this has earlier values, from which removed content gets its markup again. */
+        default boolean hasHistory() {
+            return false;
+        }
+
+        default Writer withoutHistory() {
+            return this;
         }
     }
 
-    /** A new value, and the writer for the edit after it. */
-    record Written(String value, Writer next) {}
+    /**
+     * A new value, and the writer for the edit after it.
+     *
+     * @param brokenTag a template tag that the value has changed or displaced although the user has not, or null
+     */
+    record Written(String value, Writer next, @Nullable String brokenTag) {}
 
     /** Returns the value for the column. */
     String export(SharedString text);

@@ -76,6 +76,11 @@ class LinkedTextTest {
         }
 
         @Bean
+        RowLink lenient() {
+            return Catalog.link("lenient-").keepMarkup("body").allowSimplifying("body");
+        }
+
+        @Bean
         RowLink simplified() {
             return Catalog.link("simplified-").allowSimplifying("body").readOnly("notes");
         }
@@ -271,6 +276,81 @@ class LinkedTextTest {
         assertThat(column("body")).doesNotContain("here");
         save(ada, page -> Suggestions.accept(page.body(), Suggestions.list(page.body()).getFirst().id()));
         assertThat(column("body")).isEqualTo("<p class=lead><b class=new>Two</b> pumps &lt;here&gt;</p>" + rest);
+    }
+
+    private SharedDocument<Page> kept(String body) {
+        Catalog.insert(sql, ++key, "", body);
+        return open(user, "kept-" + key);
+    }
+
+    private static void setBody(SharedDocument<Page> document, String html) {
+        save(document, page -> RichTexts.setHtml(page.body().collaborative(), html));
+    }
+
+    @Test
+    void undoBringsBackTheMarkupAfterAColleagueHasTyped() {
+        String value = "<div class=row><h2 id=top>Pump</h2><p class=lead>Quiet motor</p></div><p>End</p>";
+        var ada = kept(value);
+        setBody(ada, "<p>x</p>");
+        setBody(ada, "");
+        assertThat(column("body")).isEmpty();
+        setBody(ada, "<h2>Pump</h2><p>Quiet motor</p><p>End</p>");
+        assertThat(column("body")).isEqualTo(value);
+
+        setBody(ada, "<h2>Pump</h2><p>End</p>");
+        try (ThalwegClient other = application.getBean(TestClients.class).of("bob");
+                var bob = result(other.openExisting(ada.id(), Catalog.TYPE))) {
+            save(bob, page -> append(page.body(), "s"));
+        }
+        soon().until(() -> texts(ada).endsWith("Ends"));
+        assertThat(ada.undo()).isTrue();
+        result(ada.synced());
+        assertThat(column("body")).isEqualTo(value.replace("End", "Ends"));
+    }
+
+    @Test
+    void removedMarkupIsForgottenAfterAJobOrAnErasure() {
+        String value = "<p>Pump</p><h2 id=top>Motor</h2>";
+        var ada = kept(value);
+        setBody(ada, "<p>Pump</p>");
+        job("body = '<p>Valve</p>'");
+        awaitTexts(ada, "|Valve");
+        setBody(ada, "<p>Pump</p><h2>Motor</h2>");
+        assertThat(column("body")).doesNotContain("top");
+
+        var erased = kept(value);
+        setBody(erased, "<p>Pump</p>");
+        result(backend.eraseHistory(erased.id()));
+        setBody(open(user, erased.id()), "<p>Pump</p><h2>Motor</h2>");
+        assertThat(column("body")).contains("Motor").doesNotContain("top");
+    }
+
+    @Test
+    void anEditThatBreaksATemplateTagIsRejectedUnlessTheTextMayBeSimplified() {
+        String value = "<p class=a><#if a>one</p></#if><p>two</p>";
+        String joined = "<p>&lt;#if a>onetwo</p>";
+        assertThat(rejection(kept(value), page -> RichTexts.setHtml(page.body().collaborative(), joined)))
+                .endsWith("because it would also change or move the template tag </#if>");
+        setBody(open(user, "lenient-" + key), joined);
+        assertThat(column("body")).isEqualTo("<p class=a><#if a>onetwo</p></#if>");
+    }
+
+    @Test
+    void onlyATextThatIsTooDeepOrTooLargeIsReadOnly() {
+        String deep = "<div>".repeat(300) + "Deep <b>pump</b>" + "</div>".repeat(300);
+        Catalog.insert(sql, ++key, "", deep);
+        for (String prefix : List.of("kept-", "article-", "simplified-")) {
+            var ada = open(user, prefix + key);
+            assertThat(texts(ada)).isEqualTo("|Deep pump");
+            assertThat(ada.canEdit("body")).isFalse();
+            save(ada, page -> page.form().root().set("name", prefix));
+            assertThat(rejection(open(backend, ada.id()), page -> append(page.body(), "!")))
+                    .endsWith("it has at least 257 levels of elements, and the limit is 256");
+            assertThat(column("body")).isEqualTo(deep);
+        }
+        String words = "x".repeat((int) (Runtime.getRuntime().maxMemory() / 450));
+        assertThat(new HtmlText(true).writer("<p>" + words + "</p>", "<p class=a>" + words + "</p>").exceededLimit())
+                .matches("it is too large: it needs about \\d+ MB of memory, and the limit is \\d+ MB");
     }
 
     @Test

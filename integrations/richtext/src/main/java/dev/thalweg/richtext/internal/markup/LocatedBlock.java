@@ -14,12 +14,12 @@ import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
 
 /** A block with its place in the HTML. An image counts as a paragraph that has only this image. */
-final class Part {
+final class LocatedBlock {
     static final Set<String> LAYOUT = Set.of("textAlign", "dir", "indent");
 
     /** A character, a line break or an object that the block shows. */
     static final class Unit {
-        final Part part;
+        final LocatedBlock block;
         /** Equal for two units of which an edit can make one from the other. */
         final String key;
         JsonObject marks;
@@ -34,8 +34,8 @@ final class Part {
         @Nullable
         Unit kept;
 
-        Unit(Part part, String key, JsonObject marks, JsonObject values) {
-            this.part = part;
+        Unit(LocatedBlock block, String key, JsonObject marks, JsonObject values) {
+            this.block = block;
             this.key = key;
             this.marks = marks;
             completedMarks = marks;
@@ -56,7 +56,7 @@ final class Part {
     }
 
     final int index;
-    final Block block;
+    final Block content;
     final String type;
     final JsonObject attributes;
     /** How many of its containers it shares with the block before it. */
@@ -71,25 +71,24 @@ final class Part {
     int from;
     int to;
 
-    Part(int index, Block block, int shared) {
+    LocatedBlock(int index, Block content, int shared) {
         this.index = index;
-        this.block = block;
+        this.content = content;
         this.shared = shared;
-        boolean image = block.type.equals("image");
-        type = image ? "paragraph" : block.type;
-        attributes = image ? Attributes.filter(block.attributes(), LAYOUT::contains) : block.attributes();
-        if (block.isAtom()) {
-            addObject(block.type, Attributes.filter(block.attributes(), name -> !LAYOUT.contains(name)),
+        boolean image = content.type.equals("image");
+        type = image ? "paragraph" : content.type;
+        attributes = image ? Attributes.filter(content.attributes(), LAYOUT::contains) : content.attributes();
+        if (content.isAtom()) {
+            addObject(content.type, Attributes.filter(content.attributes(), name -> !LAYOUT.contains(name)),
                     JsonObject.EMPTY);
         }
-        for (Run run : block.runs) {
+        for (Run run : content.runs) {
             JsonObject marks = Schema.STANDARD.marks(run.marks());
             if (run.isMarker()) {
                 addObject(run.embed(), run.embedAttributes(), marks);
             } else {
                 run.text().codePoints()
-                        .forEach(
-                                point -> units.add(new Unit(this, Character.toString(point), marks, JsonObject.EMPTY)));
+                        .forEach(point -> units.add(new Unit(this, Characters.of(point), marks, JsonObject.EMPTY)));
             }
         }
         LinkDefaults.complete(units);
@@ -124,11 +123,11 @@ final class Part {
     }
 
     List<String> containerTypes() {
-        return block.path.stream().map(Container::type).toList();
+        return content.path.stream().map(Container::type).toList();
     }
 
     /** Returns whether the other block is equal, apart from its containers. */
-    boolean hasContentOf(Part other) {
+    boolean hasContentOf(LocatedBlock other) {
         boolean same = type.equals(other.type) && attributes.equals(other.attributes)
                 && units.size() == other.units.size();
         for (int i = 0; same && i < units.size(); i++) {
