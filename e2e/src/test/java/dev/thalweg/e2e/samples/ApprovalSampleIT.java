@@ -87,15 +87,18 @@ class ApprovalSampleIT {
             grace.navigate("about:blank");
         }
         try (ChildProcess sample = run.start()) {
-            Page bob = logIn(sample.awaitLine("Open "), "bob");
+            String address = sample.awaitLine("Open ");
+            Page bob = logIn(address, "bob");
             bob.getByText("All requests").waitFor();
             await().atMost(Duration.ofMinutes(1)).pollInSameThread()
-                    .until(() -> bob.reload() != null && bob.locator("#inbox").isVisible());
-            assertThat(bob.locator("#inbox :is(a, p)")).hasText(new String[] {
-                "grace mentioned you on “Tripod · Price” in Survey kit <2031>",
-                "@bob Is <b>this</b> the list price?"});
+                    .until(() -> bob.request().get(address + "thalweg/inbox").text().contains("\"unread\":1"));
+            bob.reload();
+            button(bob, "Notifications, 1 unread").click();
+            assertThat(bob.locator(".thalweg-entry bdi"))
+                    .hasText(new String[] {"@bob Is <b>this</b> the list price?", "Survey kit <2031>"});
             inspect(bob, "inbox");
-            bob.locator("#inbox a").click();
+            bob.locator(".thalweg-entry").click();
+            assertThat(bob.locator(".thalweg-thread[aria-current]")).containsText("the list price?");
             assertThat(bob.getByLabel("Price", EXACT).last()).hasAttribute("data-thalweg-threads", "1");
             bob.navigate("about:blank");
         }

@@ -76,8 +76,8 @@ public final class Inbox {
      * for the delay, one instance of the application gets one call with all the user's unread notifications that were
      * in no earlier reminder.
      *
-     * @param logins returns the login of a user id, for the {@link DocumentAuthorizer}. If there is none, or if it
-     *               throws a {@code UsernameNotFoundException}, the user gets no reminder
+     * @param logins returns the login of a user id, for the {@link DocumentAuthorizer}. Return none for a disabled
+     *               account. The user then gets no reminder, and neither after a {@code UsernameNotFoundException}
      * @param send   is called again after five minutes if it throws, if it has not returned by then, or if the process
      *               has stopped during the call. So catch permanent errors, such as an invalid address
      * @throws IllegalArgumentException if the delay is negative or longer than 30 days

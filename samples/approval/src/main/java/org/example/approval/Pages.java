@@ -17,12 +17,12 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Serves the pages. Edits in the form do not pass through it: they go to Thalweg's service. */
 @Controller
-record Pages(ThalwegClient thalweg, Requests requests, Inbox inbox) {
+record Pages(ThalwegClient thalweg, Requests requests) {
     private record Values(Purchase purchase, String reason) {}
 
     @GetMapping("/")
-    String list(Principal user, Model model) {
-        model.addAttribute("rows", requests.all()).addAttribute("inbox", inbox.of(user.getName()));
+    String list(Model model) {
+        model.addAttribute("rows", requests.all());
         return "list";
     }
 

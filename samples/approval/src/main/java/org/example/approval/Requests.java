@@ -4,6 +4,7 @@ import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
+import dev.thalweg.spring.Inbox;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +30,14 @@ class Requests implements DocumentAuthorizer {
     @Override
     public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
         return find(documentId).map(row -> DocumentRole.EDITOR);
+    }
+
+    /** Fills the bell in the header. The requester learns of all comments. */
+    @Bean
+    Inbox inbox() {
+        return Inbox.of("comments", (tenant, id) -> find(id)
+                .map(row -> new Inbox.Page(row.title().isBlank() ? "Untitled" : row.title(), "/requests/" + id)))
+                .watchers((tenant, id) -> find(id).map(Row::requester).stream().toList());
     }
 
     /** The handler is called a second after the last edit of a request, and after a restart for what it has missed. */
