@@ -1,0 +1,162 @@
+// Gives one container to the descendants of a thalweg-document.
+
+import type { Comments } from "../comments/index.js";
+import type { Suggestions } from "../suggestions/index.js";
+import type { SharedString } from "../thalweg-string.js";
+import type { Container } from "../thalweg.js";
+import type { FormValue } from "../forms/options.js";
+import { FORMS, isInForm, own, type Control } from "./controls.js";
+import type { Modules } from "./modules.js";
+import { detailsOf } from "./opening.js";
+
+/** The attribute of bound forms and elements. A morph removes it, because the server's HTML lacks it. */
+export const LIVE = "data-thalweg-live";
+
+/** What stays with a container while elements come and go. */
+interface Shared {
+    readonly value: FormValue;
+    /** By the names of texts; the empty one stands for fields and rows. */
+    readonly comments: Map<string, Comments>;
+    readonly suggestions: Map<string, Suggestions>;
+}
+
+const shared = new WeakMap<Container, Shared>();
+
+function sharedOf(container: Container): Shared {
+    if (!shared.has(container)) {
+        const { link, configuration } = detailsOf(container);
+        const tree = container.initialObjects[link.tree] as unknown as { viewWith(configuration: unknown): { root: FormValue } };
+        shared.set(container, { value: tree.viewWith(configuration).root, comments: new Map(), suggestions: new Map() });
+    }
+    return shared.get(container)!;
+}
+
+const once = <T>(made: Map<string, T>, key: string, make: () => T): T => made.get(key) ?? made.set(key, make()).get(key)!;
+
+/* Reconnecting makes an element render anew. */
+const restart = (element: Element) => element.parentNode!.insertBefore(element, element.nextSibling);
+
+export class Bindings {
+    readonly value: FormValue;
+    readonly #forms = new Map<Element, { readonly end: () => void; readonly comments: Comments | undefined }>();
+    readonly #elements = new Set<Element>();
+    readonly #warned = new Set<string>();
+
+    /** @param modules those that have been loaded */
+    constructor(private readonly host: Element, readonly container: Container, private readonly modules: Partial<Modules>) {
+        this.value = sharedOf(container).value;
+    }
+
+    /** Binds the descendants that the element has now. */
+    update(): void {
+        if ([...this.#forms.keys(), ...this.#elements].some((each) => this.host.contains(each) && !each.hasAttribute(LIVE))) {
+            this.#recoverFromMorph();
+        }
+        this.#elements.forEach((each) => this.host.contains(each) || this.#elements.delete(each));
+        this.#bindForms();
+        this.#bindElements();
+        this.#warnOfOtherControls();
+    }
+
+    end(): void {
+        [...this.#forms.keys()].forEach((each) => this.#unbind(each));
+        this.#elements.forEach((each) => Object.assign(each, { container: undefined, comments: undefined, suggestions: undefined }).removeAttribute(LIVE));
+        this.#elements.clear();
+    }
+
+    /* A morph has put the server's values and children into elements that stay. */
+    #recoverFromMorph(): void {
+        [...this.#forms.keys()].filter((each) => !each.hasAttribute(LIVE)).forEach((each) => this.#unbind(each));
+        const statuses = [...document.querySelectorAll("thalweg-status:not([data-thalweg-state])")];
+        new Set([...this.#elements, ...statuses]).forEach((each) => each.isConnected && !each.hasAttribute(LIVE) && restart(each));
+    }
+
+    #unbind(element: Element): void {
+        this.#forms.get(element)!.end();
+        this.#forms.delete(element);
+        element.removeAttribute(LIVE);
+    }
+
+    #text(name: string): SharedString {
+        return this.container.initialObjects[name] as unknown as SharedString;
+    }
+
+    #comments(name: string): Comments | undefined {
+        const { container } = this;
+        const module = detailsOf(container).link.comments ? this.modules["comments/index.js"] : undefined;
+        return module && once(sharedOf(container).comments, name, () => new module.Comments({ container, ...name && { text: this.#text(name) } }));
+    }
+
+    #suggestions(name: string): Suggestions | undefined {
+        const { container } = this;
+        const module = detailsOf(container).link.comments ? this.modules["suggestions/index.js"] : undefined;
+        return module && once(sharedOf(container).suggestions, name, () => new module.Suggestions({ container, text: this.#text(name) }));
+    }
+
+    #bindForms(): void {
+        const { host, container, value } = this;
+        const { link } = detailsOf(container);
+        const texts = own<HTMLTextAreaElement>(host, ":is(textarea, input):not([type=hidden], [data-unbound], [data-rows] *, [data-new-row] *)")
+            .filter((each) => link.text.includes(each.name) && isInForm(host, each));
+        const forms = own<HTMLFormElement>(host, FORMS);
+        const comments = this.#comments("");
+        const wanted = new Set<Element>([...texts, ...forms]);
+        this.#forms.forEach((bound, each) => (!wanted.has(each) || bound.comments !== comments) && this.#unbind(each));
+        const bind = (element: Element, start: (module: Modules["forms/index.js"]) => () => void) => {
+            if (!this.#forms.has(element)) {
+                this.#forms.set(element, { end: start(this.modules["forms/index.js"]!), comments });
+                element.setAttribute(LIVE, "");
+            }
+        };
+        // Texts come first, so that their forms leave them alone.
+        texts.forEach((each) => bind(each, ({ bindInput }) => bindInput(each, { container, text: this.#text(each.name) })));
+        forms.forEach((each) => bind(each, ({ bindForm }) => bindForm(each, { container, value, careful: true, comments })));
+    }
+
+    #bindElements(): void {
+        const { host, container } = this;
+        const { link, client } = detailsOf(container);
+        const give = (element: Element, properties: object) => {
+            this.#elements.add(Object.assign(element, properties));
+            element.toggleAttribute(LIVE, true);
+        };
+        const textOf = (editor: Element) => editor.getAttribute("text") ?? "";
+        const editors = own<Element & { readonly dom: Node }>(host, "thalweg-editor").filter((editor) => link.html.includes(textOf(editor))
+            || this.#warn(`thalweg-editor is not bound: its text must be one of the link's HTML columns (${link.html.join(", ")}), was "${textOf(editor)}"`));
+        for (const editor of editors) {
+            // A swap has replaced the children of a running editor.
+            if (!editor.contains(editor.dom)) {
+                restart(editor);
+            }
+            give(editor, { container, comments: this.#comments(textOf(editor)), suggestions: this.#suggestions(textOf(editor)) });
+        }
+        own(host, "thalweg-status, thalweg-people").forEach((each) => give(each, { container }));
+        own(host, "thalweg-history").forEach((each) => give(each, { client, container }));
+        for (const threads of own(host, "thalweg-threads")) {
+            if (link.comments) {
+                give(threads, { editors, form: own(host, FORMS)[0], comments: ["", ...link.text, ...link.html].map((name) => this.#comments(name)),
+                    suggestions: editors[0] && this.#suggestions(textOf(editors[0])) });
+            } else {
+                this.#warn('thalweg-threads is not bound: the document\'s type needs Comments.in(parts, "comments")');
+            }
+        }
+    }
+
+    #warnOfOtherControls(): void {
+        const { fields, text } = detailsOf(this.container).link;
+        for (const control of own<Control>(this.host, ":is(input, textarea, select)[name]:not([type=hidden], [data-unbound], [data-unbound] *)")) {
+            if (!isInForm(this.host, control) && [...fields, ...text].includes(control.name.split(".")[0]!)) {
+                this.#warn(`Thalweg does not save the control "${control.name}", because it is not in a form with method="dialog" inside thalweg-document. `
+                    + "If that is intended, add data-unbound.");
+            }
+        }
+    }
+
+    #warn(message: string): false {
+        if (!this.#warned.has(message)) {
+            this.#warned.add(message);
+            console.warn(message);
+        }
+        return false;
+    }
+}

@@ -1,0 +1,62 @@
+// Finds what a thalweg-document binds, and keeps users from entering what nothing would save.
+
+export const ELEMENTS = "thalweg-editor, thalweg-threads, thalweg-history, thalweg-status, thalweg-people";
+/** Other forms are not bound, so that a search cannot write a column. */
+export const FORMS = "form[method=dialog]:not([data-unbound])";
+
+const BLOCKED = "data-thalweg-blocked";
+const FAILURE = "data-thalweg-failure";
+/* The messages of the elements are in a module, which may be what has failed. */
+const TEXTS = {
+    en: { old: "This browser is too old to edit here.", failed: "Editing could not be started. Please reload the page." },
+    de: { old: "Dieser Browser ist zu alt, um hier zu bearbeiten.", failed: "Die Bearbeitung konnte nicht gestartet werden. Bitte laden Sie die Seite neu." },
+};
+
+export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLButtonElement;
+
+/** Returns the descendants that match a selector, except those inside Thalweg's elements and inside other documents. */
+export const own = <E extends Element>(host: Element, selector: string): E[] =>
+    [...host.querySelectorAll<E>(selector)].filter((each) => each.parentElement!.closest(`thalweg-document, ${ELEMENTS}`) === host);
+
+/** Returns whether a control belongs to a form that is bound, or will be. */
+export const isInForm = (host: Element, { form }: Control): boolean => form !== null && form.matches(FORMS) && host.contains(form);
+
+/** Makes the controls of the bound forms read-only, or undoes that. Users can still copy what they have typed. */
+export function block(host: Element, blocked: boolean): void {
+    if (!blocked) {
+        for (const control of own(host, `[${BLOCKED}]`)) {
+            control.removeAttribute(control.getAttribute(BLOCKED)!);
+            control.removeAttribute(BLOCKED);
+        }
+        return;
+    }
+    for (const control of own<Control>(host, "input, textarea, select, button")) {
+        if (isInForm(host, control) && !control.matches("[data-unbound], [disabled], [readonly]")) {
+            const attribute = control.matches(":read-write") ? "readonly" : "disabled";
+            control.setAttribute(attribute, "");
+            control.setAttribute(BLOCKED, attribute);
+        }
+    }
+}
+
+/** Says that editing is impossible. */
+export function showFailure(host: Element, reason: "old" | "failed"): void {
+    const note = document.createElement("p");
+    note.className = "thalweg-error";
+    note.textContent = TEXTS[/^de\b|^de_/i.test(host.closest("[lang]")?.getAttribute("lang") ?? "") ? "de" : "en"][reason];
+    note.setAttribute("role", "alert");
+    note.setAttribute(FAILURE, "");
+    own(host, `[${FAILURE}]`).forEach((each) => each.remove());
+    host.prepend(note);
+    block(host, true);
+}
+
+/** Turbo and htmx restore copies of pages. The editor in such a copy would accept keys, and lose them. */
+export function clearCopy(host: Element): void {
+    for (const editor of own<Element & { container?: unknown }>(host, "thalweg-editor").filter(({ container }) => !container)) {
+        editor.querySelectorAll("[contenteditable]").forEach((each) => each.removeAttribute("contenteditable"));
+        editor.querySelectorAll(".thalweg-editor-bar").forEach((each) => each.remove());
+    }
+    own(host, `[${FAILURE}]`).forEach((each) => each.remove());
+    block(host, false);
+}

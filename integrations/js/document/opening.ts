@@ -1,0 +1,110 @@
+// Opens the documents of thalweg-document. The cache repeats a failed opening, and closes a left document once its work is saved.
+
+import { Cache, isTemporary } from "../stores/cache.js";
+import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
+import { workOf } from "../stores/work.js";
+import type { Container, ThalwegClient, TokenProvider } from "../thalweg.js";
+import type { Load } from "./modules.js";
+import type { Link, Responses } from "./requests.js";
+
+/** What the loader knows of an element's document. */
+export interface Source {
+    readonly name: string;
+    readonly tenant: string | undefined;
+    /** The responses to the requests that were made when the element was connected. */
+    readonly first: Promise<Responses>;
+    /** Makes these requests again. */
+    readonly ask: () => Promise<Responses>;
+    readonly load: Load;
+}
+
+export interface Opened {
+    readonly client: ThalwegClient;
+    readonly link: Link;
+    readonly configuration: unknown;
+    readonly user: unknown;
+}
+
+interface Connection {
+    readonly client: ThalwegClient;
+    /** The tokens that have been fetched for the documents that are being opened. */
+    readonly tokens: Map<string, string>;
+}
+
+/* Each edit of a text writes its whole column. */
+const TYPING_MILLIS = 500;
+
+const opened = new WeakMap<Container, Opened>();
+const connections = new Map<string, Connection>();
+let cache = new Cache<Container>();
+
+export const detailsOf = (container: Container): Opened => opened.get(container)!;
+
+/* Ids are only compared, so they need not be decoded as UTF-8. */
+function userOf(token: string): unknown {
+    return (JSON.parse(atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"))) as { user?: { id?: unknown } }).user?.id;
+}
+
+/* With Turbo and htmx, a page outlives a login. The status shows the work of a client's documents together, so each user has their own. */
+function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Responses): Connection {
+    const key = JSON.stringify([options.url, options.tenant, userOf(token), link.full]);
+    let connection = connections.get(key);
+    if (!connection) {
+        const tokens = new Map<string, string>();
+        const tokenProvider: TokenProvider = { fetchToken(request) {
+            const fetched = tokens.get(request.documentId ?? "");
+            tokens.delete(request.documentId ?? "");
+            return fetched ? Promise.resolve(fetched) : options.tokenProvider.fetchToken(request);
+        } };
+        const client = new Client({ ...options, tokenProvider });
+        // The cache calls `open`, but only the link may create a document.
+        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens });
+    }
+    return connection;
+}
+
+async function open({ name, load }: Source, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
+    const { link, token } = responses;
+    const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
+    const { schema, configurations } = responses.declare(module);
+    const { client, tokens } = connectionOf(module.ThalwegClient, responses);
+    const note = (container: Container) => {
+        opened.set(container, { client, link, configuration: configurations[link.tree], user: userOf(token) });
+        return container;
+    };
+    tokens.set(name, token);
+    try {
+        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS }).opener.open((next) => replace(note(next)), wanted));
+    } finally {
+        tokens.delete(name);
+    }
+}
+
+/** Returns the store of a document. It takes over a container that is still open, unless that is another user's. */
+export async function storeOf(source: Source): Promise<OpeningStore<Container>> {
+    const key = JSON.stringify([source.tenant, source.name]);
+    const state = cache.state(key);
+    if (state && "value" in state && !await source.first.then(({ token }) => userOf(token) === detailsOf(state.value).user, isTemporary)) {
+        // Its documents stay open until their work is saved.
+        cache = new Cache();
+    }
+    let first: Promise<Responses> | undefined = source.first;
+    const store = openingStore<Container>({ cache, key, opener: {
+        async open(replace, wanted) {
+            const responses = first ?? source.ask();
+            first = undefined;
+            return open(source, await responses, replace, wanted);
+        },
+        work: workOf,
+    } });
+    return { ...store, subscribe(listener) {
+        const failedBefore = store.get().error !== undefined;
+        const unsubscribe = store.subscribe(listener);
+        // The cache remembers a failure for a moment, but the user may have logged in since.
+        if (failedBefore) {
+            store.retry();
+        }
+        first = undefined;
+        return unsubscribe;
+    } };
+}
