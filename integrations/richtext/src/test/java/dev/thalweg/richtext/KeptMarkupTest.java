@@ -106,6 +106,10 @@ class KeptMarkupTest {
                 <p><img class=a src=/a alt=old></p>
                 <img src=/a alt=new>
                 <p><img class="a" src="/a" alt="new"></p>
+
+                <p><img src=/a style="height:100px; width:200px; float:left"></p>
+                <img src=/a width=50>
+                <p><img src="/a" style="float:left" width="50"></p>
                 """);
     }
 

@@ -143,6 +143,8 @@ public final class RowLink {
      * Like {@link #text}, for rich text in a column with HTML. Edits write no scripts, event handlers or unsafe URLs. A
      * value with {@linkplain #unsupportedHtml unsupported markup} is read-only, unless you call {@link #keepMarkup}.
      *
+     * <p>A value is also read-only if it has more than 256 levels of elements, or is too large for the maximum heap.
+     *
      * <p>A hook that adds unsupported markup needs {@link #keepMarkup} or {@link #allowSimplifying}.
      *
      * <p>In a Tiptap of your own, leave the option {@code inline} of {@code Image} off, because it hides each image
@@ -159,9 +161,17 @@ public final class RowLink {
      * Makes an edit of some {@link #html} columns change only what the user has changed. Classes, ids, styles, figures,
      * comments, frames and blank lines stay, although editors do not show them. So do scripts that other code has written.
      *
-     * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Content that
-     * is moved, or deleted and brought back, has only the standard markup. Spaces that a browser would collapse can be
-     * left out. A colour, font or alignment that a whole block inherits can be replaced, but not removed.
+     * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Spaces that
+     * a browser would collapse can be left out. A colour, font or alignment that a whole block inherits can be replaced,
+     * but not removed.
+     *
+     * <p>Content that a user removes and brings back unchanged, by undo or paste, gets its markup again. For that, about
+     * 1 MB of the latest edits stay in memory while the document is open. They are forgotten on a restart or an erasure, and
+     * when other code or a hook changes the column. A copy has only the standard markup.
+     *
+     * <p>The tags of templates, such as those of FreeMarker and Handlebars, keep their source and their place. An edit is
+     * rejected if it would change or move one that the user has not touched, unless you call {@link #allowSimplifying}.
+     * Users can edit and add tags, and so write any expression.
      *
      * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
      * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in
