@@ -36,6 +36,13 @@ create table if not exists customer_labels (
   primary key (customer_id, labels_id)
 );
 
+create table if not exists picture (
+  id uuid primary key,
+  customer_id bigint not null references customer on delete cascade,
+  type varchar(20) not null,
+  content blob not null
+);
+
 alter table customer add column if not exists discount int default 0 not null;
 alter table customer add column if not exists notes text;
 alter table customer add column if not exists description text;

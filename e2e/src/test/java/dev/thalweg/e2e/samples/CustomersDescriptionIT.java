@@ -11,17 +11,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.FilePayload;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
+import java.awt.image.BufferedImage;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import javax.imageio.ImageIO;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -46,7 +53,7 @@ class CustomersDescriptionIT {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         // On a busy machine, the first query can exceed its time limit.
-        browser.expect("status of 503 ");
+        browser.expect("status of (503|401|403|413|415) ");
         ReleasedSample.copy(ReleasedSample.DATA.resolve("6f37161b/customers"), data);
         Path job = Files.writeString(data.resolve("job.sql"), """
                 update customer set description = '<p class="lead" onclick="steal()">Rivers</p><script>steal()</script><p>Canals</p>'
@@ -61,6 +68,8 @@ class CustomersDescriptionIT {
             Page bob = logIn(address + "customers/1", "bob");
             assertThat(control(ada, "Email")).hasAttribute("data-thalweg-threads", "1");
             write(ada, bob);
+            suggest(ada, bob);
+            addPictures(ada, bob);
             assertThat(ada.request().get(address + "webjars/thalweg/THIRD-PARTY.txt").text())
                     .contains("== @tiptap/core", "== prosemirror-view", "== linkifyjs", "Permission is hereby granted");
             for (int width : List.of(1280, 390)) {
@@ -70,6 +79,11 @@ class CustomersDescriptionIT {
                 }
                 assertThat(ada.evaluate("document.documentElement.scrollWidth")).isEqualTo(width);
             }
+            ada.emulateMedia(new Page.EmulateMediaOptions().setColorScheme(ColorScheme.DARK));
+            assertThat(ada.locator("#customer")).hasCSS("background-color", "rgb(31, 34, 40)");
+            Axe.findsNothingSerious(ada, "dark");
+            bob.context().clearCookies();
+            upload(bob, "late.png", picture(), "You are no longer logged in.");
             List.of(ada, bob).forEach(page -> page.navigate("about:blank"));
         }
     }
@@ -87,6 +101,43 @@ class CustomersDescriptionIT {
         assertThat(ada.request().get(ada.url()).text()).contains("<p>Rivers<strong>ide</strong></p>")
                 .doesNotContain("steal");
         Axe.findsNothingSerious(ada, "description");
+    }
+
+    private static void suggest(Page ada, Page bob) {
+        bob.getByLabel("Suggest changes").check();
+        text(bob).press("ControlOrMeta+End");
+        bob.keyboard().type(" too");
+        assertThat(text(ada).locator(".thalweg-insertion")).hasText(" too");
+        awaitSaved(bob);
+        assertThat(ada.request().get(ada.url()).text()).doesNotContain("Canals too");
+        button(ada, "Accept").click();
+        ada.waitForCondition(() -> ada.request().get(ada.url()).text().contains("Canals too"));
+        bob.getByLabel("Suggest changes").uncheck();
+    }
+
+    private static void addPictures(Page ada, Page bob) throws IOException {
+        text(ada).press("ControlOrMeta+End");
+        upload(ada, "script.svg", "<svg onload='steal()'/>".getBytes(StandardCharsets.UTF_8), "format is not accepted");
+        upload(ada, "large.png", Arrays.copyOf(picture(), 6_000_000), "too large");
+        upload(ada, "map.png", picture(), "");
+        assertThat(text(bob).locator("img[src^='/customers/1/pictures/']")).hasJSProperty("naturalWidth", 120);
+        awaitSaved(ada);
+        assertThat(ada.request().get(ada.url()).text()).contains("<img src=\"/customers/1/pictures/");
+        text(ada).locator("img[src]").click();
+        button(ada, "Alternative text").click();
+        ada.keyboard().type("A map\n");
+    }
+
+    private static void upload(Page page, String name, byte[] content, String message) {
+        page.waitForFileChooser(button(page, "Picture")::click)
+                .setFiles(new FilePayload(name, name.endsWith(".svg") ? "image/svg+xml" : "image/png", content));
+        assertThat(page.locator(".thalweg-editor-bar > [role=alert]")).containsText(message);
+    }
+
+    private static byte[] picture() throws IOException {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ImageIO.write(new BufferedImage(120, 40, BufferedImage.TYPE_INT_RGB), "png", bytes);
+        return bytes.toByteArray();
     }
 
     /* Bob changes a field in which Ada is typing, and stays in it. */
