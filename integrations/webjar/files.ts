@@ -1,7 +1,7 @@
 // Writes the files of the WebJar.
 // arguments: the built npm package, the folder with the editor's libraries, the folder of the WebJar
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, brotliDecompressSync, gzip } from "node:zlib";
@@ -52,8 +52,9 @@ async function classicScript(entry: string, options: BuildOptions): Promise<Uint
     return outputFiles[0].contents;
 }
 
-// Pages name the first three files, so their addresses have no hash.
 const files = new Map<string, Uint8Array>([
+    // A browser that is too old for the modules must still run this script, which tells its user so.
+    ["document.js", await classicScript(join(source, "document/loader.js"), { target: "es2018", supported: { "dynamic-import": true } })],
     ["importmap.js", await classicScript("importmap.ts", { target: "es2022" })],
     ["elements.css", sources.read("elements/elements.css")],
     ["LICENSE", sources.read("LICENSE")],
@@ -61,10 +62,6 @@ const files = new Map<string, Uint8Array>([
     ["THIRD-PARTY.txt", Buffer.from(licences)],
     ...[...modules].map(([file, bytes]) => [`${folder}/${file}`, bytes] as const),
 ]);
-if (existsSync(join(source, "document/loader.js"))) {
-    // A browser that is too old for the modules must still run this script, which tells its user so.
-    files.set("document.js", await classicScript(join(source, "document/loader.js"), { target: "es2018", supported: { "dynamic-import": true } }));
-}
 
 const known = lastCompressed();
 await Promise.all([...files].filter(([file]) => isCode(file)).map(async ([file, bytes]) => {

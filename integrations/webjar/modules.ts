@@ -1,5 +1,5 @@
 // Bundles all subpaths in one build, so that each module and its state exist once, and a page needs few files.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join, posix, relative } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { isProgram, type Sources } from "./sources.js";
@@ -42,8 +42,7 @@ export interface Bundle {
 
 /** @param libraries the folder with the packages that the editor needs */
 export async function bundle(sources: Sources, libraries: string): Promise<Bundle> {
-    const entries = [...sources.subpaths.values(), ...[DOCUMENT].filter((file) => existsSync(join(sources.folder, file)))]
-        .filter((file) => !isProgram(file));
+    const entries = [...sources.subpaths.values(), DOCUMENT].filter((file) => !isProgram(file));
     // The editor has private copies of the modules that need a library, because other subpaths get theirs from the page.
     const plain = sources.closureOf(...entries.filter((entry) => !sources.needsLibrary(entry)));
     const isPrivate = (file: string) => !plain.has(file);

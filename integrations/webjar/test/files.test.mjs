@@ -48,10 +48,27 @@ test("each module exists once, apart from the editor's own", () => {
 
 test("the files that the manual names exist, and all code is also compressed", () => {
     const files = filesOf(WEBJAR);
-    for (const file of ["importmap.js", "elements.css", "LICENSE", "NOTICE", "THIRD-PARTY.txt"]) assert.ok(files.includes(file), file);
+    for (const file of ["document.js", "importmap.js", "elements.css", "LICENSE", "NOTICE", "THIRD-PARTY.txt"]) assert.ok(files.includes(file), file);
     for (const file of files.filter((each) => /\.(js|css|wasm)$/.test(each))) {
         const read = (suffix) => readFileSync(join(WEBJAR, file + suffix));
         assert.ok(brotliDecompressSync(read(".br")).equals(read("")) && gunzipSync(read(".gz")).equals(read("")), file);
+    }
+});
+
+/** Returns the number of files that modules need with their static imports, and their kilobytes with Brotli. */
+function costOf(...entries) {
+    const { inputs } = buildSync({ entryPoints: entries, absWorkingDir: MODULES, outdir: "unused", bundle: true, format: "esm",
+        external: ["../thalweg-*"], metafile: true, write: false, logLevel: "error" }).metafile;
+    const files = Object.keys(inputs);
+    return { files: files.length, kB: files.reduce((total, file) => total + readFileSync(join(MODULES, `${file}.br`)).length / 1000, 0) };
+}
+
+test("a page with the tag, and one with only the inbox, load little beside the client", () => {
+    for (const [entries, files, kB] of [
+        [["document/element.js", "editor/index.js"], 5, 225], [["document/element.js", "forms/index.js"], 6, 70], [["inbox/index.js"], 2, 20],
+    ]) {
+        const cost = costOf(...entries);
+        assert.ok(cost.files <= files && cost.kB <= kB, `${entries}: ${JSON.stringify(cost)}`);
     }
 });
 

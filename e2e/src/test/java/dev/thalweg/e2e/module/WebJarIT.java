@@ -69,9 +69,10 @@ class WebJarIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            app backend forms                                   | 9  | ''
-            app backend editor                                  | 7  | editor
+            app backend forms                                   | 7  | ''
+            app backend editor                                  | 6  | editor
             elements                                            | 7  | history people status threads
+            inbox                                               | 2  | inbox
             comments comments/internal suggestions stores       | 20 | ''
             images quill peers testing wasm local               | 20 | ''
             """)
