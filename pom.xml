@@ -941,6 +941,13 @@
       </modules>
     </profile>
     <profile>
+      <!-- Likewise, together with the profile webjar. -->
+      <id>articles</id>
+      <modules>
+        <module>e2e/articles</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- The WebJar needs npm and the whole npm package, which other builds leave out. -->
       <id>webjar</id>
       <modules>

@@ -15,6 +15,8 @@
 
   <properties>
     <java.version>21</java.version>
+    <!-- The other main class is that of the benchmark first-edit. -->
+    <start-class>org.example.articles.Application</start-class>
     <thalweg.version>0.1.0-SNAPSHOT</thalweg.version>
     <!-- Otherwise the jar keeps the libraries of an earlier build. -->
     <maven.jar.forceCreation>true</maven.jar.forceCreation>

@@ -7,9 +7,17 @@ const BURST = INITIAL_WINDOW / 2;
 
 const at = (time: number, task: () => void) => setTimeout(task, Math.max(0, time - performance.now()));
 
+interface Link {
+  port: number;
+  /** Those that it has begun to send to clients. */
+  bytes: number;
+  /** When each part of them arrives, in milliseconds since 1970. */
+  arrivals: { time: number; bytes: number }[];
+}
+
 /** Starts a proxy, which counts the bytes that it sends to clients. */
-export async function startLink(port: number, megabits: number, roundTrip: number): Promise<{ port: number; bytes: number }> {
-  const link = { port: 0, bytes: 0 };
+export async function startLink(port: number, megabits: number, roundTrip: number): Promise<Link> {
+  const link: Link = { port: 0, bytes: 0, arrivals: [] };
   let freeAt = 0;
   const server = createServer({ noDelay: true }, (client) => {
     const origin = connect({ host: "127.0.0.1", port, noDelay: true });
@@ -24,6 +32,7 @@ export async function startLink(port: number, megabits: number, roundTrip: numbe
         window -= length;
         link.bytes += length;
         freeAt = Math.max(freeAt, performance.now()) + 8 * length / (1000 * megabits);
+        link.arrivals.push({ time: performance.timeOrigin + freeAt + roundTrip / 2, bytes: length });
         at(freeAt + roundTrip / 2, () => client.write(down.shift()!));
         at(freeAt + roundTrip, () => {
           window += 2 * length;

@@ -23,6 +23,8 @@ const { values } = parseArgs({
     edits: { type: "string" },
     fluid: { type: "boolean", default: false },
     rounds: { type: "string", default: "3" },
+    // For first-edit.ts.
+    only: { type: "string", default: "" },
     // For text-return.ts.
     keys: { type: "string", default: "100+3000,5000+5000" },
     // For contract.ts.
@@ -53,6 +55,7 @@ export const settings = {
   fluid: values.fluid,
   keys: values.keys.split(","),
   rounds: Number(values.rounds),
+  only: new RegExp(values.only),
   pages: Number(values.pages),
   threads: Number(values.threads),
   photos: Number(values.photos),

@@ -13,7 +13,8 @@ import picocli.CommandLine.Unmatched;
 /** {@code ./dev bench first-edit}: measures how soon pages with Thalweg and Yjs accept edits. */
 @Command(name = "first-edit", mixinStandardHelpOptions = true, description = {
     "The times until Tiptap and a form are visible, accept an edit and have stored it, with Yjs and Thalweg. Needs Linux and Chromium; takes about five minutes.",
-    "", "  --rounds N          measurements of each figure (default 3)", ""})
+    "", "  --rounds N          measurements of each figure (default 3)",
+    "  --only REGEX        only the pages whose titles match; a rendered page also needs the plain one", ""})
 public final class FirstEditBenchmark implements Callable<Integer> {
     @Unmatched
     private List<String> options = new ArrayList<>();
