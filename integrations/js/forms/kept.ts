@@ -142,10 +142,14 @@ export class KeptValues {
                         values.forEach(receive);
                     }
                 };
-                if (this.locks) {
-                    const signal = AbortSignal.timeout(PATIENCE_MILLIS);
+                const { locks } = this;
+                if (locks) {
+                    const patience = new AbortController();
+                    const giveUp = () => patience.abort();
+                    // In a busy page, the timer would overtake a lock that was granted long ago. The query comes after that.
+                    setTimeout(() => locks.query().then(giveUp, giveUp), PATIENCE_MILLIS);
                     // A browser can also refuse to use locks.
-                    this.locks.request(key, { signal }, take).catch(() => signal.aborted || take());
+                    locks.request(key, { signal: patience.signal }, take).catch(() => patience.signal.aborted || take());
                 } else {
                     take();
                 }

@@ -211,6 +211,24 @@ class LeavingFormsIT extends OrderForms {
         assertThat(control(other, "budget")).hasValue("12x");
     }
 
+    @Test
+    void aPageThatIsBusyAfterBindingGetsItsTypedValue() throws IOException {
+        Page ada = open("plain", "Ada", Scopes.ALL);
+        ada.onDialog(Dialog::accept);
+        ada.evaluate(STEPS, "store");
+        enter(control(ada, "budget"), "12x");
+        ada.reload();
+        assertThat(ada.locator("#status")).hasText("connected");
+
+        ada.evaluate("""
+                async () => {
+                    bind(await openAgain({ store: "orders" }));
+                    for (const end = Date.now() + 2500; Date.now() < end;);
+                }""");
+
+        assertThat(control(ada, "budget")).hasValue("12x");
+    }
+
     @ParameterizedTest
     @CsvSource({"connect, ''", "store, bob"})
     void theNextUserOfAPageDoesNotGetATypedValue(String before, String store) throws IOException {
