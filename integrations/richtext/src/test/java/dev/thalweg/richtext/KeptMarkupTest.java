@@ -86,6 +86,10 @@ class KeptMarkupTest {
                 <table><tr><td><p></p><p>x</p></td></tr></table>
                 <table class=a><tbody><tr><td class=b><br><p>x</p></td></tr></tbody></table>
 
+                <table><tbody><tr><td>one</td></tr><tr><td>two<iframe src=/v></iframe></td></tr></tbody></table>
+                <table><tr><td>one</td></tr></table>
+                <table><tbody><tr><td>one</td></tr></tbody></table><iframe src=/v></iframe>
+
                 <div class=a><p>one</p></div>¶
                 (empty)
                 (empty)

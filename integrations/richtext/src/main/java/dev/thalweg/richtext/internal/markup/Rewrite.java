@@ -37,7 +37,7 @@ final class Rewrite {
         BitSet repairs = rewrite.repairs();
         rewrite.blocks.stream().filter(block -> !repairs.get(block.index)).forEach(block -> rewrite.write(block,
                 block.index + 1 < export.blocks.size() ? export.blocks.get(block.index + 1).shared : 0));
-        rewrite.skipped.between(column.leaves.size(), List.of());
+        rewrite.skipped.end();
         rewrite.out.enter(List.of(), List.of());
         return rewrite.out.tokens;
     }

@@ -37,9 +37,7 @@ final class SkippedLeaves {
     void between(int end, List<Frame> following) {
         List<Frame> common = following.subList(0, Frame.shared(out.open, following));
         if (!isInTable(common)) {
-            displaced.forEach(leaf -> write(leaf, common, leaf.path.stream().filter(each -> !column.isContainer(each)
-                    && Frame.indexOf(common, each) < 0 && leaf.inline().contains(each)).toList()));
-            displaced.clear();
+            writeDisplaced(common);
         }
         boolean spaced = false;
         boolean deleted = false;
@@ -53,6 +51,18 @@ final class SkippedLeaves {
                 deleted = false;
             }
         }
+    }
+
+    /** Writes all leaves that are left after the last block. */
+    void end() {
+        between(column.leaves.size(), List.of());
+        writeDisplaced(List.of());
+    }
+
+    private void writeDisplaced(List<Frame> frames) {
+        displaced.forEach(leaf -> write(leaf, frames, leaf.path.stream().filter(each -> !column.isContainer(each)
+                && Frame.indexOf(frames, each) < 0 && leaf.inline().contains(each)).toList()));
+        displaced.clear();
     }
 
     /** Writes the leaves that belong to elements which end or begin before a new block. */
