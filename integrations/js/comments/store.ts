@@ -89,6 +89,11 @@ export class Store {
         return this.#byText.get(text)?.has(id) ? this.#threads.get(id) : undefined;
     }
 
+    /** Returns whether any text or target has a thread. */
+    has(id: string): boolean {
+        return this.#threads.has(id);
+    }
+
     threadIds(text: string): Iterable<string> {
         return this.#byText.get(text) ?? [];
     }

@@ -124,7 +124,8 @@ export class Card {
 
     /** Shows all replies from the next update on. */
     unfold(): void {
-        this.#folded = [];
+        // A new array would render the card again.
+        this.#folded = this.#folded?.length === 0 ? this.#folded : [];
     }
 
     /** Presses the button that has a shortcut. Returns whether there is one. A card with unsent words has no shortcuts. */

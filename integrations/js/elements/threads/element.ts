@@ -25,6 +25,7 @@ import { PageLink } from "./link.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
+import { isGone, itemWithId } from "./requested.js";
 import { reportCards, threadInAddress } from "./shown.js";
 import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
@@ -99,6 +100,10 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #current: string | undefined;
     #applied: string | undefined;
     #hasReadAddress = false;
+    /* The key of the item that `selected` has named, and whether its words or its control were in the page when it was revealed. */
+    #requested: { readonly key: string; isPlaced: boolean } | undefined;
+    /* The value of `selected` that the notice has reported as deleted. */
+    #missing: string | undefined;
     /* What the next update does once the cards are in the page. */
     #afterRender: (() => void) | undefined;
     /* Where the user was when they started a thread. */
@@ -124,7 +129,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.addEventListener("keydown", this.#pressed);
         return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
             this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold),
-            () => labelListeners.delete(update), ...places.sources.map(containerOf).map((each) => (each.disposed ? undefined : each.on("closed", update))));
+            () => labelListeners.delete(update),
+            ...places.sources.map(containerOf).flatMap((each) => (each.disposed ? [] : [each.on("closed", update), each.on("connected", update)])));
     }
 
     /* Typing a suggestion changes only its words, which must not update all other cards. */
@@ -166,6 +172,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.#items = [...items.values()];
         this.#selectFromAddress();
         this.#applySelected();
+        this.#reportMissing(texts);
         this.#drafts.follow(sources);
         this.#offerTarget();
         this.#drafts.all.forEach((draft) => followAvailability(draft, lacksInternal, sources));
@@ -245,6 +252,9 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         return ordered.map((item) => {
             const group = groups.get(item) ?? [];
             const card = this.#parts.keep(item.key, [], () => this.#createCard());
+            if (item.key === this.#requested?.key) {
+                card.unfold();
+            }
             card.show(item, draftsOf(item), context, item === group[0] || item.key === this.#current ? group : []);
             setAttributes(card.element, { "aria-current": item.key === this.#current && "true" });
             return card;
@@ -380,15 +390,33 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         }
     }
 
-    /* The thread that a link names may arrive later than the property. */
+    /* The thread that a link names may arrive later than the property, and its editor later than the thread. */
     #applySelected(): void {
         if (this.selected !== this.#applied) {
-            const item = this.#items.find((each) => hasId(each, this.selected));
+            const item = itemWithId(this.#items, this.selected);
             [this.#current, this.#applied] = [item?.key, item && this.selected];
+            this.#requested = item && { key: item.key, isPlaced: false };
             if (item) {
                 this.#toolbar.showsResolved = item.resolved === true;
                 this.#afterRender ??= () => this.#layout.reveal();
             }
+        }
+        const requested = this.#requested;
+        if (requested?.isPlaced === false && this.#items.some((item) => item.key === requested.key && this.#places.elementOf(item))) {
+            requested.isPlaced = true;
+            this.#afterRender ??= () => this.#layout.reveal();
+        }
+    }
+
+    #reportMissing(texts: Messages): void {
+        const { selected, target } = this;
+        const isWanted = selected !== this.#applied && selected && !target;
+        if (isWanted && selected !== this.#missing && isGone(selected, this.#places)) {
+            this.#missing = selected;
+            this.#notice = this.#places.suggestions.length > 0 ? texts.threadOrSuggestionGone : texts.threadDeleted;
+            this.#afterRender ??= () => this.#toolbar.feedback.scrollIntoView?.({ block: "nearest" });
+        } else if (this.#missing !== undefined && (!isWanted || selected !== this.#missing)) {
+            [this.#missing, this.#notice] = [undefined, ""];
         }
     }
 
@@ -407,6 +435,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         if (key !== this.#current) {
             const isOther = id !== this.selected;
             this.#current = key;
+            this.#requested = undefined;
             this.selected = this.#applied = id;
             this.#toolbar.showsResolved &&= key === undefined || item?.resolved === true;
             this.update();

@@ -95,8 +95,10 @@ export interface ThreadsProperties extends CommonProperties {
      */
     layout?: "list" | "margin" | undefined;
     /**
-     * The id of the selected thread or suggestion. The element scrolls to it as soon as it has arrived, even if it is resolved. Also an
-     * attribute. The event `thalweg-select` reports the user's choice. At first, it is the parameter `thalweg-thread` of the page's URL.
+     * The id of the selected thread or suggestion. The element shows all its comments and scrolls to it as soon as it has arrived, even
+     * if it is resolved, and once more if its editor starts later. If the connected document lacks it, the element says that it was
+     * deleted, unless it has a `target`. Also an attribute. The event `thalweg-select` reports the user's choice. At first, it is
+     * the parameter `thalweg-thread` of the page's URL.
      */
     selected?: string | undefined;
 }

@@ -292,6 +292,64 @@ class ReviewIT {
         assertThat(page.evaluate("sessionStorage.length + ' ' + asks()")).isEqualTo("0 false");
     }
 
+    @Test
+    void aLinkShowsItsWholeThreadAlsoIfTheEditorComesLater() {
+        visit(1280, 60, "");
+        page.evaluate("""
+                () => {
+                    window.ids = [0, 50].map((i) => comments.add(rangeOf(i, "thirty"), `About ${i}`));
+                    ids.forEach((id) => [1, 2, 3, 4].forEach((i) => comments.reply(id, `Answer ${i}`)));
+                    Object.assign(threads, { editor: undefined, selected: ids[1] });
+                }""");
+        assertThat(selected().locator(".thalweg-body")).hasCount(5);
+        assertThat(clause(50)).not().isInViewport();
+        page.evaluate("void (threads.editor = editor)");
+        page.waitForFunction("isLevel()");
+
+        // From then on, the user scrolls.
+        clause(0).scrollIntoViewIfNeeded();
+        page.evaluate("comments.reply(ids[1], 'Late')");
+        assertThat(selected().locator(".thalweg-body")).hasCount(6);
+        assertThat(clause(0)).isInViewport();
+        button("Show 2 more replies").click();
+        assertThat(selected().locator(".thalweg-body")).hasCount(5);
+    }
+
+    @Test
+    void aLinkToADeletedThreadSaysSo() {
+        visit(390, 60, "");
+        Locator notice = page.getByText("This thread was deleted");
+        page.evaluate("""
+                async () => {
+                    const [kept, deleted] = [1, 2].map((i) => comments.add(rangeOf(i, "thirty"), `About ${i}`));
+                    const elsewhere = new comments.constructor({ container, text: container.initialObjects.first })
+                        .add({ from: 3, to: 7 }, "Which?");
+                    const decided = suggestions.suggest([{ retain: rangeOf(3, "Monday").from }, { insert: "next " }]);
+                    suggestions.comment(decided, comments, "Why later?");
+                    suggestions.accept(decided);
+                    comments.delete(deleted);
+                    await container.synced();
+                    window.ids = { kept, deleted, elsewhere, decided };
+                    container.disconnect();
+                    threads.selected = deleted;
+                }""");
+        // Without a connection, the thread may still arrive.
+        assertThat(cards()).hasCount(2);
+        assertThat(notice).hasCount(0);
+        page.evaluate("container.connect()");
+        assertThat(notice).isInViewport();
+
+        page.evaluate("threads.selected = ids.elsewhere");
+        assertThat(notice).hasCount(0);
+        page.evaluate("threads.selected = ids.decided");
+        assertThat(selected()).containsText("Why later?");
+        page.evaluate("threads.selected = ids.kept");
+        inSelected("Delete comment").click();
+        inSelected("Delete").click();
+        assertThat(cards()).hasCount(1);
+        assertThat(notice).hasCount(0);
+    }
+
     private void visit(int width, int clauses, String store) {
         page = browser.visit(pages.address("/margin.html"),
                 new Browser.NewContextOptions().setViewportSize(width, 800).setHasTouch(width < 500));

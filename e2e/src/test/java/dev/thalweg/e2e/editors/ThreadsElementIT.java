@@ -336,7 +336,6 @@ class ThreadsElementIT {
                 "Math.round(box(0).bottom) === 600 && box(1).top - threads.getBoundingClientRect().top < 130");
         page.evaluate("threads.selected = ids[2]");
         assertThat(selected()).isInViewport();
-        button("Show 3 more replies").click();
         assertThat(selected().locator(".thalweg-body")).hasCount(6);
         assertThat(page.evaluate("document.documentElement.scrollWidth <= 320")).isEqualTo(true);
         page.evaluate("document.documentElement.style.cssText = 'color-scheme: dark; background: #111'");
