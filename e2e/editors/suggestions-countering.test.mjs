@@ -2,6 +2,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { Suggestions } from "thalweg/suggestions";
+import { joinedNumbers } from "./node_modules/thalweg/suggestions/numbers.js";
+import { runsOf } from "./node_modules/thalweg/suggestions/runs.js";
 import { open, positionOf } from "./reviewed.mjs";
 
 const TERMS = "<p>Pay in 30 days.</p><p>End</p>";
@@ -116,6 +118,31 @@ test("cut and paste still moves a suggestion", async (t) => {
     await ada.press("Control+v");
     await expect(TERMS, terms("90").replace("End", "about End"));
     assert.deepEqual(ada.suggestions.list().map(({ author }) => author.id), ["reviewer"]);
+});
+
+for (const [name, text, from, to, typed, numbers] of [
+    ["a whole number", "Pay 1,000 in 30 days", "|1,000", "1,000|", "2,500", []],
+    ["a group of digits", "Pay 1,000 in 30 days", "|1,000", "1|,000", "2", ["2,000"]],
+    ["a further digit", "Pay 1,000 in 30 days", "30|", "30|", "0", ["300"]],
+    ["a deleted digit", "Pay 1,000 in 300 days", "30|0", "300|", "", ["30"]],
+    ["a deleted number", "Pay 1,000 in 30 days", "|30", "30|", "", []],
+    ["a number before a full stop", "Pay 4. 5 days", "|4", "4|", "6", []],
+]) {
+    test(`the numbers that accepting gives, for ${name}`, async (t) => {
+        const { ada, reviewer } = await open(t, `<p>${text}</p>`);
+        await reviewer.at(from, to);
+        await (typed ? reviewer.type(typed) : reviewer.press("Backspace"));
+        await ada.at("|Pay");
+        assert.deepEqual(joinedNumbers(runsOf.get(ada.suggestions), idOf(ada, "reviewer"), []), numbers);
+    });
+}
+
+test("the number of a counter-offer depends on what is accepted with it", async (t) => {
+    const { ada } = await withOffer(t);
+    await ada.at("9|0 ");
+    await ada.type("5");
+    const [runs, offer, counterOffer] = [runsOf.get(ada.suggestions), idOf(ada, "reviewer"), idOf(ada, "ada")];
+    assert.deepEqual([[offer, []], [counterOffer, [offer]], [counterOffer, []]].map((each) => joinedNumbers(runs, ...each)), [[], ["950"], ["305"]]);
 });
 
 test("the option must be a boolean", async (t) => {

@@ -19,6 +19,7 @@ import { hasWords, type Draft } from "./drafts.js";
 import { tally } from "./groups.js";
 import { BIN, CHECK, PENCIL } from "./icons.js";
 import { isOfSuggestion, type Item } from "./items.js";
+import { resultsOf } from "./numbers.js";
 import { Parts } from "./parts.js";
 import type { ShownProposal } from "./proposal.js";
 import type { Subject } from "./subjects.js";
@@ -76,6 +77,7 @@ export class Card {
     /* The members of its group on which the user can decide, and the other suggestions that accepting them also accepts. */
     #members: readonly Item[] = [];
     #groupOffers: readonly Suggestion[] = [];
+    #results: readonly string[] = [];
     #header: HTMLElement | undefined;
     readonly #parts = new Parts();
     readonly #whole = new Parts();
@@ -94,6 +96,7 @@ export class Card {
         const labeler = labelers.get(suggesters.get(suggestions!)?.string ?? this);
         this.#labels = [suggestion?.deletedNodes, suggestion?.insertedNodes].map((nodes = [], side) => nodes.map((node) => labeler?.node(node, side === 0)));
         this.offers = offersOf(item);
+        this.#results = resultsOf(item, context.texts);
         this.#members = group.filter((each) => {
             const value = context.proposalOf(each);
             return each.suggestion ? each.suggestions!.canDecline(each.suggestion.id) : each.comments!.canComment && value?.apply && !value.obstacle;
@@ -106,13 +109,18 @@ export class Card {
             suggestion && avatarOf?.(suggestion.author), JSON.stringify(proposal), String(this.#labels), thread && this.#labelOf(thread),
             ...thread?.comments.map(({ author }) => avatarOf?.(author)) ?? [],
             ...drafts.flatMap((draft) => [draft, draft.error, draft.subject, draft.needsAudience, draft.isFollowUp]), context.hasAudiences, ...this.offers,
-            ...this.#members.map((each) => each.suggestion ?? JSON.stringify(context.proposalOf(each))), ...this.#groupOffers,
+            ...this.#members.map((each) => each.suggestion ?? JSON.stringify(context.proposalOf(each))), ...this.#groupOffers, String(this.#results),
         ], () => this.#render(drafts, outcome));
     }
 
     /** Shows a later state of its suggestion. */
     showSuggestion(suggestion: Suggestion): void {
         this.show({ ...this.item, suggestion }, this.#drafts, this.#context);
+    }
+
+    /** Whether accepting its suggestion now gives other numbers than it shows. */
+    get hasOtherResults(): boolean {
+        return String(resultsOf(this.item, this.#context.texts)) !== String(this.#results);
     }
 
     /** Sets what the card shows before its contents. */
@@ -212,6 +220,7 @@ export class Card {
             suggestion ? this.#keep("change", [suggestion, avatarOf?.(suggestion.author), String(this.#labels)],
                 () => h("div", "message", {}, this.#byline(suggestion.author, suggestion.time), changeOf(suggestion, texts, this.#labels)))
                 : fresh && fresh.choices!.length > 1 ? this.#keep("choices", [fresh.choices], () => this.#choices(fresh)) : this.#subject(outcome),
+            ...this.#results.map((result) => this.#keep(`result ${result}`, [], () => h("div", "result", {}, result))),
             proposal && this.#keep("proposal", [proposal.from, proposal.to], () => h("div", "outcome", {}, replacementOf(proposal.from, proposal.to, texts))),
             decision !== false && this.#keep("decision", [decision], () => h("div", "muted", {}, decision)),
             note !== "" && this.#keep("note", [note], () => h("div", "muted", {}, note)),

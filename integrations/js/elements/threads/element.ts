@@ -22,6 +22,7 @@ import { BUBBLE } from "./icons.js";
 import { hasId, idOf, inPageOrder, itemsOf, type Item } from "./items.js";
 import { Layout } from "./layout.js";
 import { PageLink } from "./link.js";
+import { watchSurroundings } from "./numbers.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
@@ -137,7 +138,12 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #watchSuggestions(suggestions: Suggestions): Unsubscribe {
         const stateOf = () => String([suggestions.suggesting, suggestions.canEdit, suggestions.canSuggest]);
         let [list, state] = [suggestions.list(), stateOf()];
-        return suggestions.on("changed", () => {
+        const stop = watchSurroundings(suggestions, (isNear) => {
+            if (this.#cards.some((card) => card.item.suggestion && isNear(card.item.suggestion.id) && card.hasOtherResults)) {
+                this.update();
+            }
+        });
+        return all(stop, suggestions.on("changed", () => {
             const [previous, previousState] = [list, state];
             [list, state] = [suggestions.list(), stateOf()];
             const [changed, ...others] = list.filter((each, i) => each !== previous[i]);
@@ -149,7 +155,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             } else {
                 this.update();
             }
-        });
+        }));
     }
 
     override disconnectedCallback(): void {

@@ -350,6 +350,31 @@ class ReviewIT {
         assertThat(notice).hasCount(0);
     }
 
+    @Test
+    void aCardShowsTheNumberThatAcceptingGives() {
+        visit(1280, 3, "");
+        Locator result = page.locator(".thalweg-result");
+        page.evaluate("""
+                () => {
+                    window.text = container.initialObjects.text;
+                    const { from, to } = rangeOf(1, "thirty");
+                    text.replaceText(window.at = from, to, "60");
+                    suggestions.suggest([{ retain: from }, { delete: 2 }, { insert: "30" }]);
+                }""");
+        assertThat(cards()).containsText("Replace 60 with 30");
+        assertThat(result).hasCount(0);
+        // This edit leaves the suggestion as it is.
+        page.evaluate("text.insertText(at, '1,5')");
+        assertThat(result).hasText("Accepting gives 1,530");
+        page.evaluate("container.edit(() => text.removeText(at, at + 3))");
+        assertThat(result).hasCount(0);
+        page.evaluate("text.collaborative().apply([{ retain: at }, { delete: 2 }, { insert: '20' }])");
+        assertThat(result).hasText("Accepting gives 2030");
+        cards().getByText("Add").click();
+        inSelected("Accept").click();
+        assertThat(clause(1)).containsText("within 2030 days");
+    }
+
     private void visit(int width, int clauses, String store) {
         page = browser.visit(pages.address("/margin.html"),
                 new Browser.NewContextOptions().setViewportSize(width, 800).setHasTouch(width < 500));

@@ -1,0 +1,47 @@
+// Says in a card which numbers accepting its suggestion gives, and notices the edits that may change these.
+
+import { changesOf } from "../../prosemirror/spans.js";
+import type { Unsubscribe } from "../../stores/store.js";
+import type { Suggestions } from "../../suggestions/index.js";
+import { DIGIT, joinedNumbers, NUMBER_REACH } from "../../suggestions/numbers.js";
+import { runsOf } from "../../suggestions/runs.js";
+import type { Messages } from "../messages/index.js";
+import type { Item } from "./items.js";
+import { shortened } from "./wording.js";
+
+const MAX_NUMBERS = 100;
+
+/** Returns a sentence for each way to accept an item that joins its digits to others. */
+export function resultsOf({ suggestions, suggestion }: Item, texts: Messages): string[] {
+    if (!suggestion || !DIGIT.test(suggestion.inserted + suggestion.deleted)) {
+        return [];
+    }
+    const offers = suggestions!.acceptedWith(suggestion.id);
+    const sentence = (others: readonly string[], message: (numbers: string) => string) => {
+        const numbers = joinedNumbers(runsOf.get(suggestions!)!, suggestion.id, others);
+        return numbers.length > 0 ? [message(shortened(numbers.join("; "), MAX_NUMBERS))] : [];
+    };
+    return [...sentence(offers, texts.acceptingGives), ...offers.length > 0 && suggestions!.canEdit ? sentence([], texts.acceptingAloneGives) : []];
+}
+
+/**
+ * Reports edits beside suggestions, which leave their list as it is.
+ *
+ * @param listener is called in a microtask, with a test for the ids of these suggestions
+ */
+export function watchSurroundings(suggestions: Suggestions, listener: (isNear: (id: string) => boolean) => void): Unsubscribe {
+    const runs = runsOf.get(suggestions)!;
+    return runs.text.on("changed", ({ edits }) => {
+        if (runs.isEmpty) {
+            return;
+        }
+        const [change, ...further] = changesOf(edits, Infinity);
+        const grown = change?.edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : 0), change.length) ?? 0;
+        const near = change ? runs.within(change.at - NUMBER_REACH, change.at + grown + NUMBER_REACH) : [];
+        // In a transaction, the changed runs have not been read yet.
+        const mayBeAny = further.length > 0 || near.some(({ span }) => !span);
+        if (mayBeAny || near.length > 0) {
+            queueMicrotask(() => listener((id) => mayBeAny || near.some(({ entries }) => entries.some((entry) => entry.id === id))));
+        }
+    });
+}
