@@ -41,6 +41,39 @@ for (const [name, selection, keys] of [
     });
 }
 
+for (const [offer, number, suggesting] of [["90", "90", false], ["about 1,500", "1,500", false], ["90", "90", true]]) {
+    test(`digits after the offer ${offer} replace its number${suggesting ? " while suggesting" : ""}`, async (t) => {
+        const { ada, expect } = await withOffer(t, offer);
+        ada.suggestions.suggesting = suggesting;
+        await ada.at(`${offer}|`);
+        await ada.type("05");
+        await expect(TERMS, terms(`${offer}05`));
+        assert.deepEqual(listed(ada), [`reviewer -30 +${offer}`, `ada -${number} +${number}05`]);
+        await ada.press("Control+z");
+        assert.deepEqual(listed(ada), [`reviewer -30 +${offer}`]);
+        await ada.press("Control+y");
+        ada.suggestions.decline(idOf(ada, "reviewer"));
+        ada.suggestions.accept(idOf(ada, "ada"));
+        await expect(terms(`${offer}05`), terms(`${offer}05`));
+    });
+}
+
+test("an input method appends a digit to an offer", async (t) => {
+    const { ada, expect } = await withOffer(t);
+    const { view } = ada.editor;
+    await ada.at("90|");
+    const { from } = view.state.selection;
+    view.dom.dispatchEvent(new window.CompositionEvent("compositionstart"));
+    for (const [length, draft] of [[0, "0"], [1, "05"]]) {
+        view.dispatch(view.state.tr.insertText(draft, from, from + length));
+    }
+    view.dom.dispatchEvent(new window.CompositionEvent("compositionend"));
+    await new Promise((resolve) => ada.editor.on("update", resolve));
+    await ada.type("1");
+    await expect(TERMS, terms("90051"));
+    assert.deepEqual(listed(ada), ["reviewer -30 +90", "ada -90 +90051"]);
+});
+
 test("without the option, the words join the suggestion", async (t) => {
     const { ada, expect } = await withOffer(t, "90", false);
     await ada.at("|90", "90|");

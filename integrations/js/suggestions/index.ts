@@ -9,7 +9,7 @@ import { all } from "../stores/store.js";
 import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { CounterOffers } from "./counter-offers.js";
-import { isCounterOffer } from "./countering.js";
+import { extendedOffer, isCounterOffer } from "./countering.js";
 import { decide } from "./decisions.js";
 import { direct } from "./direct.js";
 import { History } from "./history.js";
@@ -49,7 +49,8 @@ export interface SuggestionsOptions {
      * its suggestions, and a deletion that also covers other text or the end of a block stays a direct edit.
      *
      * Typing in suggested rows, and pressing Enter in suggested words, also make counter-offers. Changes of formats and levels, and new
-     * words after a suggestion, stay direct edits.
+     * words after a suggestion, stay direct edits. A digit after an offered number replaces that number with the longer one, also while
+     * `suggesting` is true.
      */
     readonly counterOffers?: boolean | undefined;
 }
@@ -126,7 +127,7 @@ export class Suggestions {
             writable: () => (this.#suggesting ? this.canSuggest : this.canEdit || this.canSuggest),
             suggesting: () => this.suggesting,
             sizeOf: (id) => this.#runs.sizeOf(id),
-            translate: (edits, moved, recomposes) => (this.suggesting ? translate(this.#text, edits, this.#user!)
+            translate: (edits, moved, recomposes) => (this.suggesting ? this.#suggested(edits, this.#user!)
                 : this.#runs.isEmpty ? { stored: edits, correction: [] } : this.#direct(edits, moved, recomposes)),
             write: (stored, origin) => (this.suggesting || stored === this.#counterOffer?.stored ? this.#writeSuggested(stored, origin)
                 : this.#text.apply(stored, { origin })),
@@ -139,7 +140,11 @@ export class Suggestions {
         const plain = direct(this.#text, edits, moved, recomposes);
         const user = this.#counters && !moved && !suggesters.get(this)!.cutting ? this.#user : undefined;
         return user && isCounterOffer(this.#text, edits, plain.stored, user.id, this.#counterOffer?.id)
-            ? (this.#counterOffer = translate(this.#text, edits, user)) : plain;
+            ? (this.#counterOffer = this.#suggested(edits, user)) : plain;
+    }
+
+    #suggested(edits: readonly Edit[], user: Author): Translation & { readonly id: string } {
+        return (this.#counters ? extendedOffer(this.#text, edits, user) : undefined) ?? translate(this.#text, edits, user);
     }
 
     get #user(): Author | undefined {
