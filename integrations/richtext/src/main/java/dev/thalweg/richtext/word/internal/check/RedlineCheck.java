@@ -31,59 +31,41 @@ public final class RedlineCheck {
     /** Checks that accepting all changes of a file gives a text, with its suggestions accepted. */
     public static void accepted(PlainFile file, FlatText text, Omissions omissions) {
         List<Span> spans = PlainText.read(text);
-        joinedOffers(text, spans, omissions);
-        replacedUnderOffer(file.spans, spans, omissions);
+        joins(file.spans.stream().filter(span -> span.kind() == Span.Kind.WORDS).toList(), spans, text, omissions);
         Difference.between(Wording.accepted(spans), Wording.accepted(file.spans))
                 .forEach(each -> omissions.add(Difference.KIND, each.describe("with all changes accepted, the file")));
         references(file, each -> !each.shown(true).equals(each.shown(false)), omissions);
     }
 
-    /* Two pending replacements of one number or word can stand side by side. */
-    private static void joinedOffers(FlatText text, List<Span> spans, Omissions omissions) {
+    /*
+     * Reports neighbouring insertions that form a number or a word which nobody has proposed. Only the text tells the
+     * suggestions of one author apart, and only the file tracks direct edits, so both are searched.
+     */
+    private static void joins(List<Span> file, List<Span> spans, FlatText text, Omissions omissions) {
         List<List<String>> rivals = spans.stream().filter(Span::isDeleted)
                 .map(span -> Tags.deletions(text.attributes(span.position())).stream().map(SuggestionKeys::id).toList())
                 .filter(ids -> ids.size() > 1).toList();
-        List<Span> shown = spans.stream().filter(span -> !span.isDeleted() && !span.words().isEmpty()).toList();
-        for (int i = 1; i < shown.size(); i++) {
-            Span first = shown.get(i - 1);
-            Span second = shown.get(i);
-            Span.By one = first.tracked().insertion();
-            Span.By other = second.tracked().insertion();
-            if (one == null || other == null || one.equals(other)) {
-                continue;
-            }
-            if (Character.isDigit(first.words().charAt(first.words().length() - 1))
-                    && Character.isDigit(second.words().charAt(0))) {
-                omissions.add(Difference.KIND, first.clause() + ": two suggestions join into the number “"
-                        + Wording.words(first.words()).getLast() + Wording.words(second.words()).getFirst() + "”");
-            } else if (rivals.stream().anyMatch(ids -> ids.contains(one.id()) && ids.contains(other.id()))) {
-                omissions.add(Difference.KIND, first.clause() + ": two replacements of the same words join into “"
-                        + Names.shortened(first.words() + second.words(), Difference.MAX_QUOTE) + "”");
-            }
-        }
-    }
-
-    /* A direct edit can replace the struck words of a pending replacement, whose new words then follow those of the edit. */
-    private static void replacedUnderOffer(List<Span> file, List<Span> text, Omissions omissions) {
-        Span struck = null;
-        Span edited = null;
-        for (Span span : file.stream().filter(each -> each.kind() == Span.Kind.WORDS && !each.words().isEmpty())
-                .toList()) {
-            Span.By insertion = span.tracked().insertion();
-            Span.By deletion = struck == null ? null : struck.tracked().deletion();
-            if (span.isDeleted()) {
-                struck = edited == null ? span : struck;
-            } else if (insertion != null && deletion != null && !insertion.author().equals(deletion.author())) {
-                edited = span;
-            } else {
-                if (insertion != null && edited != null && !isSuggested(edited, text)
-                        && Character.isLetterOrDigit(edited.words().charAt(edited.words().length() - 1))
-                        && Character.isLetterOrDigit(span.words().charAt(0))) {
-                    omissions.add(Difference.KIND, span.clause() + ": a direct edit and a suggestion join into “"
-                            + Wording.words(edited.words()).getLast() + Wording.words(span.words()).getFirst() + "”");
+        Set<String> reported = new HashSet<>();
+        for (boolean inFile : List.of(false, true)) {
+            for (Neighbours pair : Neighbours.in(inFile ? file : spans)) {
+                String clause = pair.first().clause() + ": ";
+                boolean isNumber = pair.meetIn(Character::isDigit);
+                if (isNumber && !reported.add(clause + pair.joined())) {
+                    continue;
                 }
-                struck = null;
-                edited = null;
+                if (inFile) {
+                    if (isNumber || (pair.replace() && pair.meetIn(Character::isLetterOrDigit)
+                            && !isSuggested(pair.first(), spans))) {
+                        omissions.add(Difference.KIND,
+                                clause + "a direct edit and a suggestion join into “" + pair.joined() + "”");
+                    }
+                } else if (isNumber) {
+                    omissions.add(Difference.KIND,
+                            clause + "two suggestions join into the number “" + pair.joined() + "”");
+                } else if (rivals.stream().anyMatch(ids -> ids.containsAll(pair.ids()))) {
+                    omissions.add(Difference.KIND, clause + "two replacements of the same words join into “"
+                            + Names.shortened(pair.first().words() + pair.second().words(), Difference.MAX_QUOTE) + "”");
+                }
             }
         }
     }
