@@ -94,6 +94,9 @@ class StoredDataTest {
             case "Word file" -> StoredWordFile.review(file, entry);
             case "answer" -> StoredNegotiation.receive(file, entry);
             case "sides" -> StoredNegotiation.sides(file, entry);
+            case "offers" -> StoredOffers.ofWord(file, entry);
+            case "revised answer" -> StoredOffers.ofRevisedAnswer(file, entry);
+            case "counter-offers" -> StoredOffers.ofEditor(file);
             case "restart" -> StoredRestart.read(file, entry, directory);
             case "bucket" -> StoredBucket.read(release, entry, directory, server);
             case "threads" -> StoredThreads.read(Release.copy(file, directory), entry);
@@ -105,15 +108,19 @@ class StoredDataTest {
         };
     }
 
-    private static JsonValue richText(JsonArray stored) throws ProtocolException {
+    static List<TextEdit> insertions(JsonArray stored) throws ProtocolException {
         List<TextEdit> insertions = new ArrayList<>();
         for (JsonValue value : stored.values()) {
             JsonObject insertion = (JsonObject) value;
             insertions.add(new TextEdit.Insert(insertion.string("insert"),
                     insertion.has("attributes") ? insertion.object("attributes") : JsonObject.EMPTY));
         }
+        return insertions;
+    }
+
+    private static JsonValue richText(JsonArray stored) throws ProtocolException {
         CollaborativeText text = new RichText(new TextHistory(new TextDocument("ada"))).collaborative();
-        text.apply(insertions);
+        text.apply(insertions(stored));
         return RichTexts.read(text).toJson();
     }
 
