@@ -1,5 +1,6 @@
 // With the option counterOffers, what a writer does to the suggested words of another author is a suggestion of that writer.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Suggestions } from "thalweg/suggestions";
 import { joinedNumbers } from "./node_modules/thalweg/suggestions/numbers.js";
@@ -166,7 +167,8 @@ for (const [name, text, from, to, typed, numbers] of [
         await reviewer.at(from, to);
         await (typed ? reviewer.type(typed) : reviewer.press("Backspace"));
         await ada.at("|Pay");
-        assert.deepEqual(joinedNumbers(runsOf.get(ada.suggestions), idOf(ada, "reviewer"), []), numbers);
+        const id = idOf(ada, "reviewer");
+        assert.deepEqual(joinedNumbers(runsOf.get(ada.suggestions), id, [id]), numbers);
     });
 }
 
@@ -175,8 +177,29 @@ test("the number of a counter-offer depends on what is accepted with it", async 
     await ada.at("9|0 ");
     await ada.type("5");
     const [runs, offer, counterOffer] = [runsOf.get(ada.suggestions), idOf(ada, "reviewer"), idOf(ada, "ada")];
-    assert.deepEqual([[offer, []], [counterOffer, [offer]], [counterOffer, []]].map((each) => joinedNumbers(runs, ...each)), [[], ["950"], ["305"]]);
+    assert.deepEqual(joinedNumbers(runs, offer, [offer]), []);
+    assert.deepEqual([[offer, counterOffer], [counterOffer], []].map((accepted) => joinedNumbers(runs, counterOffer, accepted)), [["950"], ["305"], []]);
 });
+
+test("without the option, declining an offer that was retyped after Backspace joins the numbers, as its card says", async (t) => {
+    const { ada, expect } = await withOffer(t, "90", false);
+    await ada.at("90|");
+    await ada.press("Backspace");
+    await ada.press("Backspace");
+    await ada.type("45");
+    assert.deepEqual(joinedNumbers(runsOf.get(ada.suggestions), idOf(ada, "reviewer"), []), ["3045"]);
+    ada.suggestions.declineAll();
+    await expect(terms("3045"), terms("3045"));
+});
+
+for (const { about, stored, buildsOn } of JSON.parse(readFileSync(new URL("../released/data/7fbaaf8b/editors/counter-offers.json", import.meta.url), "utf8"))) {
+    test(`a counter-offer of release 7fbaaf8b builds on the same offers: ${about}`, async (t) => {
+        const { ada } = await open(t, TERMS, "reviewer", { counterOffers: true });
+        const text = ada.text.collaborative();
+        text.apply([{ delete: text.length }, ...stored]);
+        assert.deepEqual([ada.suggestions.acceptedWith(idOf(ada, "ada"))], buildsOn);
+    });
+}
 
 test("the option must be a boolean", async (t) => {
     const { ada: { container, text } } = await open(t, TERMS);

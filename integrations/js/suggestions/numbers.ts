@@ -1,4 +1,4 @@
-// The numbers that accepting a suggestion gives. They differ from its own digits if others stand beside these, as in "2030" for
+// The numbers that a decision on a suggestion gives. They differ from its own digits if others stand beside these, as in "2030" for
 // a suggested "30" whose struck "60" a job has replaced with "20".
 
 import type { Span } from "../internal/blocks.js";
@@ -12,11 +12,11 @@ export const DIGIT = /\p{Nd}/u;
 export const NUMBER = /\p{Nd}+(?:[.,'’\u00a0\u202f]\p{Nd}+)*/gu;
 
 /**
- * Returns the numbers that a suggestion changes and that have other digits, too.
+ * Returns the numbers in which a decision leaves or removes digits of a suggestion, and that have other digits, too.
  *
- * @param others the suggestions that are accepted with it. The remaining ones count as declined
+ * @param accepted the ids of the suggestions that the decision accepts. All others count as declined
  */
-export function joinedNumbers(runs: Runs, id: string, others: readonly string[]): string[] {
+export function joinedNumbers(runs: Runs, id: string, accepted: readonly string[]): string[] {
     const range = runs.range(id);
     if (!range) {
         return [];
@@ -24,18 +24,17 @@ export function joinedNumbers(runs: Runs, id: string, others: readonly string[])
     // Struck and suggested words between two digits can be long.
     const near = runs.within(range.from - NUMBER_REACH, range.to + NUMBER_REACH);
     const [from, to] = [Math.max(0, near[0]!.from - NUMBER_REACH), Math.min(runs.text.length, near.at(-1)!.to + NUMBER_REACH)];
-    const accepted = new Set([id, ...others]);
-    // The stretches of the result that it inserts, and the empty ones where it deletes digits.
+    // The stretches of the result that it has inserted or struck, and the empty ones where it deletes digits.
     const changes: { readonly start: number; readonly end: number }[] = [];
     let result = "";
     for (const { insert, attributes } of runs.text.contents(from, to) as Span[]) {
         const marks = marksOf(attributes);
         const inserter = marks.find(({ kind }) => kind === "insertion")?.tag.id;
-        const deleters = marks.filter(({ kind, tag }) => kind === "deletion" && accepted.has(tag.id)).map(({ tag }) => tag.id);
+        const deleters = marks.filter(({ kind }) => kind === "deletion").map(({ tag }) => tag.id);
         const start = result.length;
-        const stays = deleters.length === 0 && (inserter === undefined || accepted.has(inserter));
+        const stays = !deleters.some((each) => accepted.includes(each)) && (inserter === undefined || accepted.includes(inserter));
         result += stays ? insert : "";
-        if (stays ? inserter === id : deleters.includes(id) && DIGIT.test(insert)) {
+        if (stays ? inserter === id || deleters.includes(id) : accepted.includes(id) && deleters.includes(id) && DIGIT.test(insert)) {
             changes.push({ start, end: result.length });
         }
     }

@@ -118,7 +118,7 @@ export class Card {
         this.show({ ...this.item, suggestion }, this.#drafts, this.#context);
     }
 
-    /** Whether accepting its suggestion now gives other numbers than it shows. */
+    /** Whether a decision on its suggestion now gives other numbers than it shows. */
     get hasOtherResults(): boolean {
         return String(resultsOf(this.item, this.#context.texts)) !== String(this.#results);
     }

@@ -1,4 +1,4 @@
-// Says in a card which numbers accepting its suggestion gives, and notices the edits that may change these.
+// Says in a card which numbers a decision on its suggestion gives, and notices the edits that may change these.
 
 import { changesOf } from "../../prosemirror/spans.js";
 import type { Unsubscribe } from "../../stores/store.js";
@@ -11,17 +11,21 @@ import { shortened } from "./wording.js";
 
 const MAX_NUMBERS = 100;
 
-/** Returns a sentence for each way to accept an item that joins its digits to others. */
+/** Returns a sentence for each decision on an item that joins its digits to others. */
 export function resultsOf({ suggestions, suggestion }: Item, texts: Messages): string[] {
     if (!suggestion || !DIGIT.test(suggestion.inserted + suggestion.deleted)) {
         return [];
     }
-    const offers = suggestions!.acceptedWith(suggestion.id);
-    const sentence = (others: readonly string[], message: (numbers: string) => string) => {
-        const numbers = joinedNumbers(runsOf.get(suggestions!)!, suggestion.id, others);
+    const [{ id }, offers] = [suggestion, suggestions!.acceptedWith(suggestion.id)];
+    const sentence = (accepted: readonly string[], message: (numbers: string) => string) => {
+        const numbers = joinedNumbers(runsOf.get(suggestions!)!, id, accepted);
         return numbers.length > 0 ? [message(shortened(numbers.join("; "), MAX_NUMBERS))] : [];
     };
-    return [...sentence(offers, texts.acceptingGives), ...offers.length > 0 && suggestions!.canEdit ? sentence([], texts.acceptingAloneGives) : []];
+    return [
+        ...sentence([id, ...offers], texts.acceptingGives),
+        ...offers.length > 0 && suggestions!.canEdit ? sentence([id], texts.acceptingAloneGives) : [],
+        ...sentence([], texts.decliningGives),
+    ];
 }
 
 /**

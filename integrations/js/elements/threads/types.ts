@@ -44,7 +44,7 @@ export interface ThreadsProperties extends CommonProperties {
     internalDocument?: Pick<InternalDocument, "comments"> | PromiseLike<Pick<InternalDocument, "comments"> | undefined> | undefined;
     /**
      * The suggestions of a text. Users can discuss them if `comments` includes the same text. Accepting a change inside another user's
-     * suggestion also accepts that one. Its card says so, and also offers to accept only the inner change. If accepting joins the digits
+     * suggestion also accepts that one. Its card says so, and also offers to accept only the inner change. If a decision joins the digits
      * of a suggestion to other digits, its card shows the resulting number.
      *
      * The selected card of a group, and the first one unless it is folded, list up to four different changes of the group. A decision on

@@ -365,7 +365,7 @@ class ReviewIT {
         assertThat(result).hasCount(0);
         // This edit leaves the suggestion as it is.
         page.evaluate("text.insertText(at, '1,5')");
-        assertThat(result).hasText("Accepting gives 1,530");
+        assertThat(result).hasText(new String[] {"Accepting gives 1,530", "Declining gives 1,560"});
         page.evaluate("container.edit(() => text.removeText(at, at + 3))");
         assertThat(result).hasCount(0);
         page.evaluate("text.collaborative().apply([{ retain: at }, { delete: 2 }, { insert: '20' }])");
