@@ -24,7 +24,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Releases of the sample "assistant", built with the current libraries, continue with the data of releases. */
 @Tag("interop")
-@Tag("gate")
 class ReleasedAssistantIT {
     private static final String PASSWORD = "only-for-this-test";
 
@@ -33,6 +32,7 @@ class ReleasedAssistantIT {
     @TempDir
     Path folder;
 
+    @Tag("gate")
     @Test
     void continuesItsNegotiation() throws Exception {
         try (ChildProcess sample = buildAndStart("e453ba6a", "e453ba6a")) {
@@ -54,9 +54,19 @@ class ReleasedAssistantIT {
         }
     }
 
+    @Tag("gate")
     @Test
     void decidesGroupsAndKeepsACommentWithoutAnAudienceInternal() throws Exception {
-        try (ChildProcess sample = buildAndStart("44f21930", "6f37161b")) {
+        decideGroups("7fbaaf8b");
+    }
+
+    @Test
+    void theSampleWithoutCounterOffersDoesTheSame() throws Exception {
+        decideGroups("44f21930");
+    }
+
+    private void decideGroups(String release) throws Exception {
+        try (ChildProcess sample = buildAndStart(release, "6f37161b")) {
             Page ada = openContract(sample.awaitLine("Open "), "6f37161b");
             assertThat(threadsOf(ada).input()).hasValue("Our limit is June");
             threadsOf(ada).element().getByText("Send ·").click();

@@ -5,13 +5,16 @@ import static dev.thalweg.e2e.samples.CustomersSampleIT.awaitSaved;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.button;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.control;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.enter;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,32 @@ class ReleasedCustomersIT {
             list.navigate(address);
             button(list, "Run the nightly job").click();
             assertThat(control(ada, "Notes")).hasValue("Late fee charged.\nCall Mina\nabout the <invoice> today");
+            ada.navigate("about:blank");
+        }
+    }
+
+    @Test
+    void continuesItsDescriptionAndReturnsTheWordsForARemovedRow(@TempDir Path folder) throws Exception {
+        try (ChildProcess sample = start("7fbaaf8b", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            Locator text = ada.locator("#description [role=textbox]");
+            assertThat(text.getByText("their rates")).hasAttribute("href", "https://example.org/rates");
+            assertThat(text.locator("td")).hasText(new String[] {"Heron", "0.4"});
+            assertThat(text.getByAltText("Heron")).hasAttribute("src", "/boats/heron.png");
+
+            text.getByText("Pays monthly").click();
+            ada.keyboard().press("End");
+            ada.keyboard().type(" in arrears");
+            awaitSaved(ada);
+            assertThat(ada.request().get(ada.url()).text()).contains("<b>rivers and canals</b>",
+                    "<li>Pays monthly in arrears</li>");
+
+            ada.navigate(address);
+            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
+                    Files.readString(ReleasedSample.DATA.resolve("7fbaaf8b/browser/session-storage.json")));
+            ada.navigate(address + "customers/1");
+            assertThat(ada.locator("main")).containsText("Mina Patel junior, on Fridays");
             ada.navigate("about:blank");
         }
     }
