@@ -68,7 +68,8 @@ class InboxIT {
     void theBellLeadsToAThreadWhichIsReadOnceItsEndWasVisible() throws IOException {
         Page ada = logIn(address, "ada");
         createRequest(ada, "Survey kit <2031>");
-        comment(ada, "Title", "@bob Is <b>this</b> title clear enough for the auditors, who will read it next spring without any of us?");
+        comment(ada, "Title",
+                "@bob Is <b>this</b> title clear enough for the auditors, who will read it next spring without any of us?");
         comment(ada, "Needed by", "@bob Can we wait?");
         for (int i = 1; i <= 5; i++) {
             ada.keyboard().type("Reason " + i + "\n");
@@ -83,7 +84,8 @@ class InboxIT {
         assertThat(bell(other)).hasAccessibleName("Notifications, 2 unread");
 
         bell(bob).press("Enter");
-        assertThat(bob.locator(".thalweg-headline")).hasText(new String[] {"\u2068ada\u2069 mentioned you", "\u2068ada\u2069 mentioned you"});
+        assertThat(bob.locator(".thalweg-headline"))
+                .hasText(new String[] {"\u2068ada\u2069 mentioned you", "\u2068ada\u2069 mentioned you"});
         assertThat(entries(bob).last()).containsText("Is <b>this</b> title");
         assertThat(requests).noneMatch(url -> url.matches("socket|.*/thalweg(-\\w+)?\\.js|.*/token.*"));
         inspect(bob, "list");
@@ -133,7 +135,8 @@ class InboxIT {
         assertThat(bell(grace)).hasAccessibleName("Notifications, 1 unread");
 
         grace.clock().runFor("30:00");
-        assertThat((Integer) grace.evaluate("polls")).as("the first request, and one for each of five minutes").isBetween(5, 6);
+        assertThat((Integer) grace.evaluate("polls")).as("the first request, and one for each of five minutes")
+                .isBetween(5, 6);
         grace.evaluate("polls = 0");
         grace.mouse().move(300, 300);
         assertThat(grace.evaluate("polls")).isEqualTo(1);
@@ -186,7 +189,8 @@ class InboxIT {
         assertThat(entries(ada).last()).containsText("hat kommentiert");
         BoundingBox list = ada.getByRole(AriaRole.DIALOG).boundingBox();
         assertThat(List.of(list.x, list.x + list.width)).containsExactly(8.0, 352.0);
-        assertThat(ada.locator(".thalweg-entries").evaluate("list => list.scrollWidth - list.clientWidth")).isEqualTo(0);
+        assertThat(ada.locator(".thalweg-entries").evaluate("list => list.scrollWidth - list.clientWidth"))
+                .isEqualTo(0);
         inspect(ada, "phone");
     }
 
@@ -222,7 +226,8 @@ class InboxIT {
 
     private static void until(WebDriver driver, String condition) {
         await(condition).atMost(Duration.ofMinutes(1)).pollInSameThread().ignoreExceptions()
-                .untilAsserted(() -> assertThat(driver.evaluate("Promise.resolve(" + condition + ").then(String)")).isEqualTo("true"));
+                .untilAsserted(() -> assertThat(driver.evaluate("Promise.resolve(" + condition + ").then(String)"))
+                        .isEqualTo("true"));
     }
 
     private Page logIn(String url, String user) {
@@ -272,7 +277,8 @@ class InboxIT {
     }
 
     private static void inspect(Page page, String state) throws IOException {
-        page.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/inbox-" + state + ".png")));
+        page.screenshot(new Page.ScreenshotOptions()
+                .setPath(TestBrowser.output().resolve("screenshots/inbox-" + state + ".png")));
         Axe.findsNothingSerious(page, state);
     }
 }

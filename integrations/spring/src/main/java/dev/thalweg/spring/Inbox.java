@@ -111,7 +111,8 @@ public final class Inbox {
          */
         public Page(String title, String url) {
             if (!url.matches("(?is)(/(?![/\\\\\\s])|https?://).*")) {
-                throw new IllegalArgumentException("the URL must begin with one slash, http:// or https://, was " + url);
+                throw new IllegalArgumentException(
+                        "the URL must begin with one slash, http:// or https://, was " + url);
             }
             this.title = Objects.requireNonNull(title, "title");
             this.url = url;

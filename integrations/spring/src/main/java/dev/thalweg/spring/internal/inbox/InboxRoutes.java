@@ -67,7 +67,8 @@ record InboxRoutes(InboxTable table, RunningInbox.Readers readers) {
         List<String> ids = List.of(request.param("ids").orElse("").split(",", -1));
         if (upTo != null && upTo.matches("[0-9]{1,18}")) {
             table.markReadUpTo(user, Long.parseLong(upTo));
-        } else if (upTo == null && ids.size() <= InboxTable.WINDOW && ids.stream().allMatch(EVENT_ID.asMatchPredicate())) {
+        } else if (upTo == null && ids.size() <= InboxTable.WINDOW
+                && ids.stream().allMatch(EVENT_ID.asMatchPredicate())) {
             table.markRead(user, ids);
         } else {
             throw new Refusal(400, upTo != null ? "upTo must be a number of up to 18 digits, was '" + upTo + "'"

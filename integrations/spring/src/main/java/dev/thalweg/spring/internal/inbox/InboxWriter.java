@@ -65,7 +65,8 @@ final class InboxWriter {
     private void mentioned(ReviewEvent.Mentioned event) {
         CommentThread thread = event.thread();
         Comment comment = event.comment();
-        add(event, Reason.MENTION, subject(event, thread == null ? "" : thread.id(), comment == null ? "" : comment.id()),
+        add(event, Reason.MENTION,
+                subject(event, thread == null ? "" : thread.id(), comment == null ? "" : comment.id()),
                 List.of(event.mentioned().id()), comment == null ? "" : comment.author().id());
     }
 

@@ -148,9 +148,11 @@ class H2InboxTest extends InboxContract {
         assertThat(office.get("", "/inbox").statusCode()).isEqualTo(401);
         assertThat(office.get("bo", "/inbox").headers().firstValue("cache-control")).hasValue("no-store");
         assertThat(office.post("bo", "upTo=1").statusCode()).isIn(401, 403);
-        for (String form : List.of("upTo=soon", "upTo=-1", "ids=", "ids=%00", "ids=" + (UUID.randomUUID() + ",").repeat(1000) + id)) {
+        for (String form : List.of("upTo=soon", "upTo=-1", "ids=", "ids=%00",
+                "ids=" + (UUID.randomUUID() + ",").repeat(1000) + id)) {
             assertThat(office.markRead("bo", form)).as(form).isEqualTo(400);
         }
-        assertThat(office.get("bo", "/inbox?" + "document=a&".repeat(21)).body()).contains("21 documents, the limit is 20");
+        assertThat(office.get("bo", "/inbox?" + "document=a&".repeat(21)).body())
+                .contains("21 documents, the limit is 20");
     }
 }

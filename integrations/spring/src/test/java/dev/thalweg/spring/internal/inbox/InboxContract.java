@@ -85,13 +85,15 @@ abstract class InboxContract {
 
         assertThat(office.list("ada")).containsExactly("* reply Cem Hardly");
         assertThat(office.list("wim")).containsExactly("* reply Cem Hardly");
-        assertThat(office.list("bo")).as("a mention outranks replies").containsExactly("* mention Ada @bo Is that enough?");
+        assertThat(office.list("bo")).as("a mention outranks replies")
+                .containsExactly("* mention Ada @bo Is that enough?");
         assertThat(office.count("bo")).isOne();
         assertThat(office.list("dan")).isEmpty();
         assertThat(office.rows("user_id = 'backend'")).isZero();
         JsonObject entry = office.entries("bo").getFirst();
         assertThat(entry.string("title")).isEqualTo("Title of " + id);
-        assertThat(entry.string("url")).isEqualTo("/app/plans/" + id + "?tenant=acme&thalweg-thread=" + thread + "#top");
+        assertThat(entry.string("url"))
+                .isEqualTo("/app/plans/" + id + "?tenant=acme&thalweg-thread=" + thread + "#top");
         assertThat(office.state("bo", "document=" + id).array("marks").size()).isEqualTo(2);
         assertThat(office.sql.queryForList("select * from thalweg_inbox").toString())
                 .doesNotContain("enough", "Hardly", "Ada", "Title");
@@ -112,7 +114,8 @@ abstract class InboxContract {
         assertThat(office.list("fay")).containsExactly("* resolved Bo Done?");
 
         change(plan, now -> {
-            now.comments().edit(thread, now.comments().thread(thread).orElseThrow().comments().getFirst().id(), "@bo See");
+            now.comments().edit(thread, now.comments().thread(thread).orElseThrow().comments().getFirst().id(),
+                    "@bo See");
             now.comments().delete(thread, reply);
             now.comments().reopen(other);
         });
@@ -177,7 +180,8 @@ abstract class InboxContract {
         assertThat(office.entries("dan").getFirst().string("url")).endsWith("&thalweg-thread=a%26b%3Dc+d#top");
         assertThat(office.state("cem", "document=%00").array("marks").size()).isZero();
         office.remindNow();
-        assertThat(settings.reminders).extracting(Inbox.Reminder::userId).contains("cem", "😀").doesNotContain("BO", "nobody");
+        assertThat(settings.reminders).extracting(Inbox.Reminder::userId).contains("cem", "😀").doesNotContain("BO",
+                "nobody");
         assertThat(office.rows("remind_at is not null")).isZero();
     }
 

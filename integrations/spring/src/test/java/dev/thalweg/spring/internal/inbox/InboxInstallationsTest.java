@@ -13,10 +13,12 @@ import dev.thalweg.jvm.Projection;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.TenantResolver;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
 import dev.thalweg.spring.internal.inbox.Office.Plan;
+import jakarta.persistence.EntityManager;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
@@ -37,6 +40,7 @@ import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.security.core.Authentication;
 
 /** An inbox with tenants, with several instances and a remote service, and in applications that lack something. */
@@ -110,6 +114,46 @@ class InboxInstallationsTest {
         }
     }
 
+    static class AccessByJpa {
+        @Bean
+        DocumentAuthorizer access(EntityManager entities) {
+            return (user, id) -> Optional.of(entities.createNativeQuery("select 1").getSingleResult())
+                    .map(row -> DocumentRole.VIEWER);
+        }
+    }
+
+    @Test
+    void aRequestNeedsOneConnectionAlthoughOpenInViewKeepsThatOfTheAuthorizer() throws Exception {
+        try (Office office = new Office(settings, AccessByJpa.class, "jdbc:h2:mem:pool", "thalweg.embedded.port=0",
+                "thalweg.embedded.in-memory=true", "spring.datasource.hikari.maximum-pool-size=1")) {
+            edit(office.context.getBean(ThalwegClient.class).open("plan", Plan.TYPE).join(),
+                    now -> now.start("ada", "@bo Look"));
+            until(() -> office.rows("true") == 1);
+            assertThat(office.list("bo")).containsExactly("* mention Ada @bo Look");
+        }
+    }
+
+    @Test
+    void aDataSourceThatRoutesByTenantHasTheTableInItsDefaultTarget() {
+        ThreadLocal<String> tenant = new InheritableThreadLocal<>();
+        AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+            @Override
+            protected Object determineCurrentLookupKey() {
+                return tenant.get();
+            }
+        };
+        routing.setTargetDataSources(Map.of("north", database("north")));
+        routing.setDefaultTargetDataSource(database("common"));
+        routing.afterPropertiesSet();
+        tenant.set("north");
+        try (InboxDatabase database = new InboxDatabase(routing)) {
+            database.createTable();
+        } finally {
+            tenant.remove();
+        }
+        assertThat(new JdbcTemplate(database("common")).queryForList("select * from thalweg_inbox")).isEmpty();
+    }
+
     @Test
     void twoInstancesOfARemoteServiceNotifyAndRemindOnce() throws Exception {
         settings.delay = Duration.ZERO;
@@ -133,11 +177,13 @@ class InboxInstallationsTest {
                 assertThat(third.rows("true")).isEqualTo(3);
             }
         }
-        assertThat(settings.reminded()).containsExactlyInAnyOrder("bo[@bo @cem Look]", "cem[@bo @cem Look]", "dan[@dan Last]");
+        assertThat(settings.reminded()).containsExactlyInAnyOrder("bo[@bo @cem Look]", "cem[@bo @cem Look]",
+                "dan[@dan Last]");
     }
 
     private Office instance(EmbeddedService service) {
-        return new Office(settings, Office.OneTenant.class, "jdbc:h2:mem:instances", "thalweg.url=" + service.address());
+        return new Office(settings, Office.OneTenant.class, "jdbc:h2:mem:instances",
+                "thalweg.url=" + service.address());
     }
 
     @Test
@@ -162,7 +208,8 @@ class InboxInstallationsTest {
                 }
             }
         }
-        assertThat(sql.queryForList("select concat(user_id, ' ', remind_at is not null) from thalweg_inbox", String.class))
+        assertThat(
+                sql.queryForList("select concat(user_id, ' ', remind_at is not null) from thalweg_inbox", String.class))
                 .containsExactlyInAnyOrder("after0 TRUE", "after2 FALSE");
     }
 
@@ -171,7 +218,8 @@ class InboxInstallationsTest {
         DataSource source = database("without");
         application().withBean(DataSource.class, () -> source).run(context -> {
             assertThat(context).doesNotHaveBean(RunningInbox.class).doesNotHaveBean(Projection.class);
-            assertThatThrownBy(() -> new JdbcTemplate(source).execute("select 1 from thalweg_inbox")).hasMessageContaining("bad SQL");
+            assertThatThrownBy(() -> new JdbcTemplate(source).execute("select 1 from thalweg_inbox"))
+                    .hasMessageContaining("bad SQL");
         });
         application().withBean(Inbox.class, () -> INBOX)
                 .run(context -> assertThat(context).getFailure().rootCause().hasMessageContaining("one DataSource"));
@@ -195,7 +243,8 @@ class InboxInstallationsTest {
     @Test
     void aPageHasAPathOrAWebAddress() {
         for (String url : List.of("plans/7", "//example.org", "/\\example.org", "javascript:alert(1)", "")) {
-            assertThatIllegalArgumentException().isThrownBy(() -> new Inbox.Page("Plan", url)).withMessageEndingWith(url);
+            assertThatIllegalArgumentException().isThrownBy(() -> new Inbox.Page("Plan", url))
+                    .withMessageEndingWith(url);
         }
         assertThat(new Inbox.Page("Plan", "https://example.org/7").url()).isEqualTo("https://example.org/7");
     }
@@ -205,7 +254,9 @@ class InboxInstallationsTest {
     }
 
     private static WebApplicationContextRunner application() {
-        return new WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class))
-                .withPropertyValues("thalweg.tenant=acme", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0");
+        return new WebApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(ThalwegAutoConfiguration.class))
+                .withPropertyValues("thalweg.tenant=acme", "thalweg.embedded.in-memory=true",
+                        "thalweg.embedded.port=0");
     }
 }

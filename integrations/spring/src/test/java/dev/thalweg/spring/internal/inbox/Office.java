@@ -71,7 +71,8 @@ final class Office implements AutoCloseable {
         }
 
         static List<Author> mentions(String body) {
-            return Pattern.compile("@(\\w+)").matcher(body).results().map(each -> new Author(each.group(1), each.group(1)))
+            return Pattern.compile("@(\\w+)").matcher(body).results()
+                    .map(each -> new Author(each.group(1), each.group(1)))
                     .toList();
         }
     }
@@ -99,7 +100,8 @@ final class Office implements AutoCloseable {
 
         /** Returns the reminders so far, each as its user and its words. */
         List<String> reminded() {
-            return reminders.stream().map(each -> each.userId() + each.entries().stream().map(Inbox.Entry::excerpt).toList())
+            return reminders.stream()
+                    .map(each -> each.userId() + each.entries().stream().map(Inbox.Entry::excerpt).toList())
                     .toList();
         }
     }
@@ -257,7 +259,8 @@ final class Office implements AutoCloseable {
                     "Basic " + Base64.getEncoder().encodeToString((user + ":secret").getBytes(StandardCharsets.UTF_8)));
         }
         return browsers.computeIfAbsent(user, name -> HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
-                .cookieHandler(new CookieManager()).build()).send(request.build(), HttpResponse.BodyHandlers.ofString());
+                .cookieHandler(new CookieManager()).build())
+                .send(request.build(), HttpResponse.BodyHandlers.ofString());
     }
 
     @Override
