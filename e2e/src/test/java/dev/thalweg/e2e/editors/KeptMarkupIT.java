@@ -73,7 +73,8 @@ class KeptMarkupIT {
         }
         write(folder.resolve("refused.json"), refused);
         System.out.println(applied.size() + " edits were applied, and " + refused.size() + " refused");
-        List<String> report = node(project, "markup-oracle.mjs", write(folder.resolve("edits.json"), applied).toString())
+        List<String> report = node(project, "markup-oracle.mjs",
+                write(folder.resolve("edits.json"), applied).toString())
                 .lines().toList();
         report.forEach(System.out::println);
         assertThat(report).allMatch(UNDONE.asMatchPredicate()).hasSize(2).allSatisfy(line -> {
@@ -151,10 +152,12 @@ class KeptMarkupIT {
 
     /* Returns null if the edit is refused. */
     private State save(State state, String after, String user, JsonObject description) {
-        KeptMarkup.Revised restored = MARKUP.restore(state.column, state.export, after, state.boundaries, state.history, user);
+        KeptMarkup.Revised restored = MARKUP.restore(state.column, state.export, after, state.boundaries, state.history,
+                user);
         KeptMarkup.Revised revised = restored != null ? restored
                 : MARKUP.apply(state.column, state.export, after, state.boundaries);
-        JsonObject edit = description.with("before", JsonValue.of(state.column)).with("previous", JsonValue.of(state.export))
+        JsonObject edit = description.with("before", JsonValue.of(state.column))
+                .with("previous", JsonValue.of(state.export))
                 .with("exported", JsonValue.of(after)).with("restored", JsonValue.of(restored != null));
         if (revised == null || revised.brokenTag() != null) {
             refused.add(edit.with("brokenTag", JsonValue.of(revised == null ? "" : revised.brokenTag())));

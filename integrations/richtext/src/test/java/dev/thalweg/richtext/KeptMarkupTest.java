@@ -275,7 +275,8 @@ class KeptMarkupTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"<table class=t><tr><td colspan=2>head</td></tr>, <tr class=r><td>1</td><td class=c>%s</td></tr>, </table>",
+    @CsvSource({
+        "<table class=t><tr><td colspan=2>head</td></tr>, <tr class=r><td>1</td><td class=c>%s</td></tr>, </table>",
         "<h1>Title</h1><ol start=3>, <li class=i>%s</li>, </ol>",
         "<table><tr><td class=page>, <p class=a>%s</p>, </td></tr></table>"})
     void aBurstAndItsUndoReadOnlyAPieceOfALargeContainer(String start, String piece, String end) {

@@ -17,7 +17,8 @@ class TemplateTagsTest {
         "${a!'b'}", "no.<?php echo 1 ?>"})
     void editsBesideATagKeepItsSpelling(String tag) {
         EditedColumn column = new EditedColumn("<p class=a>Dear " + tag + " end</p>");
-        assertThat(column.replace(ADA, "Dear ", "Dear valued ")).isEqualTo("<p class=a>Dear valued " + tag + " end</p>");
+        assertThat(column.replace(ADA, "Dear ", "Dear valued "))
+                .isEqualTo("<p class=a>Dear valued " + tag + " end</p>");
         assertThat(column.set(ADA, column.export.replace("Dear", "My dear").replace("end", "ends"))).contains(tag);
         assertThat(column.replace(ADA, "p>", "h2>")).startsWith("<h2").contains(tag);
         assertThat(column.replace(ADA, "valued ", "valued</h2><h2>")).contains(tag);
@@ -26,7 +27,8 @@ class TemplateTagsTest {
     @Test
     void aLoopStaysInItsTable() {
         EditedColumn column = new EditedColumn(TABLE);
-        assertThat(column.set(ADA, column.export.replace("</th>", "</th><th>Price</th>").replace("</td>", "</td><td>1</td>")))
+        assertThat(column.set(ADA,
+                column.export.replace("</th>", "</th><th>Price</th>").replace("</td>", "</td><td>1</td>")))
                 .isEqualTo(TABLE.replace("</th>", "</th><th>Price</th>").replace("</td>", "</td><td>1</td>"));
         assertThat(column.replace(ADA, "</table>", "<tr><td>Sum</td><td>2</td></tr></table>"))
                 .matches("(?s).*</th></tr>\\s*\\{\\{#each items}}\\s*<tr>.*Sum.*\\{\\{/each}}.*</table>");
@@ -51,11 +53,13 @@ class TemplateTagsTest {
 
     @Test
     void tagsCanBeEditedAndDeleted() {
-        EditedColumn column = new EditedColumn("<p class=a><#if a>x</#if> {{b}} <a href=\"{{c \"d\"}}\">y</a></p>" + TABLE);
+        EditedColumn column = new EditedColumn(
+                "<p class=a><#if a>x</#if> {{b}} <a href=\"{{c \"d\"}}\">y</a></p>" + TABLE);
         assertThat(column.replace(ADA, "if a", "if an")).contains("<#if an>x</#if>");
         assertThat(column.replace(ADA, "{{b}}", "{{<b>b</b>}}")).contains("{{<strong>b</strong>}}");
         assertThat(column.replace(ADA, "each items", "each lines")).contains("</tr>\n{{#each lines}}\n<tr>");
-        assertThat(column.replace(ADA, "{{#each lines}} ", "")).doesNotContain("#each").containsPattern("</tr>\\s*\\{\\{/each");
+        assertThat(column.replace(ADA, "{{#each lines}} ", "")).doesNotContain("#each")
+                .containsPattern("</tr>\\s*\\{\\{/each");
         assertThat(column.replace(ADA, "<p>{{/each}}</p>", "")).doesNotContain("each", "refused").contains("<#if an>");
         assertThat(column.replace(ADA, "{{name}}", "none")).contains("<td>none</td>");
         assertThat(column.set(ADA, "<p>z</p>")).doesNotContain("refused", "{{");

@@ -191,8 +191,10 @@ final class BlockContent {
         for (Leaf leaf = skipped.next(); last != null && leaf != null && leaf.index < last.to; leaf = skipped.next()) {
             skipped.inside(leaf.index + 1, frames, !preservesSpace && !code, true);
             boolean lineBreak = leaf.text.isEmpty() || code || preservesSpace && leaf.preserved;
-            boolean lineWasFilled = !code && !lineIsEmpty && !last.units.isEmpty() && last.units.getLast().isLineBreak();
-            if (!leaf.shown && leaf.isFiller() && last.equals(leaf.block) && fits(last) && !block.isAtom() && !lineWasFilled
+            boolean lineWasFilled = !code && !lineIsEmpty && !last.units.isEmpty()
+                    && last.units.getLast().isLineBreak();
+            if (!leaf.shown && leaf.isFiller() && last.equals(leaf.block) && fits(last) && !block.isAtom()
+                    && !lineWasFilled
                     && (last.units.isEmpty() ? block.units.isEmpty() : lineBreak)) {
                 out.enter(frames, Frame.of(leaf.inline().stream()
                         .filter(each -> !each.hasText() || Frame.indexOf(out.open, each) >= 0).toList()));

@@ -86,7 +86,8 @@ final class BlockFrames {
         }
         if (model != null && model.own != null) {
             addOwn(block, model, model.own, inPlace, frames);
-        } else if (!block.isAtom() && (model == null || !canStayBare(block, model, inPlace, frames) || runsOn.test(frames))) {
+        } else if (!block.isAtom()
+                && (model == null || !canStayBare(block, model, inPlace, frames) || runsOn.test(frames))) {
             frames.add(exported(block));
         }
         return frames;
@@ -123,7 +124,8 @@ final class BlockFrames {
         if (element == null && (inPlace || exported == null)) {
             return new Inside(outside.frames(), inPlace, outside.changed());
         }
-        Frame frame = ContainerFrames.of(block.content.path.subList(0, depth + 1), Objects.requireNonNull(exported), model,
+        Frame frame = ContainerFrames.of(block.content.path.subList(0, depth + 1), Objects.requireNonNull(exported),
+                model,
                 element, models.isHeir(container), inPlace, outside.frames());
         if (inPlace) {
             Map<Element, Frame> changed = new HashMap<>(outside.changed());

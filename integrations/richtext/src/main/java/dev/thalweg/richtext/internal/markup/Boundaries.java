@@ -73,9 +73,10 @@ public final class Boundaries {
             Element first = exported.get(exportedAround.size());
             if (at != Token.UNKNOWN && (containers == 0 ? exportedAround.isEmpty()
                     : at - cuts.getLast().column() >= MIN_CONTAINER_PIECE && isBetweenCells(first, exportedAround))) {
-                cuts.add(new Cut(at, around.isEmpty() ? root : tags.computeIfAbsent(around, key -> Tags.of(source, key)),
-                        export.source.startTag(first).start(), exportedAround.isEmpty() ? exportRoot
-                                : tags.computeIfAbsent(exportedAround, key -> Tags.of(export.source, key))));
+                cuts.add(
+                        new Cut(at, around.isEmpty() ? root : tags.computeIfAbsent(around, key -> Tags.of(source, key)),
+                                export.source.startTag(first).start(), exportedAround.isEmpty() ? exportRoot
+                                        : tags.computeIfAbsent(exportedAround, key -> Tags.of(export.source, key))));
             }
         }
         cuts.add(new Cut(source.html.length(), root, export.source.html.length(), exportRoot));

@@ -156,8 +156,10 @@ public final class EditHistory {
             // A pasted item can be a paragraph, so tags count only for a burst that has removed nothing else.
             List<String> lost = hasWords(burst.lost) ? words(burst.lost) : burst.lost;
             boolean all = open.containsKey(lost.getFirst())
-                    && counts(lost).entrySet().stream().allMatch(each -> open.getOrDefault(each.getKey(), 0) >= each.getValue());
-            if (all || gainedWords.size() >= MIN_WORDS_OF_A_PIECE && Collections.indexOfSubList(lost, gainedWords) >= 0) {
+                    && counts(lost).entrySet().stream()
+                            .allMatch(each -> open.getOrDefault(each.getKey(), 0) >= each.getValue());
+            if (all || gainedWords.size() >= MIN_WORDS_OF_A_PIECE
+                    && Collections.indexOfSubList(lost, gainedWords) >= 0) {
                 addReversal(i, reversals);
                 burst.lost.forEach(term -> take(term, open));
                 if (words && !hasWords(List.copyOf(open.keySet()))) {
@@ -194,7 +196,8 @@ public final class EditHistory {
         Map<String, Long> now = Safety.unrepeatable(present);
         Map<String, Long> then = Safety.unrepeatable(earlier);
         return Safety.unrepeatable(reverted).entrySet().stream().anyMatch(
-                each -> each.getValue() > Math.max(now.getOrDefault(each.getKey(), 0L), then.getOrDefault(each.getKey(), 0L)));
+                each -> each.getValue() > Math.max(now.getOrDefault(each.getKey(), 0L),
+                        then.getOrDefault(each.getKey(), 0L)));
     }
 
     /* Returns the words, other characters and tags of a piece of an export. */

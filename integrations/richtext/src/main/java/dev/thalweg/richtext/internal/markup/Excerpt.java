@@ -54,7 +54,8 @@ final class Excerpt {
     }
 
     /** Returns a column with a new version of this excerpt, or null if that no longer fits between the other pieces. */
-    KeptMarkup.@Nullable Revised putInto(String column, ParsedHtml revised, ParsedHtml export, @Nullable String brokenTag) {
+    KeptMarkup.@Nullable Revised putInto(String column, ParsedHtml revised, ParsedHtml export,
+            @Nullable String brokenTag) {
         List<Cut> inner = Boundaries.of(revised, export).cuts;
         if (inner.isEmpty() || !fits(revised, from.columnTags(), to.columnTags())
                 || !fits(export, from.exportTags(), to.exportTags())) {
@@ -65,8 +66,10 @@ final class Excerpt {
         int exportGrowth = inside(export, from.exportTags(), to.exportTags()).length() - (to.export() - from.export());
         List<Cut> cuts = new ArrayList<>(boundaries.cuts.subList(0, first + 1));
         inner.subList(1, inner.size() - 1).forEach(cut -> cuts.add(cut.movedBy(
-                from.column() - from.columnTags().opening().length(), from.export() - from.exportTags().opening().length())));
-        boundaries.cuts.subList(last, boundaries.cuts.size()).forEach(cut -> cuts.add(cut.movedBy(growth, exportGrowth)));
+                from.column() - from.columnTags().opening().length(),
+                from.export() - from.exportTags().opening().length())));
+        boundaries.cuts.subList(last, boundaries.cuts.size())
+                .forEach(cut -> cuts.add(cut.movedBy(growth, exportGrowth)));
         return new KeptMarkup.Revised(column.substring(0, from.column()) + middle + column.substring(to.column()),
                 new Boundaries(cuts, boundaries.sheets), brokenTag);
     }

@@ -41,7 +41,8 @@ final class InlineFrames {
 
     Chosen ofKept(Unit unit, Leaf leaf) {
         // An image that is a block of its own has no marks, whatever is around it.
-        return unit.block.content.isAtom() && !gives(leaf.inline()).has(LINK) ? new Chosen(Frame.of(leaf.inline()), false)
+        return unit.block.content.isAtom() && !gives(leaf.inline()).has(LINK)
+                ? new Chosen(Frame.of(leaf.inline()), false)
                 : choose(unit, leaf.inline(), false);
     }
 

@@ -79,7 +79,8 @@ public final class KeptMarkup {
         }
         EditHistory.Reverted reverted = history.revert(user, lines, before, after);
         Revised revised = reverted == null ? null
-                : revise(lines, reverted.column(), before, after, boundaries, reverted.inPlace() ? this::edit : this::paste);
+                : revise(lines, reverted.column(), before, after, boundaries,
+                        reverted.inPlace() ? this::edit : this::paste);
         return revised == null || revised.brokenTag != null ? null : withLineEnds(column, revised);
     }
 
@@ -115,7 +116,8 @@ public final class KeptMarkup {
         boolean reverted = !base.equals(column);
         Excerpt excerpt = new Excerpt(boundaries, Splice.between(before, after),
                 reverted ? Splice.between(column, base) : null);
-        if (excerpt.isWhole() || !ColumnLimits.canEdit(excerpt.ofColumn(base), excerpt.ofExport(before), excerpt.ofExport(after))) {
+        if (excerpt.isWhole()
+                || !ColumnLimits.canEdit(excerpt.ofColumn(base), excerpt.ofExport(before), excerpt.ofExport(after))) {
             return null;
         }
         ParsedHtml near = new ParsedHtml(new Source(excerpt.ofColumn(column)), format, boundaries.sheets);

@@ -24,7 +24,8 @@ final class Leaf {
     LocatedBlock block;
     boolean shown;
 
-    Leaf(int index, int position, @Nullable Node node, String text, List<Element> path, Token token, boolean preserved) {
+    Leaf(int index, int position, @Nullable Node node, String text, List<Element> path, Token token,
+            boolean preserved) {
         this.index = index;
         this.position = position;
         this.node = node;

@@ -85,7 +85,8 @@ final class Matching {
         }
     }
 
-    private static void matchContent(List<LocatedBlock> column, List<LocatedBlock> export, Map<LocatedBlock, LocatedBlock> starts) {
+    private static void matchContent(List<LocatedBlock> column, List<LocatedBlock> export,
+            Map<LocatedBlock, LocatedBlock> starts) {
         List<List<Unit>> oldWords = words(column);
         List<List<Unit>> newWords = words(export);
         int[] words = Diff.unmatched(oldWords.size());

@@ -87,7 +87,8 @@ final class Models {
         for (int i = block.index + step; i >= 0 && i < export.size(); i += step) {
             LocatedBlock other = export.get(i);
             int shared = Container.shared(path, other.content.path);
-            if (blockModels.containsKey(other) && shared >= common && other.containerTypes().equals(block.containerTypes())
+            if (blockModels.containsKey(other) && shared >= common
+                    && other.containerTypes().equals(block.containerTypes())
                     && (last != Kind.CELL || (newRow ? other.content.path.getLast().column == path.getLast().column
                             : shared > common))) {
                 return other;

@@ -124,21 +124,27 @@ final class Moves {
         if (!old.path.contains(element)) {
             boolean wholeWords = !continuesWord(first, -1) && !continuesWord(last, 1);
             return old.equals(removed.getLast().block) && first.block.equals(last.block) && wholeWords
-                    && first.marks.equals(removed.getFirst().marks) ? withNeighbours(element, removed, first, last) : null;
+                    && first.marks.equals(removed.getFirst().marks) ? withNeighbours(element, removed, first, last)
+                            : null;
         }
         List<Element> outside = old.path.subList(0, old.path.indexOf(element));
-        int inside = (int) old.content.path.stream().filter(each -> !outside.contains(column.containers.get(each))).count();
+        int inside = (int) old.content.path.stream().filter(each -> !outside.contains(column.containers.get(each)))
+                .count();
         int compared = inside + (element.is("li, tr") ? 1 : 0);
-        boolean wholeBlocks = first.equals(visible(first.block).getFirst()) && last.equals(visible(last.block).getLast());
+        boolean wholeBlocks = first.equals(visible(first.block).getFirst())
+                && last.equals(visible(last.block).getLast());
         boolean sameContainers = old.containerTypes().reversed().stream().limit(compared).toList()
                 .equals(first.block.containerTypes().reversed().stream().limit(compared).toList());
         return wholeBlocks && sameContainers && old.kind().equals(first.block.kind())
-                ? new Move(column.startOf(element), column.endOf(element), first, first.block.content.path.size() - inside) : null;
+                ? new Move(column.startOf(element), column.endOf(element), first,
+                        first.block.content.path.size() - inside)
+                : null;
     }
 
     /* The characters beside an inline element move with it. If they were new, they could be written into it. */
     private Move withNeighbours(Element element, List<Unit> removed, Unit first, Unit last) {
-        return new Move(column.startOf(element) - movedBeside(removed.getFirst(), first, column.startOf(element) - 1, -1),
+        return new Move(
+                column.startOf(element) - movedBeside(removed.getFirst(), first, column.startOf(element) - 1, -1),
                 column.endOf(element) + movedBeside(removed.getLast(), last, column.endOf(element), 1), first, -1);
     }
 
@@ -258,7 +264,8 @@ final class Moves {
         }
         // A block behind a figure or behind the wrapper of a table does not belong into it.
         for (Element parent = element.parent(); parent != null && !column.isContainer(parent)
-                && (parent.is("figure, dl, a") || parent.nameIs("div") && parent.childrenSize() == 1); parent = parent.parent()) {
+                && (parent.is("figure, dl, a") || parent.nameIs("div") && parent.childrenSize() == 1); parent = parent
+                        .parent()) {
             element = parent;
         }
         return after ? column.endOf(element) : column.startOf(element);

@@ -242,7 +242,8 @@ final class ParsedHtml {
         List<String> pieces = new ArrayList<>();
         for (int from = 0, to; from < text.length(); from = to) {
             to = text.offsetByCodePoints(from, 1);
-            while (!preserved && to < text.length() && Leaf.isSpace(text.charAt(from)) && Leaf.isSpace(text.charAt(to))) {
+            while (!preserved && to < text.length() && Leaf.isSpace(text.charAt(from))
+                    && Leaf.isSpace(text.charAt(to))) {
                 to++;
             }
             pieces.add(to == from + 1 ? Characters.of(text.charAt(from)) : text.substring(from, to));
@@ -312,7 +313,8 @@ final class ParsedHtml {
     }
 
     private static boolean isDropped(Piece piece) {
-        return !piece.preserved() && Leaf.isSpace(piece.text()) || piece.text().length() == 1 && "\u00A0\uFEFF\uFFFC".contains(piece.text());
+        return !piece.preserved() && Leaf.isSpace(piece.text())
+                || piece.text().length() == 1 && "\u00A0\uFEFF\uFFFC".contains(piece.text());
     }
 
     private static boolean shows(Unit unit, Piece piece) {

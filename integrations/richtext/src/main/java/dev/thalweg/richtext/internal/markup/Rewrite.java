@@ -1,6 +1,5 @@
 package dev.thalweg.richtext.internal.markup;
 
-import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
 import java.util.BitSet;
 import java.util.List;
@@ -81,7 +80,8 @@ final class Rewrite {
         LocatedBlock matched = matching.source(block);
         Unit lastKept = block.units.reversed().stream().map(unit -> unit.kept).filter(Objects::nonNull).findFirst()
                 .orElse(null);
-        LocatedBlock source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(block) ? null
+        LocatedBlock source = matched == null || matched.isRepair() || lastKept == null && !matching.isHeir(block)
+                ? null
                 : matched;
         boolean separated = adjacent && previous != null && source != null && source.index == previous.index + 1;
         List<Frame> frames = blockFrames.of(block, previous, each -> !separated && each.equals(bare));

@@ -93,7 +93,8 @@ final class Source {
             if (escaped || at != Token.UNKNOWN && html.startsWith(piece, at)) {
                 end = escaped ? entity.end() : at + piece.length();
             }
-            tokens.add(end == Token.UNKNOWN ? Token.of(Token.escape(piece)) : new Token(Token.escape(piece), null, at, end));
+            tokens.add(end == Token.UNKNOWN ? Token.of(Token.escape(piece))
+                    : new Token(Token.escape(piece), null, at, end));
             at = end;
         }
         return tokens;
@@ -111,7 +112,8 @@ final class Source {
         if (strays.isEmpty()) {
             return null;
         }
-        List<Token> kept = wanted.stream().filter(strays::contains).sorted(Comparator.comparingInt(Token::start)).toList();
+        List<Token> kept = wanted.stream().filter(strays::contains).sorted(Comparator.comparingInt(Token::start))
+                .toList();
         List<Token> others = wanted.stream().filter(not(strays::contains)).toList();
         List<Token> oldOthers = old.stream().filter(not(strays::contains)).toList();
         return kept.size() == strays.size() ? replace(oldOthers, others, kept) : write(oldOthers, 0, 0, others, kept);

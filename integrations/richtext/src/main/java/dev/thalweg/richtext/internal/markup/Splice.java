@@ -14,7 +14,8 @@ record Splice(int at, String removed, String inserted) {
                 && before.charAt(before.length() - 1 - tail) == after.charAt(after.length() - 1 - tail)) {
             tail++;
         }
-        return new Splice(head, before.substring(head, before.length() - tail), after.substring(head, after.length() - tail));
+        return new Splice(head, before.substring(head, before.length() - tail),
+                after.substring(head, after.length() - tail));
     }
 
     /** Returns such a splice that begins and ends neither in a word nor in a tag. */
@@ -75,7 +76,8 @@ record Splice(int at, String removed, String inserted) {
         String head = other.removed.substring(0, Math.max(at - other.at, 0));
         String tail = other.removed.substring(other.removed.length() - Math.max(other.end() - end(), 0));
         int from = Math.min(at, other.at);
-        return new Splice(from, new Splice(other.at - from, other.removed, other.inserted).applyTo(head + removed + tail),
+        return new Splice(from,
+                new Splice(other.at - from, other.removed, other.inserted).applyTo(head + removed + tail),
                 head + inserted + tail);
     }
 }

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class TemplateTags {
     /* Mustache, Handlebars, Liquid, Jinja, Twig, Smarty, FreeMarker, expression languages, JSP, ERB and PHP. */
-    private static final Pattern TAG = Pattern.compile(("(?s)\\{\\{…}}++|\\{%…%}|\\{#…#}|\\{\\$…}|[$#*]\\{…}|<%…%>|<\\?…\\?>"
-            + "|</?[#@]…>|\\[/?[#@]\\w…]").replace("…", ".{0,1000}?"));
+    private static final Pattern TAG = Pattern
+            .compile(("(?s)\\{\\{…}}++|\\{%…%}|\\{#…#}|\\{\\$…}|[$#*]\\{…}|<%…%>|<\\?…\\?>"
+                    + "|</?[#@]…>|\\[/?[#@]\\w…]").replace("…", ".{0,1000}?"));
     private static final Pattern OPENING = Pattern.compile("\\{[{%#$]|[$#*]\\{|<[%?#@]");
     private static final Pattern TABLE_TAG = Pattern
-            .compile("(?i)<(?:(table|t(?:head|body|foot|r)|/t(?:head|body|foot|r|d|h)|/caption)|/table|t[dh]|caption)[\\s>]");
+            .compile(
+                    "(?i)<(?:(table|t(?:head|body|foot|r)|/t(?:head|body|foot|r|d|h)|/caption)|/table|t[dh]|caption)[\\s>]");
     private static final Pattern SPACE = Pattern.compile("\\s++");
 
     private final ParsedHtml column;
@@ -94,7 +96,8 @@ final class TemplateTags {
                 if (units.containsKey(leaf)) {
                     shown.add(units.get(leaf));
                 }
-            } else if (!unchanged.contains(token) || leaf != null && leaf.block != null && !keptBlocks.contains(leaf.block)) {
+            } else if (!unchanged.contains(token)
+                    || leaf != null && leaf.block != null && !keptBlocks.contains(leaf.block)) {
                 return false;
             }
         }
@@ -111,7 +114,8 @@ final class TemplateTags {
         List<Unit> now = first.block.units.subList(start, Math.min(start + shown.size(), first.block.units.size()));
         return now.stream().map(unit -> unit.key).toList().equals(shown.stream().map(unit -> unit.key).toList())
                 && (now.stream().allMatch(unit -> unit.marks.equals(first.marks))
-                        || now.stream().map(unit -> unit.marks).toList().equals(shown.stream().map(unit -> unit.marks).toList()));
+                        || now.stream().map(unit -> unit.marks).toList()
+                                .equals(shown.stream().map(unit -> unit.marks).toList()));
     }
 
     /* Returns the first tag that the result lacks in its order, or has inside a cell and not between cells, or vice versa. */
@@ -163,7 +167,8 @@ final class TemplateTags {
     private @Nullable String inRewrittenAttribute() {
         List<String> rewritten = written.stream().filter(token -> !token.isLocated()).map(Token::canonical)
                 .filter(OPENING.asPredicate().or(html -> html.contains("&lt;"))).toList();
-        for (Element element : rewritten.isEmpty() ? List.<Element>of() : column.source.document.body().getAllElements()) {
+        for (Element element : rewritten.isEmpty() ? List.<Element>of()
+                : column.source.document.body().getAllElements()) {
             String source = column.source.spelling(column.source.startTag(element));
             for (Attribute attribute : element.attributes()) {
                 String html = " " + attribute.getKey() + "=\"" + Token.escape(attribute.getValue()) + "\"";

@@ -48,7 +48,8 @@ public final class HtmlText implements TextFormat {
             }
             EditHistory longer = standard && history.isEmpty() ? history
                     : history.with(user, value, revised.column(), before, after);
-            return new Written(revised.column(), new Keeping(markup, revised.boundaries(), longer), revised.brokenTag());
+            return new Written(revised.column(), new Keeping(markup, revised.boundaries(), longer),
+                    revised.brokenTag());
         }
 
         @Override

@@ -33,7 +33,8 @@ final class LinkedTexts {
         link.keptMarkup
                 .forEach(
                         name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
-        String problem = link.texts.values().stream().anyMatch(HtmlText.class::isInstance) ? HtmlText.libraryProblem() : null;
+        String problem = link.texts.values().stream().anyMatch(HtmlText.class::isInstance) ? HtmlText.libraryProblem()
+                : null;
         if (problem != null) {
             SafeLog.of(RowLink.class).log(Level.WARNING, problem);
         }

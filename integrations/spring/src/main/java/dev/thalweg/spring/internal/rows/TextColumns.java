@@ -87,7 +87,8 @@ final class TextColumns {
             // A refresh can see a value that is newer than its draft. The pair of that edit stays.
             Pair latest = pair == null ? known(text, export, value) : null;
             if (latest == null || latest.hooked != null || export.equals(value) && !latest.writer.hasHistory()) {
-                note(text, export, value, pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
+                note(text, export, value,
+                        pair == null ? imported(text, export, value) : new Pair(format.writer(), null));
             }
         }
         return export;
@@ -172,7 +173,8 @@ final class TextColumns {
     }
 
     private static boolean isDamaged(Table.Text text, @Nullable Pair pair) {
-        return pair != null && (pair.writer.exceededLimit() != null || !text.simplifies() && !pair.writer.losses().isEmpty());
+        return pair != null
+                && (pair.writer.exceededLimit() != null || !text.simplifies() && !pair.writer.losses().isEmpty());
     }
 
     /* Returns null if the text needs a refresh. */
