@@ -148,6 +148,7 @@ const sidebar = [
       page("Editors", "reference/editors"),
       page("Bindings for other editors", "reference/bindings"),
       page("Elements", "reference/elements"),
+      page("The document element", "reference/document-element"),
       page("Status and history elements", "reference/status-and-history"),
       page("Comments", "reference/comments"),
       page("Rich text in Java", "reference/rich-text"),
