@@ -125,12 +125,15 @@ public final class WatershedClient implements AutoCloseable {
         return Blobs.decodeText(git("blobs/" + header.string("sha"), null).string("content"));
     }
 
-    /** Returns the latest versions. The header lets the request look like that of another client. */
-    List<JsonObject> versions(int count, String... header) throws Exception {
-        HttpRequest.Builder request = request("commits?sha=" + document + "&count=" + count);
-        if (header.length > 0) {
-            request.setHeader(header[0], header[1].replace("TOKEN", token));
-        }
+    /** Returns the latest versions. */
+    List<JsonObject> versions(int count) throws Exception {
+        return versions(count, "Bearer");
+    }
+
+    /** @param scheme of the header with the token. Fluid's driver has {@code Basic} */
+    List<JsonObject> versions(int count, String scheme) throws Exception {
+        HttpRequest.Builder request = request("commits?sha=" + document + "&count=" + count)
+                .setHeader("Authorization", scheme + " " + token);
         HttpResponse<String> response = HTTP.send(request.build(), BodyHandlers.ofString());
         assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
         return ((JsonArray) JsonValue.parse(response.body())).values().stream().map(JsonObject.class::cast).toList();

@@ -277,7 +277,8 @@ class WatershedTest {
 
         WatershedClient reader = connect("doc:read");
         assertThat(reader.summary()).isEqualTo(second);
-        assertThat(reader.versions(10)).extracting(version -> version.string("sha")).containsExactly(second, first, oldest);
+        assertThat(reader.versions(10)).extracting(version -> version.string("sha")).containsExactly(second, first,
+                oldest);
         assertThat(List.of(reader.load(second), reader.load(first))).containsExactly("lower gate", "upper gate");
         assertThat(reader.versions(1)).singleElement().satisfies(version -> {
             JsonObject commit = version.object("commit");
@@ -307,10 +308,8 @@ class WatershedTest {
         assertThat(store.messages(DOCUMENT, 0, 100, 100)).extracting(message -> message.read().type().wireName())
                 .containsExactly("join", "accept", "control");
         assertThat(store.commits(DOCUMENT)).hasSize(1);
-        for (String[] header : new String[][] {{"Authorization", "Basic TOKEN"}, {"Content-Type", "application/json"}}) {
-            assertThat(client.versions(10, header)).extracting(version -> version.string("sha"))
-                    .containsExactly(store.ref(DOCUMENT, ID));
-        }
+        assertThat(client.versions(10, "Basic")).extracting(version -> version.string("sha"))
+                .containsExactly(store.ref(DOCUMENT, ID));
     }
 
     @Test
@@ -324,7 +323,8 @@ class WatershedTest {
         WatershedClient other = connect();
         other.submit("control", "{'type':'summaryAck','contents':{'handle':'" + tree + "'}}", 1);
         assertThat(other.refused()).startsWith("400");
-        assertThat(other.versions(10)).extracting(version -> version.string("sha")).containsExactly(store.ref(DOCUMENT, ID));
+        assertThat(other.versions(10)).extracting(version -> version.string("sha"))
+                .containsExactly(store.ref(DOCUMENT, ID));
     }
 
     @Test

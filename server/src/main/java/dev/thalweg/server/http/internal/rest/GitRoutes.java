@@ -200,8 +200,9 @@ public final class GitRoutes {
             return withContents(key, id, commit, packs,
                     Math.min(call.request().number("last", Integer.MAX_VALUE), Integer.MAX_VALUE - 1));
         }
-        // Other clients could not read watershed's summaries. Fluid's and Thalweg's do not send bearer tokens.
-        if (LeveeDialect.of(call.request()) && !LeveeDialect.ofDriver(call.request()) && wanted.equals(key.documentId())) {
+        // Other clients could not read watershed's summaries. Fluid's and Thalweg's send no bearer token, and
+        // Levee's find no ref in such a document.
+        if (LeveeDialect.of(call.request()) && wanted.equals(key.documentId())) {
             List<JsonValue> uploaded = uploadedVersions(key, scopes, id, count);
             if (!uploaded.isEmpty()) {
                 return RestResponse.ok(new JsonArray(uploaded));
