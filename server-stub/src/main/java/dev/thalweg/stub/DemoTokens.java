@@ -40,7 +40,8 @@ final class DemoTokens implements Endpoint {
         String name = Objects.requireNonNullElse(request.name(), "");
         // The prefix prevents a visitor from choosing the id of another user of the tenant.
         InsecureTokenProvider provider = request.fixedId() ? provider("demo-" + cut(name), name) : provider(name);
-        return Bodies.write(new Answer(tenant, provider.sign(tenant, Objects.requireNonNullElse(request.document(), ""))));
+        return Bodies
+                .write(new Answer(tenant, provider.sign(tenant, Objects.requireNonNullElse(request.document(), ""))));
     }
 
     /** Returns a provider of tokens for a user name. */

@@ -37,7 +37,8 @@ class BodiesTest {
                 case "proofreader" -> new DemoProofreader(tokens, () -> "");
                 default -> new DemoWordFiles(tokens, () -> "");
             };
-            assertThatExceptionOfType(ProtocolException.class).isThrownBy(() -> endpoint.answer(request)).withMessage(error);
+            assertThatExceptionOfType(ProtocolException.class).isThrownBy(() -> endpoint.answer(request))
+                    .withMessage(error);
         }
     }
 
@@ -45,13 +46,15 @@ class BodiesTest {
     void nullsAndUnknownMembersAreIgnoredAndTextsStayAsTheyAre() throws Exception {
         JsonObject body = (JsonObject) JsonValue.parse("""
                 {"other": [1], "document": null, "fixedId": null, "name": "\\"\\u0000\\ud83c"}""");
-        assertThat(Bodies.read(body, DemoTokens.Request.class)).isEqualTo(new DemoTokens.Request(null, "\"\0\ud83c", false));
+        assertThat(Bodies.read(body, DemoTokens.Request.class))
+                .isEqualTo(new DemoTokens.Request(null, "\"\0\ud83c", false));
     }
 
     @Test
     void anAnswerKeepsItsOrderAndLeavesOutNulls() {
         assertThat(Bodies.write(new DemoWordFiles.Merged(2, 0, 1, List.of(), List.of(
-                new WordFiles.Decision(null, false, "weir\n", "\ud83c"), new WordFiles.Decision("s1", true, "", "é")))).toJson())
+                new WordFiles.Decision(null, false, "weir\n", "\ud83c"), new WordFiles.Decision("s1", true, "", "é"))))
+                .toJson())
                 .isEqualTo("""
                         {"suggestions":2,"comments":0,"conflicts":1,"omissions":[],"decisions":[\
                         {"accepted":false,"before":"weir\\n","after":"\\ud83c"},\

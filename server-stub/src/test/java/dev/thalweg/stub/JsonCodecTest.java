@@ -29,11 +29,14 @@ class JsonCodecTest {
     private static final JSON JACKSON = JSON.std.with(JSON.Feature.WRITE_NULL_PROPERTIES)
             .without(JSON.Feature.FAIL_ON_DUPLICATE_MAP_KEYS);
     private static final String CHARACTERS = "ab \"\\/\b\f\n\r\t\0\u001f\u007f\u00e9\u2028\ufeff\uffff\ud83c\udf0a";
-    private static final List<String> FRAGMENTS = List.of("{", "}", "[", "]", ",", ":", "\"", "\\", "\\u", "\\u00E9", "\\/",
-            "\\x", "'", "-", "+", ".", "0", "1", "00", "e", "E+", "e-", "true", "nul", "NaN", "/**/", " ", "\t", "\n", "\f",
+    private static final List<String> FRAGMENTS = List.of("{", "}", "[", "]", ",", ":", "\"", "\\", "\\u", "\\u00E9",
+            "\\/",
+            "\\x", "'", "-", "+", ".", "0", "1", "00", "e", "E+", "e-", "true", "nul", "NaN", "/**/", " ", "\t", "\n",
+            "\f",
             "\u00a0", "\0");
     /* An invalid escape, which Jackson accepts because it looks only at the lower byte of a digit. */
-    private static final Pattern WIDE_DIGIT = Pattern.compile("(?<!\\\\)(\\\\\\\\)*\\\\[u]\\p{XDigit}{0,3}[^\\x00-\\xff]");
+    private static final Pattern WIDE_DIGIT = Pattern
+            .compile("(?<!\\\\)(\\\\\\\\)*\\\\[u]\\p{XDigit}{0,3}[^\\x00-\\xff]");
 
     @Test
     void eachReadsWhatTheOtherWrites() {
@@ -54,10 +57,12 @@ class JsonCodecTest {
             StringBuilder text = new StringBuilder(value(random, 2).toJson());
             for (int edits = 1 + random.nextInt(2); edits > 0; edits--) {
                 int at = random.nextInt(text.length() + 1);
-                text.replace(at, at + random.nextInt(2), random.nextInt(4) == 0 ? "" : FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
+                text.replace(at, at + random.nextInt(2),
+                        random.nextInt(4) == 0 ? "" : FRAGMENTS.get(random.nextInt(FRAGMENTS.size())));
             }
             Optional<JsonValue> ours = weRead(text.toString());
-            assertThat(ours).as("seed %d: %s", seed, JsonValue.of(text.toString()).toJson()).isEqualTo(jacksonReads(text.toString()));
+            assertThat(ours).as("seed %d: %s", seed, JsonValue.of(text.toString()).toJson())
+                    .isEqualTo(jacksonReads(text.toString()));
             accepted += ours.isPresent() ? 1 : 0;
         }
         assertThat(accepted).as("valid texts").isBetween(CASES / 4, 3 * CASES);
@@ -69,7 +74,8 @@ class JsonCodecTest {
             case 1 -> JsonValue.of(text(random));
             case 2 -> JsonValue.of((double) (random.nextLong() >> random.nextInt(64)));
             case 3 -> {
-                double any = random.nextBoolean() ? Double.longBitsToDouble(random.nextLong()) : random.nextInt() / 1000.0;
+                double any = random.nextBoolean() ? Double.longBitsToDouble(random.nextLong())
+                        : random.nextInt() / 1000.0;
                 yield JsonValue.of(Double.isFinite(any) ? any : Double.MIN_VALUE);
             }
             case 4 -> new JsonArray(Stream.generate(() -> value(random, depth - 1)).limit(random.nextInt(5)).toList());
@@ -86,7 +92,8 @@ class JsonCodecTest {
     private static String text(Random random) {
         StringBuilder text = new StringBuilder();
         for (int i = random.nextInt(8); i > 0; i--) {
-            text.append(random.nextInt(8) == 0 ? (char) random.nextInt() : CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));
+            text.append(random.nextInt(8) == 0 ? (char) random.nextInt()
+                    : CHARACTERS.charAt(random.nextInt(CHARACTERS.length())));
         }
         return text.toString();
     }
@@ -108,7 +115,8 @@ class JsonCodecTest {
             int values = 0;
             try (JsonParser parser = JACKSON.createParser(text)) {
                 while (parser.nextToken() != null) {
-                    if (parser.currentToken().isNumeric() && Double.isInfinite(Double.parseDouble(parser.getString()))) {
+                    if (parser.currentToken().isNumeric()
+                            && Double.isInfinite(Double.parseDouble(parser.getString()))) {
                         return Optional.empty();
                     }
                     values += parser.streamReadContext().inRoot() ? 1 : 0;

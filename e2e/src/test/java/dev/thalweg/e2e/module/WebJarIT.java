@@ -92,8 +92,10 @@ class WebJarIT {
     void theImportMapHasTheReleasedNamesAndThoseOfThePage() {
         Page page = open("data-imports='{\"vue\": \"/vue.js\"}' data-preload='thalweg/backend'", "");
 
-        assertThat(page.evaluate("Object.keys(JSON.parse(document.querySelector('[type=importmap]').text).imports).join()")
-                .toString().split(",")).contains("thalweg", "vue").contains("""
+        assertThat(
+                page.evaluate("Object.keys(JSON.parse(document.querySelector('[type=importmap]').text).imports).join()")
+                        .toString().split(","))
+                .contains("thalweg", "vue").contains("""
                         app full local react testing codemirror quill wasm peers backend prosemirror tiptap comments
                         comments/prosemirror comments/internal comments/tiptap comments/react comments/vue comments/angular
                         images images/prosemirror images/tiptap elements editor stores forms angular angular/forms suggestions

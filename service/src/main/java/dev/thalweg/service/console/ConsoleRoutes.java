@@ -176,7 +176,8 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
 
     private Response tenants(Permissions permissions) throws ProtocolException, SQLException {
         List<Tenant> visible = new ArrayList<>();
-        names(permissions).forEach((id, name) -> visible.add(new Tenant(id, name, configured.contains(id), clients.count(id))));
+        names(permissions)
+                .forEach((id, name) -> visible.add(new Tenant(id, name, configured.contains(id), clients.count(id))));
         return Bodies.ok(new Tenants(visible, developmentKey));
     }
 }

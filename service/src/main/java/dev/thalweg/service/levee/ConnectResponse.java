@@ -26,7 +26,8 @@ final class ConnectResponse {
     private static final String SIGNALS = "submit_signals_v2";
     private static final Set<String> UNCHANGED = Set.of("claims", "clientId", "existing", "maxMessageSize", "mode",
             "serviceConfiguration", "initialSignals");
-    private static final Set<String> SUMMARY_TYPES = Set.of(MessageType.ACCEPT.wireName(), MessageType.CONTROL.wireName());
+    private static final Set<String> SUMMARY_TYPES = Set.of(MessageType.ACCEPT.wireName(),
+            MessageType.CONTROL.wireName());
 
     private ConnectResponse() {}
 
@@ -97,7 +98,8 @@ final class ConnectResponse {
         List<JsonValue> converted = new ArrayList<>();
         for (JsonValue each : messages.values()) {
             RawJson summary = SUMMARY_TYPES.contains(JsonCasts.object(each, "message").string("type"))
-                    ? DocumentEvent.forWatershed(SequencedMessage.read(new JsonReader(each.toJson(), JsonLimits.DEFAULT)))
+                    ? DocumentEvent
+                            .forWatershed(SequencedMessage.read(new JsonReader(each.toJson(), JsonLimits.DEFAULT)))
                     : null;
             converted.add(summary == null ? each : ForwardedJson.read(summary));
         }

@@ -146,7 +146,8 @@ class ConsoleTest {
     @Test
     void theActivityHasRoundedSamples() throws Exception {
         await().until(() -> get("activity", KEY).array("samples").size() > 0);
-        assertThat(get("activity", KEY).array("samples").get(0).toJson()).matches("""
+        assertThat(get("activity", KEY).array("samples").get(0).toJson()).matches(
+                """
                 \\{"time":\\d{13},"clients":0,"documents":0,"operations":0,"p50":0,"p99":0,"write":0,"memory":\\d+(\\.\\d\\d?)?}""");
         assertThat(get("activity?after=1e13", KEY).toJson()).isEqualTo("{\"samples\":[]}");
     }

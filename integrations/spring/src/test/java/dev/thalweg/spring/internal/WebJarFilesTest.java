@@ -47,9 +47,11 @@ class WebJarFilesTest {
                 return own == null ? super.getResource(name) : own;
             }
         };
-        application = new SpringApplicationBuilder(TestApplication.class).resourceLoader(new DefaultResourceLoader(classPath))
+        application = new SpringApplicationBuilder(TestApplication.class)
+                .resourceLoader(new DefaultResourceLoader(classPath))
                 .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
-                        "server.port=0", "thalweg.tenant=acme", "thalweg.embedded.in-memory=true", "thalweg.embedded.port=0")
+                        "server.port=0", "thalweg.tenant=acme", "thalweg.embedded.in-memory=true",
+                        "thalweg.embedded.port=0")
                 .run();
     }
 
@@ -62,7 +64,8 @@ class WebJarFilesTest {
     private static HttpResponse<String> get(String file, String... headers) throws Exception {
         int port = application.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
         HttpRequest.Builder request = TestApplication.request(port, "/webjars/thalweg/" + file).headers(headers)
-                .header("Authorization", "Basic " + Base64.getEncoder().encodeToString("ada:secret".getBytes(StandardCharsets.UTF_8)));
+                .header("Authorization",
+                        "Basic " + Base64.getEncoder().encodeToString("ada:secret".getBytes(StandardCharsets.UTF_8)));
         return TestApplication.send(request);
     }
 
@@ -78,7 +81,8 @@ class WebJarFilesTest {
         assertThat(first.headers().map()).containsEntry("content-encoding", List.of("br"))
                 .containsEntry("cache-control", List.of("no-cache")).doesNotContainKey("last-modified");
         assertThat(first.headers().allValues("vary")).contains("Accept-Encoding");
-        assertThat(first.headers().firstValue("content-type").orElseThrow()).contains(file.endsWith("js") ? "javascript" : "css");
+        assertThat(first.headers().firstValue("content-type").orElseThrow())
+                .contains(file.endsWith("js") ? "javascript" : "css");
 
         HttpResponse<String> again = get(file, "Accept-Encoding", BROWSER, "If-None-Match", etagOf(first));
         assertThat(again.statusCode()).isEqualTo(304);

@@ -94,7 +94,8 @@ public final class WatershedSummaries {
     /** Returns the contents of the summaryAck that a message with an {@link #acknowledgement} stands for, or else null. */
     public static @Nullable JsonValue ackIn(SequencedMessage message) throws ProtocolException {
         RawJson contents = message.contents();
-        return message.type() == MessageType.CONTROL && contents != null && contents.value() instanceof JsonObject control
+        return message.type() == MessageType.CONTROL && contents != null
+                && contents.value() instanceof JsonObject control
                 && ACK.equals(control.get("type")) ? control.get("contents") : null;
     }
 
