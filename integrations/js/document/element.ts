@@ -96,7 +96,8 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
             bindings?.update();
         }
         if (bindings || error !== undefined) {
-            need("elements/index.js");
+            // Editors start in a microtask, and go first.
+            setTimeout(() => need("elements/index.js"));
         } else if (ready) {
             patience ??= setTimeout(() => need("elements/index.js"), PATIENCE_MILLIS);
         }

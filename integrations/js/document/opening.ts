@@ -52,9 +52,7 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
     if (!connection) {
         const tokens = new Map<string, string>();
         const tokenProvider: TokenProvider = { fetchToken(request) {
-            const fetched = tokens.get(request.documentId ?? "");
-            tokens.delete(request.documentId ?? "");
-            return fetched ? Promise.resolve(fetched) : options.tokenProvider.fetchToken(request);
+            return (request.refresh ? undefined : tokens.get(request.documentId)) ?? options.tokenProvider.fetchToken(request);
         } };
         const client = new Client({ ...options, tokenProvider });
         // The cache calls `open`, but only the link may create a document.
