@@ -1,7 +1,6 @@
 package org.example.customers;
 
 import dev.thalweg.spring.RowLink;
-import java.security.Principal;
 import java.util.Objects;
 import org.jsoup.Jsoup;
 import org.jsoup.safety.Safelist;
@@ -22,8 +21,7 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms) 
     }
 
     @GetMapping("/customers/{id}")
-    String customer(@PathVariable long id, Principal user, Model model) {
-        model.addAttribute("user", user.getName());
+    String customer(@PathVariable long id, Model model) {
         model.addAttribute("labels", labels.findAll(Sort.by("id")));
         Customer customer = customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         model.addAttribute("customer", customer);

@@ -1,20 +1,19 @@
 package org.example.customers;
 
 import dev.thalweg.dds.string.SharedString;
-import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.*;
-import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.*;
 import dev.thalweg.spring.*;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.*;
 
 /** Makes the form of a customer collaborative. The components of the records have the names of the entities' attributes. */
-@RestController
+@Configuration
 class SharedForm {
     /** The last two components are optional, so that documents from before their addition still open. */
     record CustomerForm(String name, String city, Optional<String> phone, BigDecimal creditLimit, BigDecimal balance,
@@ -32,7 +31,7 @@ class SharedForm {
     @Bean
     RowLink customerLink(CustomerService service) {
         return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class)
-                .text("notes").html("description").keepMarkup("description")
+                .text("notes").html("description").keepMarkup("description").protectComments()
                 .readOnly("balance", "discount").allowDeleting("contacts")
                 .allowReference("labels", Label.class, (label, write) -> true)
                 .around(Customer.class, (customer, edit, write) -> {
@@ -45,15 +44,5 @@ class SharedForm {
     @Bean
     DocumentAuthorizer access() {
         return (user, id) -> id.startsWith("customer-") ? Optional.of(DocumentRole.EDITOR) : Optional.empty();
-    }
-
-    @Bean
-    EditRule<Comments> ownComments() {
-        return Comments.rule("comments", id -> true);
-    }
-
-    @GetMapping(path = "/schema.js", produces = "text/javascript")
-    String schema() {
-        return TypeScriptSchema.of(TYPE).importing("thalweg/app").withFormats().asJavaScript().text();
     }
 }
