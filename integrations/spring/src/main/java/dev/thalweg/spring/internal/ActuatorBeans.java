@@ -30,6 +30,10 @@ public final class ActuatorBeans {
 
     ActuatorBeans() {}
 
+    private static Service.Status status(Service service, Projections projections, RowLinks links) {
+        return service.status().with(projections.problems()).with(links.problems());
+    }
+
     /* Spring Boot's annotation for this has moved, too. */
     static final class OnHealthEnabled implements Condition {
         @Override
@@ -50,7 +54,7 @@ public final class ActuatorBeans {
         HealthIndicator thalwegHealthIndicator(Service service,
                 Projections projections, RowLinks links) {
             return () -> {
-                Service.Status status = service.status().with(projections.problems()).with(links.problems());
+                Service.Status status = status(service, projections, links);
                 return Health.status(status.code()).withDetails(status.details()).build();
             };
         }
@@ -65,7 +69,7 @@ public final class ActuatorBeans {
         org.springframework.boot.actuate.health.HealthIndicator thalwegHealthIndicator(Service service,
                 Projections projections, RowLinks links) {
             return () -> {
-                Service.Status status = service.status().with(projections.problems()).with(links.problems());
+                Service.Status status = status(service, projections, links);
                 return org.springframework.boot.actuate.health.Health.status(status.code())
                         .withDetails(status.details()).build();
             };
