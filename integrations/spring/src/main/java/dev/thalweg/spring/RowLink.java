@@ -47,9 +47,13 @@ public final class RowLink {
          * edit does not wait for what runs then, and stays saved if that fails.
          *
          * <p>Listeners that run after the commit need {@code REQUIRES_NEW} to write, and their exceptions are logged.
-         * Those of consecutive edits can overlap. Each holds one of the link's connections, so slow ones delay the
-         * edits and polls of all documents. If one is still running after one or two seconds, the log shows its stack,
-         * and the health is {@code DEGRADED} until it ends.
+         * Those of one document run in the order of its edits, unless they are {@code @Async} or the document moves to
+         * another instance. So a listener must not wait for an edit of its own record. Each holds one of the link's
+         * connections, at most two for a document, so slow ones delay edits and polls. If one is still running after
+         * one or two seconds, the log shows its stack, and the health is {@code DEGRADED} until it ends.
+         *
+         * <p>A hook that exceeds the time limit is not interrupted, but its transaction is ended, and its further
+         * statements fail. It runs outside any request, so beans with the scope of a request or session fail.
          *
          * @param entity the locked root, as the table has it
          * @param edit   changes the entities and flushes them. Run it once on the calling thread, or throw
@@ -271,8 +275,8 @@ public final class RowLink {
      * <li>Running the edit flushes it, so the hook's queries see it. Constraints must hold by then, and a root that the
      * hook changes afterwards gets a second version.
      * <li>Rows that the edit has added, moved or deleted must stay as it has placed them.
-     * <li>Only the root and the edited rows are locked. Other entities that the hook changes need a {@code @Version} or
-     * a lock.
+     * <li>The root and the edited rows are locked. If the hook changes another row of the form that has been written
+     * since its load, the transaction is repeated. Other entities that it changes need a {@code @Version} or a lock.
      * <li>The transaction puts nothing into Hibernate's second-level cache, and evicts what it writes.
      * </ul>
      *

@@ -93,7 +93,8 @@ public final class Hotel {
         int version;
         @ManyToOne
         Wing wing;
-        String name;
+        public String name;
+        public Integer place;
     }
 
     @Entity(name = "Lamp")

@@ -30,7 +30,8 @@ final class ConnectionLimits {
                 pool -> new Semaphore(configured == null ? halfOf(pool) : configured, true));
     }
 
-    private static Object poolOf(DataSource source) {
+    /** Returns the HikariCP pool behind a data source, or else the data source. */
+    static Object poolOf(DataSource source) {
         try {
             Class<?> hikari = Class.forName("com.zaxxer.hikari.HikariDataSource");
             return source.isWrapperFor(hikari) ? source.unwrap(hikari) : source;

@@ -37,7 +37,7 @@ record CustomStore<K, R>(Table table, LinkDefinition.Custom<K, R> source) implem
     }
 
     @Override
-    public Merge lock(String tenantId, String key, Function<@Nullable Row, Merge> merge) {
+    public Merge lock(String tenantId, String key, Contended contended, Function<@Nullable Row, Merge> merge) {
         return merge.apply(load(tenantId, List.of(key), true).get(key));
     }
 

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import java.util.List;
 import java.util.Objects;
+import org.hibernate.Version;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.TransactionDefinition;
@@ -28,15 +29,21 @@ record Database(Product product, boolean isolatesBySql, int lockMillis) {
     static Database of(JdbcTemplate jdbc) {
         return switch (Objects.requireNonNull(jdbc.execute(
                 (ConnectionCallback<String>) connection -> connection.getMetaData().getDatabaseProductName()))) {
-            // In a deadlock, the link must give up before PostgreSQL looks for a transaction to abort.
-            case "PostgreSQL" -> new Database(Product.POSTGRESQL, true,
-                    jdbc.queryForList("select setting from pg_settings where name = 'deadlock_timeout'", Integer.class)
-                            .stream().map(millis -> Math.clamp(millis / 5, 1, MAX_LOCK_MILLIS)).findFirst()
-                            .orElse(MAX_LOCK_MILLIS));
+            case "PostgreSQL" -> new Database(Product.POSTGRESQL, true, lockMillis(jdbc));
             case "MariaDB", "MySQL" -> new Database(Product.MARIADB, true, 0);
             case "H2" -> new Database(Product.H2, false, 0);
             default -> new Database(Product.OTHER, false, 0);
         };
+    }
+
+    private static int lockMillis(JdbcTemplate jdbc) {
+        // For a lock with a timeout, this release of Hibernate reads the setting, and understands only whole seconds.
+        if (LinkedTables.HAS_JPA && Version.getVersionString().startsWith("7.2.0.")) {
+            return 1000;
+        }
+        // In a deadlock, the link must give up before PostgreSQL looks for a transaction to abort.
+        return jdbc.queryForList("select setting from pg_settings where name = 'deadlock_timeout'", Integer.class)
+                .stream().map(millis -> Math.clamp(millis / 5, 1, MAX_LOCK_MILLIS)).findFirst().orElse(MAX_LOCK_MILLIS);
     }
 
     Database isolatingByJdbc() {

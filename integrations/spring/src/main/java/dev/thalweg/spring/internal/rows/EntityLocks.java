@@ -3,8 +3,6 @@ package dev.thalweg.spring.internal.rows;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.TypedQuery;
-import java.sql.PreparedStatement;
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,13 +11,10 @@ import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.H2Dialect;
 import org.hibernate.dialect.MySQLDialect;
 import org.hibernate.dialect.PostgreSQLDialect;
-import org.hibernate.engine.jdbc.spi.JdbcCoordinator;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.metamodel.mapping.JdbcMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.persister.entity.UnionSubclassEntityPersister;
-import org.hibernate.type.descriptor.ValueBinder;
-import org.springframework.jdbc.UncategorizedSQLException;
 
 /** Locks the rows of JPA entities until the end of the transaction. */
 /*
@@ -27,12 +22,14 @@ import org.springframework.jdbc.UncategorizedSQLException;
  * which admits new children. For an entity with several tables, it fails on an outer join or a union, or skips tables.
  */
 final class EntityLocks {
-    /** Only a root is waited for: a job that has locked another row may need the root next, which would be a deadlock. */
+    /** An edit waits only for its root: a job that has locked another row may need the root next, which would be a deadlock. */
     enum Kind {
         ROOT,
         CHANGE,
         /** Also keeps other transactions from inserting rows that refer to the entity. */
-        EXCLUSIVE
+        EXCLUSIVE,
+        /** For a row that a hook changes. It waits like the update that follows. */
+        UPDATE
     }
 
     private record KeyColumn(String table, String column, JdbcMapping type) {}
@@ -66,6 +63,15 @@ final class EntityLocks {
         }
     }
 
+    /** Locks an entity without Hibernate's own queries, which cannot run during a flush. */
+    static void lockForUpdate(SessionImplementor session, EntityPersister persister, Object key) {
+        Dialect dialect = session.getJdbcServices().getDialect();
+        if (dialect instanceof PostgreSQLDialect || dialect instanceof MySQLDialect || dialect instanceof H2Dialect) {
+            String clause = dialect instanceof PostgreSQLDialect ? "for no key update" : "for update";
+            tables(persister).forEach(table -> lockWithSql(session, table, List.of(key), clause, Kind.UPDATE));
+        }
+    }
+
     /* Includes those of subclasses. The main table comes first, as in Hibernate's updates. */
     private static List<KeyColumn> tables(EntityPersister persister) {
         List<KeyColumn> tables = new ArrayList<>();
@@ -89,30 +95,17 @@ final class EntityLocks {
         query.getResultList();
     }
 
-    /* Hibernate prepares the statement and binds the keys, so that its StatementInspector and its types apply. */
     private static void lockWithSql(SessionImplementor session, KeyColumn key, List<?> keys, String clause, Kind kind) {
         String sql = "select 1 from " + key.table + " t where t." + key.column + " in ("
                 + String.join(", ", Collections.nCopies(keys.size(), "?")) + ") " + clause
-                + (kind == Kind.ROOT ? "" : " nowait");
-        @SuppressWarnings("unchecked") // The keys have the class of the attribute.
-        ValueBinder<Object> binder = key.type.getJdbcValueBinder();
-        JdbcCoordinator jdbc = session.getJdbcCoordinator();
-        PreparedStatement statement = jdbc.getStatementPreparer().prepareStatement(sql);
-        try {
-            for (int i = 0; i < keys.size(); i++) {
-                binder.bind(statement, keys.get(i), i + 1, session);
-            }
+                + (kind == Kind.ROOT || kind == Kind.UPDATE ? "" : " nowait");
+        boolean unused = SessionSql.run(session, sql, key.type, keys, statement -> {
             if (kind == Kind.ROOT) {
                 statement.setQueryTimeout(WAIT_SECONDS);
             }
             // With a fetch size, PostgreSQL would lock only the first rows.
             statement.setFetchSize(0);
-            statement.execute();
-        } catch (SQLException e) {
-            throw new UncategorizedSQLException("lock", sql, e);
-        } finally {
-            jdbc.getLogicalConnection().getResourceRegistry().release(statement);
-            jdbc.afterStatementExecution();
-        }
+            return statement.execute();
+        });
     }
 }

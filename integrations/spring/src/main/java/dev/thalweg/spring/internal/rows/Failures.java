@@ -62,7 +62,7 @@ final class Failures {
     /** Returns whether a concurrent transaction has won, so that another attempt need not wait. */
     static boolean isRace(Throwable failure) {
         return cause(failure, SQLException.class).map(sql -> String.valueOf(sql.getSQLState()).startsWith("40"))
-                .orElse(failure instanceof ConcurrencyFailureException);
+                .orElseGet(() -> cause(failure, ConcurrencyFailureException.class).isPresent());
     }
 
     /** Returns the rejection for a refusal by Spring Security, whose own message is not meant for users. */

@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.Rows;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.CacheStoreMode;
@@ -9,8 +11,7 @@ import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
-import jakarta.transaction.Status;
-import jakarta.transaction.Synchronization;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,7 +26,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
-import org.hibernate.Session;
+import org.hibernate.annotations.DynamicUpdate;
+import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
@@ -38,11 +40,18 @@ import org.springframework.transaction.PlatformTransactionManager;
 final class JpaStore implements RowStore {
     private record Lock(Table table, String key, EntityLocks.Kind kind) {}
 
+    /* Hibernate deletes all its elements, and inserts them again. */
+    private record RewrittenList(Row owner, String name) {}
+
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
+
     private final LinkDefinition link;
     private final EntityManagerFactory factory;
     /* Parents first. */
     private final Map<Table, EntityMapping> mappings = new LinkedHashMap<>();
     private final EntityMapping root;
+    /* Those that an edit can write. */
+    private final Set<Class<?>> entityClasses = new HashSet<>();
     private final @Nullable EntityConstraints constraints;
 
     JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
@@ -54,6 +63,12 @@ final class JpaStore implements RowStore {
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
         root = mapping(table);
+        for (EntityMapping mapping : mappings.values()) {
+            entityClasses.add(mapping.entity.type().getJavaType());
+            mapping.owningSides.keySet().forEach(column -> entityClasses
+                    .add(Objects.requireNonNull(mapping.references.get(column)).type().getJavaType()));
+        }
+        FlushListener.addTo(factory);
         String tenant = link.tenantAttribute;
         if (tenant != null) {
             Table.require(root.has(tenant.split("\\.", -1)[0]), tenant, "is no attribute of " + entity.getName());
@@ -76,24 +91,21 @@ final class JpaStore implements RowStore {
                         entity.getName() + " is no entity of a JpaTransactionManager bean"));
     }
 
-    static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
-        return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
+    /** Warns if the application's own saving of a root entity would revert edits. */
+    static void checkRoot(ApplicationContext context, Class<?> entity) {
+        EntityType<?> type = Objects
+                .requireNonNull(((JpaTransactionManager) managerOf(context, entity)).getEntityManagerFactory())
+                .getMetamodel().entity(entity);
+        if (type.getSingularAttributes().stream().noneMatch(SingularAttribute::isVersion)
+                && !entity.isAnnotationPresent(DynamicUpdate.class) && !entity.isAnnotationPresent(Immutable.class)) {
+            LOG.log(Level.WARNING, "The linked entity " + entity.getName() + " has neither @Version nor @DynamicUpdate."
+                    + " If other code loads and saves it, Hibernate writes all columns, and reverts the edits that"
+                    + " users have saved in between. Add one of these annotations");
+        }
     }
 
-    /** Runs an action when the current transaction is committed, before Hibernate's listeners, which precede Spring's. */
-    static void afterCommit(PlatformTransactionManager manager, Runnable action) {
-        entities(Objects.requireNonNull(((JpaTransactionManager) manager).getEntityManagerFactory()))
-                .unwrap(Session.class).getTransaction().registerSynchronization(new Synchronization() {
-                    @Override
-                    public void beforeCompletion() {}
-
-                    @Override
-                    public void afterCompletion(int status) {
-                        if (status == Status.STATUS_COMMITTED) {
-                            action.run();
-                        }
-                    }
-                });
+    static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
+        return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
     }
 
     private EntityMapping mapping(Table table) {
@@ -101,10 +113,6 @@ final class JpaStore implements RowStore {
     }
 
     private EntityManager entities() {
-        return entities(factory);
-    }
-
-    private static EntityManager entities(EntityManagerFactory factory) {
         return Objects.requireNonNull(EntityManagerFactoryUtils.getTransactionalEntityManager(factory));
     }
 
@@ -120,9 +128,11 @@ final class JpaStore implements RowStore {
 
     @Override
     public @Nullable Row readBack(String tenantId, Merge merge) {
-        Set<Table> locked = merge.locked().stream().map(row -> row.table).collect(Collectors.toSet());
-        return load(tenantId, List.of(merge.root.key()),
-                mappings.values().stream().filter(each -> each.table.all().anyMatch(locked::contains)).toList())
+        Set<Table> changed = Stream.concat(merge.locked().stream(), merge.sideEffects.stream().map(Difference.Cell::row))
+                .map(row -> row.table).collect(Collectors.toSet());
+        // A hook can also change rows with SQL.
+        return load(tenantId, List.of(merge.root.key()), mappings.values().stream()
+                .filter(each -> !link.hooks.isEmpty() || each.table.all().anyMatch(changed::contains)).toList())
                 .get(merge.root.key());
     }
 
@@ -175,40 +185,48 @@ final class JpaStore implements RowStore {
     }
 
     @Override
-    public Merge lock(String tenantId, String key, Function<@Nullable Row, Merge> merge) {
+    public Merge lock(String tenantId, String key, Contended contended, Function<@Nullable Row, Merge> merge) {
         entities().setFlushMode(FlushModeType.COMMIT);
         entities().setProperty("jakarta.persistence.cache.retrieveMode", CacheRetrieveMode.BYPASS);
         // What is read after a flush may still be rolled back. Hibernate evicts what it writes.
         entities().setProperty("jakarta.persistence.cache.storeMode", CacheStoreMode.BYPASS);
-        EntityLocks.lock(entities(), root.entity, List.of(key), EntityLocks.Kind.ROOT);
+        WriteLocks locks = WriteLocks.begin(entities(), entityClasses, contended);
+        locks.lock(root.entity, List.of(key), EntityLocks.Kind.ROOT);
+        locks.lockContended();
         Set<Lock> held = new HashSet<>(Set.of(new Lock(root.table, key, EntityLocks.Kind.CHANGE)));
         // Only the merge tells which rows are written, and it must be repeated once they are locked.
         while (true) {
             Merge result = merge.apply(load(tenantId, List.of(key)).get(key));
-            Set<Lock> missing = locks(result);
+            Set<RewrittenList> lists = rewrittenLists(result);
+            Set<Lock> missing = locks(result, locks.countsElements() ? Set.of() : lists);
             missing.removeAll(held);
             if (missing.isEmpty()) {
-                lockOwningSides(result);
+                lists.forEach(list -> locks.lockElements(mapping(list.owner.table).entity, list.owner.key(), list.name));
+                lockOwningSides(result, locks);
                 return result;
             }
             mappings.forEach((table, mapping) -> missing.stream().filter(lock -> lock.table == table)
                     .collect(Collectors.groupingBy(Lock::kind, Collectors.mapping(Lock::key, Collectors.toList())))
-                    .forEach((kind, keys) -> EntityLocks.lock(entities(), mapping.entity, keys, kind)));
+                    .forEach((kind, keys) -> locks.lock(mapping.entity, keys, kind)));
             held.addAll(missing);
         }
     }
 
+    private Set<RewrittenList> rewrittenLists(Merge merge) {
+        return Stream.concat(
+                merge.sets.keySet().stream().map(cell -> new RewrittenList(cell.row(), cell.column().name)),
+                merge.resized().stream().map(list -> new RewrittenList(list.owner(), mapping(list.table()).collection)))
+                .filter(list -> list.owner.key != null && mapping(list.owner.table).entity.rewrites(list.name))
+                .collect(Collectors.toSet());
+    }
+
     /*
-     * A child that is inserted after the comparison would be deleted with its parent, or with a collection that Hibernate
-     * rewrites. Other rows admit new children, which a hook may insert in a transaction of its own.
+     * A child that is inserted after the comparison would be deleted with its parent, or with a list that only its owner's
+     * lock protects. Other rows admit new children, which a hook may insert in a transaction of its own.
      */
-    private Set<Lock> locks(Merge merge) {
+    private static Set<Lock> locks(Merge merge, Set<RewrittenList> unprotected) {
         Set<Row> exclusive = new HashSet<>(merge.deletes);
-        merge.sets.keySet().stream().filter(cell -> mapping(cell.row().table).entity.rewrites(cell.column().name))
-                .forEach(cell -> exclusive.add(cell.row()));
-        merge.resized().stream()
-                .filter(list -> mapping(list.owner().table).entity.rewrites(mapping(list.table()).collection))
-                .forEach(list -> exclusive.add(list.owner()));
+        unprotected.forEach(list -> exclusive.add(list.owner));
         return merge.touched().stream()
                 .map(row -> new Lock(row.table, row.key(),
                         exclusive.contains(row) ? EntityLocks.Kind.EXCLUSIVE : EntityLocks.Kind.CHANGE))
@@ -216,7 +234,7 @@ final class JpaStore implements RowStore {
     }
 
     /* Hibernate may write such a collection as a whole, and would revert what the form of another root has added. */
-    private void lockOwningSides(Merge merge) {
+    private void lockOwningSides(Merge merge, WriteLocks locks) {
         Map<Difference.Cell, ValueSets.Change> sets = new HashMap<>(merge.sets);
         merge.inserts.forEach(row -> sets.putAll(initialSets(row)));
         merge.deletes.forEach(row -> sets.putAll(emptiedSets(row)));
@@ -225,9 +243,14 @@ final class JpaStore implements RowStore {
             String name = mapping.owningSides.get(cell.column());
             if (name != null) {
                 EntityMapping.Keyed owner = Objects.requireNonNull(mapping.references.get(cell.column()));
-                EntityLocks.lock(entities(), owner, Stream.concat(change.added().stream(), change.removed().stream())
-                        .map(Object::toString).toList(),
-                        owner.rewrites(name) ? EntityLocks.Kind.EXCLUSIVE : EntityLocks.Kind.CHANGE);
+                List<String> keys = Stream.concat(change.added().stream(), change.removed().stream())
+                        .map(Object::toString).toList();
+                boolean rewrites = owner.rewrites(name);
+                locks.lock(owner, keys,
+                        rewrites && !locks.countsElements() ? EntityLocks.Kind.EXCLUSIVE : EntityLocks.Kind.CHANGE);
+                if (rewrites) {
+                    keys.forEach(key -> locks.lockElements(owner, key, name));
+                }
             }
         });
     }
@@ -243,7 +266,14 @@ final class JpaStore implements RowStore {
                 entities().flush();
             });
         }
-        edit.run();
+        WriteLocks locks = WriteLocks.current();
+        locks.verifying(edit);
+        merge.root.all().filter(row -> row.key != null).forEach(row -> {
+            Set<String> changed = locks.changedAttributes(mapping(row.table).entity, row.key());
+            row.table.columns.stream()
+                    .filter(column -> changed.stream().anyMatch(name -> Table.isWithin(column.name, name)))
+                    .forEach(column -> merge.sideEffects.add(new Difference.Cell(row, column)));
+        });
     }
 
     /* The queries of a hook expect a flush, but those in the check of a reference must not write half an edit. */

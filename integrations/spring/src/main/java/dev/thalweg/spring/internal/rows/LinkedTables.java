@@ -131,9 +131,10 @@ final class LinkedTables {
      */
     Decision write(OpenForm form, Authentication author, Difference edit) {
         DocumentKey document = form.document();
+        Contended contended = new Contended();
         try {
-            form.committed(transactions.write(document.tenantId(), author,
-                    () -> write(document, edit, form.normalized(), form.texts())));
+            form.committed(transactions.write(document, author,
+                    () -> write(document, edit, form.normalized(), form.texts(), contended)));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {
@@ -154,13 +155,13 @@ final class LinkedTables {
     }
 
     private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized,
-            TextColumns texts) {
+            TextColumns texts, Contended contended) {
         if (validation != null) {
             validation.check(edit);
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
-        Merge merge = store.lock(document.tenantId(), key,
+        Merge merge = store.lock(document.tenantId(), key, contended,
                 rows -> new Merge(edit, keys.identify(existing(rows)), keys, normalized, texts));
         if (merge.isEmpty()) {
             return normalized;

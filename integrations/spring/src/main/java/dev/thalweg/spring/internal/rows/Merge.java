@@ -34,6 +34,8 @@ final class Merge {
     final List<Row> deletes = new ArrayList<>();
     /** The lists with a stored order in which rows have other positions. */
     final Set<Difference.RowList> orders = new LinkedHashSet<>();
+    /** The values that the store has written for other code than the edit, such as a hook. It adds them in the write. */
+    final Set<Difference.Cell> sideEffects = new HashSet<>();
     private final Difference edit;
     private final RowKeys keys;
     private final NormalizedValues normalized;

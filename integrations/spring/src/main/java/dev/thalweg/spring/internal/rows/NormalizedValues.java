@@ -5,6 +5,7 @@ import java.math.RoundingMode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +52,16 @@ final class NormalizedValues {
             return shown == null || !Row.same(shown.get(entry.getKey().column), entry.getValue().shown);
         });
         Map<String, Row> rows = written.byId();
-        for (Row merged : merge.locked()) {
+        Set<Row> locked = merge.locked();
+        for (Row merged : merge.root.all().toList()) {
             Row shown = edit.after.get(merged.id);
             Row stored = rows.get(merged.id);
             for (Table.Column column : merged.table.columns) {
-                if (shown != null && stored != null && !Row.same(merged.get(column), stored.get(column))
+                // What SQL has changed in an unlocked row may be another transaction's. But no edit can overwrite a
+                // read-only value, and those are what hooks and triggers derive, such as the number of a line.
+                boolean own = locked.contains(merged) || !column.updatable
+                        || merge.sideEffects.contains(new Difference.Cell(merged, column));
+                if (own && shown != null && stored != null && !Row.same(merged.get(column), stored.get(column))
                         && agree(shown, merged, column)) {
                     next.put(new Place(shown.id, column), new Value(shown.get(column), stored.get(column)));
                 }

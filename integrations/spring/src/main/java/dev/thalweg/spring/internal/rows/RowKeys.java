@@ -6,8 +6,11 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
+import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.transaction.support.TransactionOperations;
 
 /** Relates the identifiers of one document's child rows to their keys, in the table {@code thalweg_row_keys}. */
 /*
@@ -16,7 +19,7 @@ import org.springframework.jdbc.core.simple.JdbcClient;
  * deleted has an entry with an empty address, which permits an undo to insert it again.
  */
 final class RowKeys {
-    static final String CREATE = """
+    private static final String CREATE = """
             create table if not exists thalweg_row_keys (
               tenant_id varchar(256) not null,
               document_id varchar(256) not null,
@@ -24,9 +27,8 @@ final class RowKeys {
               row_key varchar(256) not null,
               primary key (tenant_id, document_id, row_id)
             )""";
-    /** By default, MariaDB compares texts without their case. */
-    static final String MARIADB_OPTIONS = " character set utf8mb4 collate utf8mb4_bin";
-
+    /* By default, MariaDB compares texts without their case. */
+    private static final String MARIADB_OPTIONS = " character set utf8mb4 collate utf8mb4_bin";
     private static final String OF_DOCUMENT = " where tenant_id = ? and document_id = ?";
     private static final String DELETED = "";
 
@@ -36,6 +38,33 @@ final class RowKeys {
 
     RowKeys(DocumentKey document) {
         this.document = document;
+    }
+
+    /** Creates the table if it is missing. Each statement gets a transaction, because a failure may end that. */
+    static void createTable(JdbcClient sql, TransactionOperations transactions, Database.Product product) {
+        // A user without the right to create tables cannot run "create table if not exists" either.
+        if (hasTable(sql, transactions)) {
+            return;
+        }
+        String statement = CREATE + (product == Database.Product.MARIADB ? MARIADB_OPTIONS : "");
+        try {
+            var unused = transactions.execute(status -> sql.sql(statement).update());
+        } catch (DataAccessException e) {
+            // Another instance may have been faster.
+            if (!hasTable(sql, transactions)) {
+                throw new IllegalStateException("its table is missing. Create it with: " + statement, e);
+            }
+        }
+    }
+
+    private static boolean hasTable(JdbcClient sql, TransactionOperations transactions) {
+        try {
+            var unused = transactions.execute(
+                    status -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows());
+            return true;
+        } catch (BadSqlGrammarException e) {
+            return false;
+        }
     }
 
     /** Reads the entries of some documents of one tenant. */

@@ -129,6 +129,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             link.started(started.getLast());
         });
         links = List.copyOf(started);
+        definitions.values().stream().map(link -> link.source).filter(LinkDefinition.Entity.class::isInstance)
+                .distinct().forEach(root -> JpaStore.checkRoot(context, ((LinkDefinition.Entity) root).type()));
     }
 
     private void check(String name, LinkDefinition link, EmbeddedService service) {

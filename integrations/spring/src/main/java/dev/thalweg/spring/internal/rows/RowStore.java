@@ -21,14 +21,15 @@ interface RowStore {
     /**
      * Locks the root and the rows that an edit changes, and merges the edit with their values under these locks.
      *
-     * @param merge gets the stored rows, or null if the root is missing; it may be called several times
+     * @param contended the same for all attempts of the edit
+     * @param merge     gets the stored rows, or null if the root is missing; it may be called several times
      */
-    Merge lock(String tenantId, String key, Function<@Nullable Row, Merge> merge);
+    Merge lock(String tenantId, String key, Contended contended, Function<@Nullable Row, Merge> merge);
 
     /** Writes the result of {@link #lock}, and sets the keys of its new rows. */
     void write(String tenantId, Merge merge);
 
-    /** Reads a root again after a write. It may lack the rows of tables in which the merge has locked nothing. */
+    /** Reads a root again after a write. It may lack the rows of tables that the write has not changed. */
     default @Nullable Row readBack(String tenantId, Merge merge) {
         return load(tenantId, Set.of(merge.root.key())).get(merge.root.key());
     }

@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
@@ -19,9 +20,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.QueryTimeoutException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.security.core.Authentication;
@@ -29,6 +28,8 @@ import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionOperations;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -55,6 +56,7 @@ final class Transactions {
     private final long millis;
     private final boolean needsKeys;
     private final Database.Use writes;
+    private final WriteOrder order;
     /* The databases that are set up, by tenant. Tenants can have schemas of their own. */
     private final Map<String, Database> databases = new ConcurrentHashMap<>();
 
@@ -69,41 +71,42 @@ final class Transactions {
         this.millis = millis;
         this.needsKeys = needsKeys;
         writes = link.source instanceof LinkDefinition.Entity ? Database.Use.WRITE_ENTITIES : Database.Use.WRITE_ROWS;
+        order = new WriteOrder(millis);
         jdbc = new JdbcTemplate(source);
         sql = JdbcClient.create(jdbc);
     }
 
     /** Runs work that sees one state of all tables. */
     <T> T read(String tenantId, Supplier<T> work) {
-        return new Call<>(tenantId, null, work).await();
+        return new Call<>(tenantId, Database.Use.READ, work).await();
     }
 
     /**
      * Runs work that locks what it writes. It is repeated if a concurrent transaction wins. This returns at the commit,
      * without waiting for what the application runs afterwards.
      */
-    <T> T write(String tenantId, Authentication author, Supplier<T> work) {
-        return new Call<>(tenantId, author, work).await();
+    <T> T write(DocumentKey document, Authentication author, Supplier<T> work) {
+        return new Write<>(document, author, work).await();
     }
 
-    private final class Call<T> {
+    /* Runs work on another thread, with a permit for a connection, and repeats it within the time limit. */
+    private class Call<T> implements TransactionOperations {
+        final CompletableFuture<T> result = new CompletableFuture<>();
         private final String tenantId;
-        private final @Nullable Authentication author;
+        private final Database.Use use;
         private final Supplier<T> work;
-        private final CompletableFuture<T> result = new CompletableFuture<>();
+        private final AtomicReference<@Nullable Semaphore> permit = new AtomicReference<>();
         /* Set while it waits for a connection. A later interrupt would close the file of an embedded database. */
         private @Nullable Thread waiting;
         private boolean abandoned;
-        /* The result of a write whose commit has begun. */
-        private volatile @Nullable T committing;
 
-        Call(String tenantId, @Nullable Authentication author, Supplier<T> work) {
+        Call(String tenantId, Database.Use use, Supplier<T> work) {
             this.tenantId = tenantId;
-            this.author = author;
+            this.use = use;
             this.work = work;
         }
 
-        T await() {
+        final T await() {
             try {
                 threads.calls.execute(this::run);
                 return awaitResult();
@@ -117,17 +120,11 @@ final class Transactions {
             }
         }
 
-        private T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
-            try {
-                return result.get(millis, TimeUnit.MILLISECONDS);
-            } catch (TimeoutException e) {
-                var unused = abandon();
-                // A commit cannot be stopped. If its edit were deferred, the client would send the same words again.
-                return result.get(committing == null ? 0 : millis / 8, TimeUnit.MILLISECONDS);
-            }
+        T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
+            return result.get(millis, TimeUnit.MILLISECONDS);
         }
 
-        private synchronized RuntimeException abandon() {
+        final synchronized RuntimeException abandon() {
             abandoned = true;
             if (waiting != null) {
                 waiting.interrupt();
@@ -135,7 +132,7 @@ final class Transactions {
             return new QueryTimeoutException("the database has not answered within " + millis + " ms");
         }
 
-        private synchronized void proceed(@Nullable Thread interruptible) {
+        final synchronized void proceed(@Nullable Thread interruptible) {
             waiting = null;
             Thread.interrupted();
             if (abandoned) {
@@ -145,9 +142,8 @@ final class Transactions {
         }
 
         private void run() {
-            SecurityContextHolder
-                    .setContext(author == null ? new SecurityContextImpl() : new SecurityContextImpl(author));
             try {
+                authenticate();
                 scope.accept(tenantId, () -> result.complete(withPermit()));
                 if (!result.isDone()) {
                     throw new IllegalStateException("the tenantScope has not run the transaction");
@@ -164,7 +160,11 @@ final class Transactions {
             }
         }
 
-        private T withPermit() {
+        void authenticate() {
+            SecurityContextHolder.setContext(new SecurityContextImpl());
+        }
+
+        T withPermit() {
             Semaphore permits = threads.connections.of(source);
             proceed(Thread.currentThread());
             try {
@@ -173,27 +173,30 @@ final class Transactions {
                 threads.listeners.connectionsExhausted();
                 throw new QueryTimeoutException("all connections of the links are in use", e);
             }
+            permit.set(permits);
             try {
                 proceed(null);
-                if (author != null && principals != null) {
-                    SecurityContextHolder.setContext(new SecurityContextImpl(
-                            Objects.requireNonNull(principals.apply(author), "the option author has returned null")));
-                }
                 return attempts();
             } finally {
                 threads.listeners.end();
+                releasePermit();
+            }
+        }
+
+        final void releasePermit() {
+            Semaphore permits = permit.getAndSet(null);
+            if (permits != null) {
                 permits.release();
             }
         }
 
-        private T attempts() {
-            Database.Use use = author == null ? Database.Use.READ : writes;
+        T attempts() {
             for (int attempt = 1;; attempt++) {
                 Database database = database();
                 try {
-                    return transaction(database.definition(use, millis), () -> {
+                    return transaction(database.definition(use, millis), status -> {
                         database.statements(use).forEach(jdbc::execute);
-                        return author == null ? work.get() : write();
+                        return attempt();
                     });
                 } catch (RuntimeException e) {
                     if (result.isDone()) {
@@ -209,56 +212,28 @@ final class Transactions {
             }
         }
 
-        /* Among callbacks of the same order, the earlier one runs first. So these two enclose the application's. */
-        private T write() {
-            committing = null;
-            if (writes == Database.Use.WRITE_ENTITIES) {
-                JpaStore.afterCommit(manager, this::committed);
-            }
-            register(new TransactionSynchronization() {
-                @Override
-                public int getOrder() {
-                    return HIGHEST_PRECEDENCE;
+        T attempt() {
+            return work.get();
+        }
+
+        private Database database() {
+            Database database = databases.get(tenantId);
+            if (database == null) {
+                database = execute(status -> Database.of(jdbc));
+                if (needsKeys) {
+                    RowKeys.createTable(sql, this, database.product());
                 }
-
-                @Override
-                public void afterCommit() {
-                    committed();
-                }
-            });
-            T value = work.get();
-            register(new TransactionSynchronization() {
-                @Override
-                public void beforeCommit(boolean readOnly) {
-                    beginCommit(value);
-                }
-            });
-            return value;
-        }
-
-        private static void register(TransactionSynchronization callback) {
-            if (TransactionSynchronizationManager.isSynchronizationActive()) {
-                TransactionSynchronizationManager.registerSynchronization(callback);
+                databases.put(tenantId, database);
             }
+            return database;
         }
 
-        private synchronized void beginCommit(T value) {
-            proceed(null);
-            committing = value;
-        }
-
-        private void committed() {
-            T value = committing;
-            if (value != null && result.complete(value)) {
-                threads.listeners.begin(prefix);
-            }
-        }
-
-        private <V> V transaction(Supplier<V> body) {
+        @Override
+        public final <V> V execute(TransactionCallback<V> body) {
             return transaction(TransactionDefinition.withDefaults(), body);
         }
 
-        private <V> V transaction(TransactionDefinition definition, Supplier<V> body) {
+        private <V> V transaction(TransactionDefinition definition, TransactionCallback<V> body) {
             TransactionTemplate template = new TransactionTemplate(manager, definition);
             template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
             AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
@@ -267,7 +242,7 @@ final class Transactions {
                 return Objects.requireNonNull(template.execute(status -> {
                     try {
                         proceed(null);
-                        V value = body.get();
+                        V value = body.doInTransaction(status);
                         proceed(null);
                         return value;
                     } catch (RuntimeException e) {
@@ -280,39 +255,143 @@ final class Transactions {
                 throw Objects.requireNonNullElse(first.get(), e);
             }
         }
+    }
 
-        private Database database() {
-            Database database = databases.get(tenantId);
-            if (database == null) {
-                database = transaction(() -> Database.of(jdbc));
-                if (needsKeys && !hasKeyTable()) {
-                    createKeyTable(RowKeys.CREATE
-                            + (database.product() == Database.Product.MARIADB ? RowKeys.MARIADB_OPTIONS : ""));
-                }
-                databases.put(tenantId, database);
-            }
-            return database;
+    /* A call whose commit decides an edit. No commit begins after the call is abandoned, and none that has begun is stopped. */
+    private final class Write<T> extends Call<T> {
+        private final DocumentKey document;
+        private final Authentication author;
+        private final WriteConnection connection = new WriteConnection();
+        private volatile WriteOrder.@Nullable Turn turn;
+        private volatile @Nullable Thread thread;
+        /* The result of an attempt whose commit has begun. */
+        private volatile @Nullable T committing;
+
+        Write(DocumentKey document, Authentication author, Supplier<T> work) {
+            super(document.tenantId(), writes, work);
+            this.document = document;
+            this.author = author;
         }
 
-        /* A user without the right to create tables cannot run "create table if not exists" either. */
-        private boolean hasKeyTable() {
+        @Override
+        T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
             try {
-                return transaction(
-                        () -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows()
-                                .isEmpty());
-            } catch (BadSqlGrammarException e) {
-                return false;
+                return super.awaitResult();
+            } catch (TimeoutException e) {
+                var unused = abandon();
+                if (committing != null) {
+                    // If the edit were deferred, the client would send the same words again.
+                    return result.get(millis / 8, TimeUnit.MILLISECONDS);
+                }
+                // A hook that is only a little late gets an ordinary rollback, which keeps the connection.
+                CompletableFuture.delayedExecutor(millis / 2, TimeUnit.MILLISECONDS, threads.calls)
+                        .execute(this::abort);
+                return result.get(0, TimeUnit.MILLISECONDS);
             }
         }
 
-        private void createKeyTable(String statement) {
-            try {
-                int unused = transaction(() -> sql.sql(statement).update());
-            } catch (DataAccessException e) {
-                // Another instance may have been faster.
-                if (!hasKeyTable()) {
-                    throw new IllegalStateException("its table is missing. Create it with: " + statement, e);
+        /* The hook may wait for a transaction that waits for this one, which no database can detect. */
+        private void abort() {
+            Thread running = thread;
+            if (running == null) {
+                return;
+            }
+            Throwable place = new Throwable("It is waiting here");
+            place.setStackTrace(running.getStackTrace());
+            if (connection.abort()) {
+                Objects.requireNonNull(turn).overdue();
+                releasePermit();
+                LOG.log(Level.WARNING, "The link '" + prefix + "' has ended the transaction of an edit of " + document
+                        + ", because a hook or the database has exceeded the time limit of " + millis + " ms", place);
+            }
+        }
+
+        @Override
+        void authenticate() {
+            SecurityContextHolder.setContext(new SecurityContextImpl(author));
+        }
+
+        @Override
+        T withPermit() {
+            proceed(Thread.currentThread());
+            try (WriteOrder.Turn admitted = order.admit(document)) {
+                turn = admitted;
+                return super.withPermit();
+            } catch (InterruptedException e) {
+                throw new QueryTimeoutException("code of earlier edits of this document is still running", e);
+            }
+        }
+
+        @Override
+        T attempts() {
+            if (principals != null) {
+                SecurityContextHolder.setContext(new SecurityContextImpl(
+                        Objects.requireNonNull(principals.apply(author), "the option author has returned null")));
+            }
+            thread = Thread.currentThread();
+            return super.attempts();
+        }
+
+        /* Among callbacks of the same order, the earlier one runs first. So ours enclose the application's. */
+        @Override
+        T attempt() {
+            committing = null;
+            boolean hasEntities = writes == Database.Use.WRITE_ENTITIES;
+            if (hasEntities) {
+                JpaCommits.afterCompletion(manager, this::completed);
+            }
+            register(new TransactionSynchronization() {
+                @Override
+                public int getOrder() {
+                    return HIGHEST_PRECEDENCE;
                 }
+
+                @Override
+                public void afterCommit() {
+                    completed(true);
+                }
+
+                @Override
+                public void afterCompletion(int status) {
+                    connection.end();
+                }
+            });
+            // Without callbacks, nothing would tell when the connection returns to its pool.
+            if (TransactionSynchronizationManager.isSynchronizationActive()) {
+                connection.begin(source);
+            }
+            T value = super.attempt();
+            if (hasEntities) {
+                JpaCommits.beforeCommit(manager, () -> beginCommit(value));
+            } else {
+                register(new TransactionSynchronization() {
+                    @Override
+                    public void beforeCommit(boolean readOnly) {
+                        beginCommit(value);
+                    }
+                });
+            }
+            return value;
+        }
+
+        private static void register(TransactionSynchronization callback) {
+            if (TransactionSynchronizationManager.isSynchronizationActive()) {
+                TransactionSynchronizationManager.registerSynchronization(callback);
+            }
+        }
+
+        private synchronized void beginCommit(T value) {
+            proceed(null);
+            committing = value;
+            Objects.requireNonNull(turn).commits();
+        }
+
+        private void completed(boolean committed) {
+            connection.end();
+            T value = committing;
+            if (committed && value != null && result.complete(value)) {
+                Objects.requireNonNull(turn).awaitEarlier();
+                threads.listeners.begin(prefix);
             }
         }
     }

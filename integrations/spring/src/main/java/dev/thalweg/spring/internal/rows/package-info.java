@@ -7,8 +7,10 @@
  * {@code Difference} compares the form before and after it, and checks the options. {@code LinkedTables} then waits for
  * a transaction, which {@code Transactions} runs on {@code calls}, within the {@code ConnectionLimits}. There, a
  * {@code RowStore} locks and reads the rows, {@code Merge} applies the edit to them or finds a conflict, and the store
- * writes the result: {@code JpaStore} inside the application's hooks, or {@code CustomStore} with its queries. The
- * commit decides the edit. {@code CommitListeners} watches what the application runs on that thread afterwards.
+ * writes the result: {@code JpaStore} inside the application's hooks, or {@code CustomStore} with its queries. At
+ * each flush, {@code WriteLocks} checks what Hibernate writes beyond the edit. The commit decides the edit. What the
+ * application runs on that thread afterwards waits for its turn in the {@code WriteOrder}, and {@code CommitListeners}
+ * watches it. {@code WriteConnection} ends a transaction that has exceeded its time limit.
  *
  * <p><b>A change of the table</b> is found by {@code Polls}, which {@code timer} starts once a second. On {@code polls},
  * it compares the rows with each {@code OpenForm}. If they differ, {@code Refresher} merges a draft with the rows into

@@ -13,30 +13,30 @@ import java.util.function.Consumer;
 import org.awaitility.core.ConditionFactory;
 
 /** Makes edits, and waits for the service's decision. */
-final class Edits {
+public final class Edits {
     private Edits() {}
 
-    static ConditionFactory soon() {
+    public static ConditionFactory soon() {
         return await().pollInterval(Duration.ofMillis(20)).atMost(Duration.ofSeconds(60));
     }
 
-    static <T> T result(CompletableFuture<T> future) {
+    public static <T> T result(CompletableFuture<T> future) {
         return future.orTimeout(60, TimeUnit.SECONDS).join();
     }
 
-    static <T> void save(SharedDocument<T> document, Consumer<T> edit) {
+    public static <T> void save(SharedDocument<T> document, Consumer<T> edit) {
         document.edit(edit);
         result(document.synced());
     }
 
-    static CompletableFuture<DeferredEdit> deferral(SharedDocument<?> form) {
+    public static CompletableFuture<DeferredEdit> deferral(SharedDocument<?> form) {
         CompletableFuture<DeferredEdit> deferred = new CompletableFuture<>();
         form.onDeferredEdit(deferred::complete);
         return deferred;
     }
 
     /** Returns the field, the code and the reason. */
-    static <T> String rejection(SharedDocument<T> document, Consumer<T> edit) {
+    public static <T> String rejection(SharedDocument<T> document, Consumer<T> edit) {
         CompletableFuture<RejectedEdit> rejected = new CompletableFuture<>();
         Subscription listening = document.onRejectedEdit(rejected::complete);
         document.edit(edit);

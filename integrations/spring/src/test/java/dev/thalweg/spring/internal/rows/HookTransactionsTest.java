@@ -5,8 +5,10 @@ import static dev.thalweg.spring.internal.rows.Edits.result;
 import static dev.thalweg.spring.internal.rows.Edits.save;
 import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.zaxxer.hikari.HikariDataSource;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
@@ -27,11 +29,14 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import javax.sql.DataSource;
 import org.hibernate.Session;
@@ -51,6 +56,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.event.TransactionPhase;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -70,7 +76,7 @@ abstract class HookTransactionsTest {
 
     record WingForm(@Nullable String name, List<FixtureRow> fixtures) {}
 
-    record FixtureRow(@Identifier String id, String name) {}
+    record FixtureRow(@Identifier String id, String name, @Nullable Integer place) {}
 
     record BeforeCommit(Runnable action) {}
 
@@ -85,6 +91,7 @@ abstract class HookTransactionsTest {
 
     static class Links {
         volatile RowLink.Around<Booking> hook;
+        volatile Consumer<Hotel.Wing> afterWingEdit;
 
         @Bean
         RowLink bookings() {
@@ -105,7 +112,11 @@ abstract class HookTransactionsTest {
 
         @Bean
         RowLink wings() {
-            return RowLink.of("wing-", WING, WingForm.class, Hotel.Wing.class).allowDeleting("fixtures");
+            return RowLink.of("wing-", WING, WingForm.class, Hotel.Wing.class).allowDeleting("fixtures")
+                    .readOnly("fixtures.place").around(Hotel.Wing.class, (wing, edit, write) -> {
+                        edit.run();
+                        afterWingEdit.accept(wing);
+                    });
         }
 
         @Bean
@@ -165,6 +176,7 @@ abstract class HookTransactionsTest {
         }
         client = application.getBean(TestClients.class).of("ada");
         resume = new CompletableFuture<>();
+        application.getBean(Links.class).afterWingEdit = wing -> {};
         around((booking, edit, write) -> edit.run());
     }
 
@@ -172,6 +184,9 @@ abstract class HookTransactionsTest {
     void closeForms() {
         resume.complete(true);
         client.close();
+        if (!application.getBean(RowLinks.class).isRunning()) {
+            application.getBean(RowLinks.class).start();
+        }
     }
 
     void around(RowLink.Around<Booking> hook) {
@@ -316,6 +331,117 @@ abstract class HookTransactionsTest {
     }
 
     @Test
+    void aHookThatDoesNotReturnLosesItsLocksAndItsConnectionAndCannotWrite(CapturedOutput log) {
+        var form = open(key);
+        CompletableFuture<List<Throwable>> lateWrites = new CompletableFuture<>();
+        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
+        afterEdit(() -> {
+            around((booking, edit, write) -> edit.run());
+            waitForEver();
+            interrupted.complete(Thread.currentThread().isInterrupted());
+            String update = "update booking set night = 13 where id = " + (key + 1);
+            lateWrites.complete(Arrays.asList(catchThrowable(() -> sql.update(update)),
+                    catchThrowable(() -> entities.unwrap(Session.class)
+                            .doWork(connection -> connection.createStatement().execute(update)))));
+        });
+        save(form, page -> Catalog.append(page.notes(), " arrival"));
+        soon().untilAsserted(() -> assertThat(log).contains("The link 'booking-' has ended the transaction",
+                "booking-" + key, "waitForEver("));
+        assertWholePoolWorks();
+        resume.complete(true);
+        assertThat(result(interrupted)).isFalse();
+        assertThat(result(lateWrites)).doesNotContainNull();
+        assertWholePoolWorks();
+        assertThat(value("select night from booking where id = " + (key + 1))).isEqualTo("1");
+        assertThat(notes()).isEqualTo("Late arrival");
+    }
+
+    private void waitForEver() {
+        result(resume);
+    }
+
+    private void assertWholePoolWorks() {
+        HikariDataSource pool = application.getBean(HikariDataSource.class);
+        List<Connection> connections = new ArrayList<>();
+        try {
+            while (connections.size() < pool.getMaximumPoolSize()) {
+                connections.add(pool.getConnection());
+                connections.getLast().createStatement().execute("select 1");
+            }
+        } catch (SQLException e) {
+            throw new AssertionError(e);
+        } finally {
+            connections.forEach(JdbcUtils::closeConnection);
+        }
+    }
+
+    @Test
+    void aStatementWithoutATimeoutEndsWithItsTransaction() {
+        assumeTrue(server != null, "H2 cannot sleep");
+        var form = open(key);
+        afterEdit(() -> {
+            around((booking, edit, write) -> edit.run());
+            entities.unwrap(Session.class).doWork(connection -> connection.createStatement()
+                    .execute(server.url().contains("postgres") ? "select pg_sleep(600)" : "select sleep(600)"));
+        });
+        save(form, page -> Catalog.append(page.notes(), " arrival"));
+        assertThat(notes()).isEqualTo("Late arrival");
+    }
+
+    @Test
+    void aHookRevertsNoColumnOfARowThatTheEditHasNotTouched() {
+        UUID wing = insertWing();
+        var form = result(client.open("wing-" + wing, WING));
+        AtomicInteger calls = new AtomicInteger();
+        application.getBean(Links.class).afterWingEdit = edited -> {
+            Hotel.Fixture lamp = entities.find(Hotel.Fixture.class, key);
+            if (calls.incrementAndGet() == 1) {
+                result(CompletableFuture.runAsync(() -> sql.update("update lamp set name = 'job' where id = ?", key),
+                        work -> new Thread(work).start()));
+            }
+            lamp.place = 5;
+        };
+        save(form, tree -> tree.root().set("name", "East"));
+        assertThat(value("select concat(name, place) from lamp where id = " + key)).isEqualTo("job5");
+        assertThat(calls).hasValue(2);
+    }
+
+    @Test
+    void whatAHookHasWrittenIsNoConflictButWhatAJobHasWrittenMeanwhileIs() {
+        UUID wing = insertWing();
+        var form = result(client.open("wing-" + wing, WING));
+        // The form must stay outdated.
+        application.getBean(RowLinks.class).stop();
+        application.getBean(Links.class).afterWingEdit = edited -> {
+            application.getBean(Links.class).afterWingEdit = later -> {};
+            result(CompletableFuture.runAsync(() -> sql.update("update sauna set name = 'job' where id = ?", key + 1),
+                    work -> new Thread(work).start()));
+            sql.update("update lamp set place = 1 where id = ?", key);
+            entities.find(Hotel.Fixture.class, key).name = "hook";
+            entities.find(Hotel.Fixture.class, key + 1).place = 2;
+        };
+        save(form, tree -> tree.root().set("name", "East"));
+        assertThat(rejection(form, tree -> tree.root().array("fixtures", FixtureRow.class).remove(1)))
+                .contains("row-changed");
+        save(form, tree -> tree.root().array("fixtures", FixtureRow.class).remove(0));
+        assertThat(sql.queryForList("select id from lamp where id = ?", key)).isEmpty();
+    }
+
+    private UUID insertWing() {
+        UUID wing = UUID.randomUUID();
+        sql.update("insert into wing (id, version) values (?, 0)", wing.toString());
+        sql.update("insert into lamp (id, version, wing_id, name) values (?, 0, ?, 'a')", key, wing.toString());
+        sql.update("insert into sauna (id, version, wing_id, name) values (?, 0, ?, 'b')", key + 1, wing.toString());
+        return wing;
+    }
+
+    @Test
+    void theStartWarnsOnceOfARootThatOtherCodeWouldRevert(CapturedOutput log) {
+        assertThat(log.getAll().lines().filter(line -> line.contains("neither @Version nor @DynamicUpdate")))
+                .singleElement().asString().contains(Booking.class.getName());
+    }
+
+    @Test
     void theCacheHasNothingOfARefusedEditAndNothingFromBeforeASavedOne() {
         var form = open(key);
         around((booking, edit, write) -> {
@@ -339,19 +465,16 @@ abstract class HookTransactionsTest {
 
     @Test
     void entitiesWithASecondaryTableOrATableForEachClassAreEdited() {
-        UUID wing = UUID.randomUUID();
-        sql.update("insert into wing (id, version) values (?, 0)", wing.toString());
-        sql.update("insert into lamp (id, version, wing_id, name) values (?, 0, ?, 'a')", key, wing.toString());
-        sql.update("insert into sauna (id, version, wing_id, name) values (?, 0, ?, 'b')", key + 1, wing.toString());
+        UUID wing = insertWing();
         save(result(client.open("fixture-" + key, NAMED)), tree -> tree.root().set("name", "Desk"));
         var form = result(client.open("wing-" + wing, WING));
         save(form, tree -> tree.root().set("name", "East"));
         save(form, tree -> tree.root().array("fixtures", FixtureRow.class).get(1).set("name", "Steam"));
-        assertThat(
-                value("select concat(d.name, w.version, l.name, s.name) from wing w, wing_details d, lamp l, sauna s"))
+        assertThat(value("select concat(d.name, w.version, l.name, s.name) from wing w, wing_details d, lamp l, sauna s"
+                + " where w.id = '" + wing + "' and w.id = d.id and w.id = l.wing_id and w.id = s.wing_id"))
                 .isEqualTo("East2DeskSteam");
         save(form, tree -> tree.root().array("fixtures", FixtureRow.class).remove(1));
-        assertThat(sql.queryForList("select id from sauna")).isEmpty();
+        assertThat(sql.queryForList("select id from sauna where id = ?", key + 1)).isEmpty();
     }
 
     @Test

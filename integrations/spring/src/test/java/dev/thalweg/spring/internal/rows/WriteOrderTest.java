@@ -1,0 +1,61 @@
+package dev.thalweg.spring.internal.rows;
+
+import static dev.thalweg.spring.internal.rows.Edits.result;
+import static dev.thalweg.spring.internal.rows.Edits.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.thalweg.server.storage.DocumentKey;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class WriteOrderTest {
+    private static final DocumentKey DOCUMENT = new DocumentKey("acme", "order-1");
+
+    private final WriteOrder order = new WriteOrder(600_000);
+
+    /* Returns when the work has begun to wait. */
+    private static <T> CompletableFuture<T> waiting(Callable<T> work) {
+        CompletableFuture<T> done = new CompletableFuture<>();
+        Thread thread = Thread.ofPlatform().daemon().start(() -> {
+            try {
+                done.complete(work.call());
+            } catch (Exception e) {
+                done.completeExceptionally(e);
+            }
+        });
+        soon().failFast(done::isDone)
+                .until(() -> Set.of(Thread.State.WAITING, Thread.State.TIMED_WAITING).contains(thread.getState()));
+        return done;
+    }
+
+    @Test
+    void aWriteWaitsForEarlierCommitsButNotForEarlierAttempts() throws InterruptedException {
+        WriteOrder.Turn abandoned = order.admit(DOCUMENT);
+        WriteOrder.Turn first = order.admit(DOCUMENT);
+        first.commits();
+        first.awaitEarlier();
+        var admitted = waiting(() -> order.admit(DOCUMENT));
+        abandoned.close();
+        WriteOrder.Turn second = result(admitted);
+        second.commits();
+        var listeners = waiting(() -> {
+            second.awaitEarlier();
+            return true;
+        });
+        first.close();
+        assertThat(result(listeners)).isTrue();
+    }
+
+    @Test
+    void aSecondHookThatDoesNotReturnPausesItsDocumentUntilOneReturns() throws InterruptedException {
+        WriteOrder.Turn first = order.admit(DOCUMENT);
+        first.overdue();
+        order.admit(DOCUMENT).overdue();
+        var third = waiting(() -> order.admit(DOCUMENT));
+        order.admit(new DocumentKey("acme", "order-2")).close();
+        first.close();
+        assertThat(result(third)).isNotNull();
+    }
+}
