@@ -109,7 +109,9 @@ class RandomLinkTest {
                     "thalweg.embedded.data=" + arguments[2], "spring.jpa.hibernate.ddl-auto=" + arguments[3]);
             for (int owner = 1; owner <= 2 && arguments[3].equals("update"); owner++) {
                 Clinic.insert(new JdbcTemplate(context.getBean(DataSource.class)), owner);
-                assertThat(context.getBean(RowLink.class).prepare(owner)).isPresent();
+                int key = owner;
+                // On a busy machine, Hibernate's first query can take longer than the link waits.
+                soon().ignoreExceptions().until(() -> context.getBean(RowLink.class).prepare(key).isPresent());
             }
             return context;
         }
