@@ -899,6 +899,7 @@
         <module>samples/customers</module>
         <module>e2e/instances</module>
         <module>e2e/agents</module>
+        <module>e2e/articles</module>
       </modules>
       <properties>
         <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes,game</thalweg.web.groups>

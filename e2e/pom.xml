@@ -266,6 +266,20 @@
           </exclusions>
         </dependency>
         <dependency>
+          <!-- Only for the build order: the tests of thalweg-document run its jar. -->
+          <groupId>org.example</groupId>
+          <artifactId>articles</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <!-- Only for the build order: SpringInstancesIT runs its jar. -->
           <groupId>org.example</groupId>
           <artifactId>instances</artifactId>
