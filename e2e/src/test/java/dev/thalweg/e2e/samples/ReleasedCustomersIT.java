@@ -81,6 +81,8 @@ class ReleasedCustomersIT {
 
     @Test
     void continuesItsDescriptionAndReturnsTheWordsForARemovedRow(@TempDir Path folder) throws Exception {
+        // The sample does not serve this picture of the description.
+        browser.expect("/boats/heron.png");
         try (ChildProcess sample = start("7fbaaf8b", folder)) {
             String address = sample.awaitLine("Open ");
             Page ada = logIn(address);
