@@ -16,6 +16,7 @@ window.render = (html) => {
     document.body.innerHTML = `
         <style>
             :root { color-scheme: light dark; background: Canvas }
+            form > p > button { background: Canvas; color: CanvasText }
             body { font: 15px/1.5 sans-serif; margin: 16px }
             @media (min-width: 50rem) { main { display: grid; grid-template-columns: minmax(0, 1fr) 21rem; gap: 1.5rem } }
         </style>

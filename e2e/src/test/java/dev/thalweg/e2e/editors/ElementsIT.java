@@ -21,7 +21,6 @@ class ElementsIT extends OrderForms {
         ElementsScenario.runInChromium(this, "react");
     }
 
-    @Tag("deep")
     @ParameterizedTest
     @ValueSource(strings = {"geckodriver", "WebKitWebDriver"})
     void workInOtherBrowsers(String program) throws Exception {

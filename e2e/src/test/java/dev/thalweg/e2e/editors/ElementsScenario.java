@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.Axe;
+import dev.thalweg.e2e.support.Popups;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -124,6 +125,7 @@ record ElementsScenario(UnaryOperator<String> evaluate, Consumer<String> press) 
                 return [...errors, ...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html} ${nodes[0].failureSummary}`),
                     ...[...outside, ...document.querySelectorAll('img[src]')].map((each) => each.outerHTML)].join('\\n')"""))
                 .as("errors, faults of accessibility, overflow and injected markup").isEmpty();
+        yields(Popups.FAULTS, "");
     }
 
     private void activate(String label) {

@@ -56,7 +56,8 @@ class RestoredFormsIT extends OrderForms {
         assertThat(control(ada, "article")).hasCount(1);
         control(ada, "title").press("Tab");
         assertThat(ada.locator("#status")).hasText("connected");
-        assertEquals("Tools,,false,LOW", ada.evaluate("[order.title, order.budget, order.urgent, order.priority].join()"));
+        assertEquals("Tools,,false,LOW",
+                ada.evaluate("[order.title, order.budget, order.urgent, order.priority].join()"));
         assertEquals("", notes(ada));
         assertThat(ada.locator("[role=alert]")).hasCount(0);
     }

@@ -1,0 +1,27 @@
+package dev.thalweg.e2e.editors;
+
+import dev.thalweg.e2e.support.BrowserControl;
+import dev.thalweg.e2e.support.WebDriver;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+
+class EditorInWebKitIT extends EditorScenarios {
+    private static WebDriver driver;
+
+    @BeforeAll
+    static void startDriver() throws Exception {
+        driver = WebDriver.start("WebKitWebDriver");
+    }
+
+    @AfterAll
+    static void stopDriver() {
+        if (driver != null) {
+            driver.close();
+        }
+    }
+
+    @Override
+    BrowserControl browser() {
+        return driver;
+    }
+}
