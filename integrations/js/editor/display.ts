@@ -52,7 +52,9 @@ function makeReadable(element: HTMLElement, known: Map<string, readonly [Shown, 
     const outer = parentElement?.closest<HTMLElement>(".thalweg-colored")?.style;
     // The stylesheet has this colour for a highlight without one.
     const background = style.backgroundColor || (element.matches("mark") ? "yellow" : "");
-    const stored = { color: (outer ?? style).color, backgrounds: [outer?.backgroundColor ?? "", background], isLink: element.matches("a *") };
+    // A highlight has "inherit", which is not allowed in light-dark().
+    const color = (outer ?? style).color.replace(/^(?:inherit|initial|unset|revert.*)$/, "");
+    const stored = { color, backgrounds: [outer?.backgroundColor ?? "", background], isLink: element.matches("a *") };
     const key = JSON.stringify(stored);
     const [light, dark] = known.get(key) ?? [shownIn(LIGHT, stored), shownIn(DARK, stored)];
     known.set(key, [light, dark]);
