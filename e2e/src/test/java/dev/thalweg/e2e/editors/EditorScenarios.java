@@ -179,7 +179,7 @@ abstract class EditorScenarios {
         ada.type("the");
         ada.sees("colleague.dom.querySelectorAll('tr').length", 2);
         colleague(
-                "behind('Lid').setNodeSelection(colleague.dom.editor.state.doc.firstChild.nodeSize).deleteSelection()");
+                "behind('Lid').setNodeSelection(colleague.dom.editor.view.posAtDOM(colleague.dom.querySelector('[alt=Front]'), 0)).deleteSelection()");
         ada.sees("[...element.dom.querySelectorAll('img[src]')].map(({ alt }) => alt)", "Back");
         ada.sees("$('[role=dialog] [role=alert]').textContent", GONE);
         ada.type(" pump\n");
@@ -193,7 +193,7 @@ abstract class EditorScenarios {
         ada.type("example.org\n");
         ada.sees("$('[role=dialog] input').value", "example.org");
         ada.execute("await container.synced()");
-        eventually(() -> assertThat(html()).endsWith(PICTURE.formatted("Back") + "</div><p>See the .</p>")
+        eventually(() -> assertThat(html()).endsWith(PICTURE.formatted("Back") + "</p><p>See the .</p>")
                 .containsOnlyOnce("<img"));
     }
 
@@ -205,7 +205,7 @@ abstract class EditorScenarios {
                 <span style="background-color: navy">navy</span> <a href="/pump"><span style="background-color: mediumblue">link</span></a>
                 <span style="color: rgba(0, 0, 0, 0.1)">clear</span> <span style="color: firebrick">red</span>
                 <span style="color: snow"><mark style="background-color: #fff3a3">pale</mark></span>
-                <span style="font-size: 0px">tiny</span></p>""", TOOLS);
+                <mark style="background-color: pink">pink</mark> <span style="font-size: 0px">tiny</span></p>""", TOOLS);
         String before = html();
         ada.execute("colleague.remove()");
         inspect("colours-light");
