@@ -58,6 +58,21 @@ class LayoutIT {
         assertThat(link.x + link.width).isLessThan(390);
     }
 
+    @ParameterizedTest
+    @CsvSource({"390, 844", "1280, 800"})
+    @Tag("slow")
+    void theFirstScreenSaysWhatRunsAndThatItHasConverged(int width, int height) {
+        Page page = browser.visit(browser.server().address("/?latency=0"),
+                new NewContextOptions().setViewportSize(width, height));
+        DemoPage demo = browser.demo(page, "[data-rig]");
+        demo.converges();
+        Locator about = page.locator(".about");
+        assertThat(about.innerText()).contains("Java", "TeaVM", "WebAssembly", "JavaScript", "real WebSocket")
+                .doesNotContain("without a server");
+        assertThat(List.of(about, demo.root().locator(".legend"), demo.root().locator(".stamp"),
+                demo.client("b").root())).allSatisfy(part -> assertThat(bottom(part)).isLessThanOrEqualTo(height));
+    }
+
     @Test
     @Tag("slow")
     void theTextCountsTheStructuresAsTheDemoDoes() {

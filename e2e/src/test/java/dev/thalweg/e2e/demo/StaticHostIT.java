@@ -31,6 +31,8 @@ class StaticHostIT {
                     new Browser.NewContextOptions()), "[data-rig]");
             assertThat(demo.converges().target()).isEqualTo(target);
             assertThat(demo.root().innerText()).contains("no server: ordering in this page");
+            assertThat(demo.page().locator(".about").innerText()).contains("without a server")
+                    .doesNotContain("WebSocket");
             assertThat(demo.control("jvm").isVisible()).as("no server, no client on its JVM").isFalse();
 
             demo.pick("counter");

@@ -95,7 +95,8 @@ final class DemoView {
     private void show() {
         due = false;
         DemoStatus now = model.status();
-        root.attr("data-state", now.state()).attr("data-sequence-number", model.log().latest());
+        root.attr("data-state", now.state()).attr("data-sequence-number", model.log().latest())
+                .flag("data-loopback", model.demoService() instanceof LoopbackDemoService);
         picker.show();
         rule.text(model.panel().rule());
         strip.show();
