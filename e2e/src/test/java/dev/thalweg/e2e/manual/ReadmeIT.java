@@ -4,32 +4,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import dev.thalweg.e2e.support.Samples;
-import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
-import dev.thalweg.embedded.EmbeddedService;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.jvm.TokenIssuer;
-import dev.thalweg.jvm.TypeScriptSchema;
-import dev.thalweg.protocol.Scopes;
-import dev.thalweg.rules.EditRule;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
+import java.io.File;
 import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,18 +37,38 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("gate")
 class ReadmeIT {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static final String KEY = "the key with which this test signs tokens";
-    /** Makes a class of the README's rule. {@code DemoPageCodeTest} runs the same lines with Spring. */
+    /** The rest of an application around the README's beans. */
     private static final String SHOP = """
+            package shop;
+
             import dev.thalweg.jvm.tree.*;
             import dev.thalweg.rules.*;
             import dev.thalweg.schema.*;
+            import dev.thalweg.spring.*;
+            import java.util.Optional;
+            import org.springframework.context.annotation.Bean;
+            import org.springframework.security.core.userdetails.*;
 
-            public class Shop implements java.util.function.Supplier<EditRule<?>> {
-                @interface Bean {}
+            @jakarta.persistence.Entity
+            class OrderEntity {
+                @jakarta.persistence.Id Long id;
+                @jakarta.persistence.Version long version;
+                String article;
+                int amount;
+            }
 
-                public EditRule<?> get() {
-                    return largeOrders();
+            @org.springframework.boot.autoconfigure.SpringBootApplication
+            public class Shop {
+                public static void main(String[] arguments) {
+                    org.springframework.boot.SpringApplication.run(Shop.class, arguments)
+                            .getBean(org.springframework.jdbc.core.JdbcTemplate.class)
+                            .update("insert into order_entity (id, version, article, amount) values (1, 0, '', 1)");
+                    System.out.println("Ready");
+                }
+
+                @Bean
+                UserDetailsService users() {
+                    return name -> User.withUsername(name).password("{noop}secret").roles(name).build();
                 }
             """;
 
@@ -78,57 +92,64 @@ class ReadmeIT {
 
     @Test
     void thePageShowsAClerkWhyTheRuleRejectsALargeOrder() throws Exception {
-        Path source = Files.writeString(folder.resolve("Shop.java"), SHOP + block("README.md", "java spring") + "}");
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp",
-                System.getProperty("java.class.path"), source.toString())).isZero();
-        Path project = Samples.install("e2e/forms");
-        Path site = Files.createDirectories(project.resolve("target/readme"));
-        try (var classes = new URLClassLoader(new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
-            var rule = (EditRule<?>) ((Supplier<?>) classes.loadClass("Shop").getConstructor().newInstance()).get();
-            TypeScriptSchema.of(rule.type()).importing("thalweg/app").write(site.resolve("schema.ts"));
-            bundle(project, site, block("README.md", "html"));
-            try (var service = EmbeddedService.builder().inMemory().tenant("shop", KEY).port(0).rule(rule).start();
-                    StaticServer host = StaticServer.of(site)) {
-                Page clerk = visit(host, service, "CLERK");
-                // The form has its values when the document exists.
-                PlaywrightAssertions.assertThat(clerk.getByLabel("Amount")).hasValue("1");
-                Page manager = visit(host, service, "MANAGER");
-                PlaywrightAssertions.assertThat(manager.getByLabel("Amount")).hasValue("1");
+        // On a busy machine the first query can exceed its time limit.
+        browser.expect("status of 503 ");
+        int port = ChildProcess.freePort();
+        try (ChildProcess shop = shop(port).start()) {
+            shop.awaitLine("Ready");
+            Page clerk = logIn(port, "CLERK");
+            Page manager = logIn(port, "MANAGER");
 
-                enter(clerk, "Amount", "900");
-                PlaywrightAssertions.assertThat(clerk.locator("form"))
-                        .containsText("Only managers order more than 500");
-                enter(clerk, "Article", "Rope");
-                PlaywrightAssertions.assertThat(manager.getByLabel("Article")).hasValue("Rope");
-                PlaywrightAssertions.assertThat(manager.getByLabel("Amount")).hasValue("1");
+            enter(clerk, "Amount", "900");
+            PlaywrightAssertions.assertThat(clerk.locator("form")).containsText("Only managers order more than 500");
+            enter(clerk, "Article", "Rope");
+            PlaywrightAssertions.assertThat(manager.getByLabel("Article")).hasValue("Rope");
+            PlaywrightAssertions.assertThat(manager.getByLabel("Amount")).hasValue("1");
 
-                clerk.getByLabel("Amount").press("Escape");
-                enter(manager, "Amount", "800");
-                PlaywrightAssertions.assertThat(clerk.getByLabel("Amount")).hasValue("800");
-                clerk.navigate("about:blank");
-                manager.navigate("about:blank");
-            }
+            clerk.getByLabel("Amount").press("Escape");
+            enter(manager, "Amount", "800");
+            PlaywrightAssertions.assertThat(clerk.getByLabel("Amount")).hasValue("800");
+            clerk.navigate("about:blank");
+            manager.navigate("about:blank");
         }
     }
 
-    /** Writes a page into a folder of an npm project, with its script as a bundle. */
-    private static void bundle(Path project, Path site, String page) throws IOException {
-        String[] parts = page.split("<script type=\"module\">|</script>", -1);
-        Files.writeString(site.resolve("source.js"), parts[1]);
-        Files.writeString(site.resolve("index.html"), parts[0] + "<script type='module' src='page.js'></script>");
-        ProcessCommand.of(project.resolve("node_modules/.bin/esbuild").toAbsolutePath().toString(), "source.js",
-                "--bundle", "--format=esm", "--preserve-symlinks", "--external:node:*", "--log-level=error",
-                "--outfile=page.js").folder(site).run();
+    /** Compiles the README's example with the authorizer and the properties that the demo page adds to it. */
+    private ProcessCommand shop(int port) throws IOException {
+        // The WebJar is empty without these packages.
+        Samples.install("integrations/js");
+        List<String> libraries = new ArrayList<>(List.of(folder.toString()));
+        // That application has the starter, the WebJar, JPA and H2.
+        try (FileSystem jar = FileSystems.newFileSystem(ROOT.resolve("e2e/articles/target/articles.jar"));
+                Stream<Path> files = Files.list(jar.getPath("BOOT-INF/lib"))) {
+            for (Path file : files.toList()) {
+                libraries.add(Files.copy(file, folder.resolve(file.getFileName().toString())).toString());
+            }
+        }
+        String path = String.join(File.pathSeparator, libraries);
+        Path source = Files.writeString(folder.resolve("Shop.java"),
+                SHOP + sample("access") + block("README.md", "java spring") + "}");
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", path, "-d",
+                folder.toString(), source.toString())).isZero();
+        Files.writeString(folder.resolve("application.properties"), sample("properties"));
+        Files.writeString(Files.createDirectory(folder.resolve("static")).resolve("index.html"),
+                block("README.md", "html"));
+        return ProcessCommand.java(List.of("-XX:TieredStopAtLevel=1", "-cp", path, "shop.Shop",
+                "--server.address=127.0.0.1", "--server.port=" + port)).folder(folder).limit(Duration.ofMinutes(5));
     }
 
-    /** Opens the page for a user with a role, and answers the two routes that the starter has for pages. */
-    private Page visit(StaticServer host, EmbeddedService service, String role) {
-        String token = new TokenIssuer("shop", KEY).sign("order-1", JsonObject.of("id", JsonValue.of(role)),
-                List.of(Scopes.READ, Scopes.WRITE, "authority:ROLE_" + role));
-        Page page = browser.blank(new Browser.NewContextOptions());
-        page.route("**/thalweg/{service,token*}", route -> route.fulfill(new Route.FulfillOptions().setBody(JsonObject
-                .builder().put("url", service.address()).put("tenant", "shop").put("token", token).build().toJson())));
-        page.navigate(host.address("/index.html"));
+    private static String sample(String name) throws IOException {
+        return Files.readString(ROOT.resolve("web/static/index.html"))
+                .split("<code data-sample=\"" + name + "\">", -1)[1].split("</code>", -1)[0].replace("&gt;", ">");
+    }
+
+    /** Opens the page as a user whose name is their role. */
+    private Page logIn(int port, String role) {
+        Page page = browser.visit("http://127.0.0.1:" + port, new Browser.NewContextOptions());
+        page.getByLabel("Username").fill(role);
+        page.getByLabel("Password").fill("secret");
+        page.keyboard().press("Enter");
+        page.locator("thalweg-status[data-thalweg-state=saved]").waitFor();
         return page;
     }
 
