@@ -69,6 +69,7 @@ class CustomersDescriptionIT {
             assertThat(control(ada, "Email")).hasAttribute("data-thalweg-threads", "1");
             write(ada, bob);
             suggest(ada, bob);
+            readDecision(bob, address);
             addPictures(ada, bob);
             assertThat(ada.request().get(address + "webjars/thalweg/THIRD-PARTY.txt").text())
                     .contains("== @tiptap/core", "== prosemirror-view", "== linkifyjs", "Permission is hereby granted");
@@ -113,6 +114,13 @@ class CustomersDescriptionIT {
         button(ada, "Accept").click();
         ada.waitForCondition(() -> ada.request().get(ada.url()).text().contains("Canals too"));
         bob.getByLabel("Suggest changes").uncheck();
+    }
+
+    private static void readDecision(Page bob, String address) {
+        bob.waitForCondition(() -> bob.request().get(address + "thalweg/inbox?entries=true").text().contains("decision"));
+        bob.locator(".thalweg-bell").click();
+        assertThat(bob.locator("a.thalweg-entry[href^='/customers/1']")).containsText("Your suggestions were reviewed");
+        bob.keyboard().press("Escape");
     }
 
     private static void addPictures(Page ada, Page bob) throws IOException {

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Optional;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.web.bind.annotation.*;
 
 /** Makes the form of a customer collaborative. The components of the records have the names of the entities' attributes. */
 @Configuration
@@ -38,6 +37,12 @@ class SharedForm {
                     edit.run();
                     service.revised(customer);
                 });
+    }
+
+    @Bean
+    Inbox inbox(Customers customers) {
+        return Inbox.of("comments", (tenant, id) -> customers.findById(Long.valueOf(id.substring("customer-".length())))
+                .map(customer -> new Inbox.Page(customer.getName(), "/customers/" + customer.getId())));
     }
 
     /** Every user who has logged in may edit every customer. */
