@@ -146,7 +146,8 @@ public final class TypeScriptSchema {
         source.declare(source.exported("const") + "schema = { " + (release == 0 ? "" : "release: " + release + ", ")
                 + "initialObjects: " + TypeScriptSource.block(objects) + " };");
         if (!configurations.isEmpty()) {
-            source.declare(source.exported("const") + "configurations = " + TypeScriptSource.block(configurations) + ";");
+            source.declare(
+                    source.exported("const") + "configurations = " + TypeScriptSource.block(configurations) + ";");
         }
     }
 

@@ -156,7 +156,8 @@ final class TypeScriptSource {
 
     /** Returns a function whose argument has the imports. */
     String function(String result) {
-        return "({ " + String.join(", ", imports) + " }) => {\n" + String.join("\n", declarations) + "\nreturn " + result
+        return "({ " + String.join(", ", imports) + " }) => {\n" + String.join("\n", declarations) + "\nreturn "
+                + result
                 + ";\n}";
     }
 

@@ -104,7 +104,8 @@ abstract class EditorScenarios {
         ada.clickTool("Table");
         ada.clickItem("Insert table");
         ada.press("Tab", "Control+v");
-        eventually(() -> assertThat(html()).startsWith(start.replace("see", "s") + "<ul><li><p><a href=\"parts.zip\">hose</a>")
+        eventually(() -> assertThat(html())
+                .startsWith(start.replace("see", "s") + "<ul><li><p><a href=\"parts.zip\">hose</a>")
                 .contains("</th><th><p>ee</p></th>"));
     }
 
@@ -171,7 +172,9 @@ abstract class EditorScenarios {
         colleague("behind('Pump').deleteRow()");
         ada.sees("element.dom.querySelector('table').textContent", "ValvesLid");
         ada.clickItem("Delete row");
-        ada.sees("[...element.querySelectorAll('tr, .thalweg-editor-bar > [role=alert]')].map((each) => each.textContent)", ",,Lid");
+        ada.sees(
+                "[...element.querySelectorAll('tr, .thalweg-editor-bar > [role=alert]')].map((each) => each.textContent)",
+                ",,Lid");
 
         ada.click("element.dom.querySelector('[alt=Front]')");
         ada.sees("element.dom.editor.state.selection.node?.attrs.alt", "Front");
@@ -205,7 +208,8 @@ abstract class EditorScenarios {
                 <span style="background-color: navy">navy</span> <a href="/pump"><span style="background-color: mediumblue">link</span></a>
                 <span style="color: rgba(0, 0, 0, 0.1)">clear</span> <span style="color: firebrick">red</span>
                 <span style="color: snow"><mark style="background-color: #fff3a3">pale</mark></span>
-                <mark style="background-color: pink">pink</mark> <span style="font-size: 0px">tiny</span></p>""", TOOLS);
+                <mark style="background-color: pink">pink</mark> <span style="font-size: 0px">tiny</span></p>""",
+                TOOLS);
         String before = html();
         ada.execute("colleague.remove()");
         inspect("colours-light");

@@ -117,7 +117,8 @@ class CustomersDescriptionIT {
     }
 
     private static void readDecision(Page bob, String address) {
-        bob.waitForCondition(() -> bob.request().get(address + "thalweg/inbox?entries=true").text().contains("decision"));
+        bob.waitForCondition(
+                () -> bob.request().get(address + "thalweg/inbox?entries=true").text().contains("decision"));
         bob.locator(".thalweg-bell").click();
         assertThat(bob.locator("a.thalweg-entry[href^='/customers/1']")).containsText("Your suggestions were reviewed");
         bob.keyboard().press("Escape");

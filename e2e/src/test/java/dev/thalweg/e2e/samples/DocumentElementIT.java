@@ -6,7 +6,6 @@ import static dev.thalweg.e2e.samples.Articles.awaitSockets;
 import static dev.thalweg.e2e.samples.Articles.awaitStart;
 import static dev.thalweg.e2e.samples.Articles.body;
 import static dev.thalweg.e2e.samples.Articles.rename;
-import static dev.thalweg.e2e.samples.Articles.status;
 import static dev.thalweg.e2e.samples.Articles.title;
 import static dev.thalweg.e2e.samples.Articles.write;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.button;

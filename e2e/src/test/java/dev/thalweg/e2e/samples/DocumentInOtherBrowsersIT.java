@@ -1,9 +1,6 @@
 package dev.thalweg.e2e.samples;
 
 import static dev.thalweg.e2e.samples.Articles.rename;
-import static dev.thalweg.e2e.samples.Articles.status;
-import static dev.thalweg.e2e.samples.Articles.title;
-import static dev.thalweg.e2e.samples.CustomersSampleIT.control;
 
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.TestBrowser;
@@ -39,7 +36,8 @@ class DocumentInOtherBrowsersIT {
     void aUserEditsLeavesAndComesBack(String program) throws Exception {
         try (WebDriver driver = WebDriver.start(program)) {
             driver.open(articles.address() + "/login");
-            run(driver, "username.value = 'ada'; password.value = 'secret'; setTimeout(() => document.forms[0].submit())");
+            run(driver,
+                    "username.value = 'ada'; password.value = 'secret'; setTimeout(() => document.forms[0].submit())");
             // Back in an ordinary page may use the back/forward cache.
             for (String library : List.of("turbo", "htmx2", "plain")) {
                 String id = articles.create();

@@ -4,7 +4,6 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static dev.thalweg.e2e.samples.Articles.await;
 import static dev.thalweg.e2e.samples.Articles.awaitSockets;
 import static dev.thalweg.e2e.samples.Articles.awaitStart;
-import static dev.thalweg.e2e.samples.Articles.body;
 import static dev.thalweg.e2e.samples.Articles.leave;
 import static dev.thalweg.e2e.samples.Articles.rename;
 import static dev.thalweg.e2e.samples.Articles.status;
@@ -127,7 +126,8 @@ class DocumentNavigationIT {
         control(page, "New source").fill("Gauge");
         button(page, "Add source").click();
         articles.awaitRow(page, id, "Droughts|Dry|<p>The river rose</p>|Gauge");
-        page.route(page.url(), route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(older)));
+        page.route(page.url(),
+                route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(older)));
         String rendered = page.locator("#rendered").textContent();
         page.evaluate("globalThis.morphed = document.forms[0]");
         page.evaluate(switch (library) {

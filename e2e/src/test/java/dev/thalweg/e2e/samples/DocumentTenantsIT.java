@@ -1,10 +1,8 @@
 package dev.thalweg.e2e.samples;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static dev.thalweg.e2e.samples.Articles.body;
 import static dev.thalweg.e2e.samples.Articles.leave;
 import static dev.thalweg.e2e.samples.Articles.rename;
-import static dev.thalweg.e2e.samples.Articles.status;
 import static dev.thalweg.e2e.samples.Articles.title;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,7 +25,8 @@ class DocumentTenantsIT {
 
     @BeforeAll
     static void start() throws Exception {
-        articles = Articles.start("--spring.profiles.active=tenants", "--thalweg.tenant=vendor", "--thalweg.path=/shared");
+        articles = Articles.start("--spring.profiles.active=tenants", "--thalweg.tenant=vendor",
+                "--thalweg.path=/shared");
     }
 
     @AfterAll

@@ -156,7 +156,8 @@ class OfferAuthorsTest extends RedlineFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 90, 45, 4590", "5%, 9%, 7%, 79", "5 %, 9 %, 7 %, 79", "thirty (30), sixty (60), forty (40), 40sixty"})
+    @CsvSource({"30, 90, 45, 4590", "5%, 9%, 7%, 79", "5 %, 9 %, 7 %, 79",
+        "thirty (30), sixty (60), forty (40), 40sixty"})
     void aDirectEditOfTheWordsThatTheyReplaceIsReported(String agreed, String theirs, String ours, String joined) {
         open(file(line("Pay within " + agreed + " days.")));
         answerWith(edited(redline(), "(?<=within ).*?(?= days)",

@@ -41,7 +41,8 @@ final class SchemaRoute implements PageFeature {
         String id = request.param("document").orElse("");
         if (tokens.decide(user, tenantId, id).tenantId() != null && tenantId == null) {
             // After a switch in another tab, the page would open the row with the same key in another tenant.
-            throw new Refusal(400, "The application has a TenantResolver, so thalweg-document needs the attribute tenant");
+            throw new Refusal(400,
+                    "The application has a TenantResolver, so thalweg-document needs the attribute tenant");
         }
         LinkDefinition link = links.stream().filter(each -> id.startsWith(each.prefix)).findFirst()
                 .orElseThrow(() -> new Refusal(404, "The id '" + id + "' does not begin with the prefix of a RowLink"));

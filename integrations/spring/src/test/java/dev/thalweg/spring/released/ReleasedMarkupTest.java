@@ -116,7 +116,8 @@ class ReleasedMarkupTest {
         List<DynamicTest> tests = sql.query("select id, title from leaflet where id < " + CHANGED, (row, index) -> {
             int key = row.getInt("id");
             String title = row.getString("title");
-            return DynamicTest.dynamicTest(title, () -> continueTyping(title.substring(0, title.indexOf('-') + 1), key));
+            return DynamicTest.dynamicTest(title,
+                    () -> continueTyping(title.substring(0, title.indexOf('-') + 1), key));
         });
         assertThat(tests).hasSize(41);
         return tests;

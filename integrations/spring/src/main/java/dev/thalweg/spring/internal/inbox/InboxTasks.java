@@ -46,7 +46,8 @@ final class InboxTasks {
                 Duration.ofDays(1).toMinutes(), TimeUnit.MINUTES);
         if (reminders != null) {
             long millis = Math.clamp(reminders.delay().toMillis() / 4, 1000, 60_000);
-            var unusedReminders = started.scheduleWithFixedDelay(() -> attempt("find due reminders", this::remind), millis,
+            var unusedReminders = started.scheduleWithFixedDelay(() -> attempt("find due reminders", this::remind),
+                    millis,
                     millis, TimeUnit.MILLISECONDS);
         }
     }

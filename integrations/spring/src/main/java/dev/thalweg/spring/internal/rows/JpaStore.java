@@ -128,7 +128,8 @@ final class JpaStore implements RowStore {
 
     @Override
     public @Nullable Row readBack(String tenantId, Merge merge) {
-        Set<Table> changed = Stream.concat(merge.locked().stream(), merge.sideEffects.stream().map(Difference.Cell::row))
+        Set<Table> changed = Stream
+                .concat(merge.locked().stream(), merge.sideEffects.stream().map(Difference.Cell::row))
                 .map(row -> row.table).collect(Collectors.toSet());
         // A hook can also change rows with SQL.
         return load(tenantId, List.of(merge.root.key()), mappings.values().stream()
@@ -201,7 +202,8 @@ final class JpaStore implements RowStore {
             Set<Lock> missing = locks(result, locks.countsElements() ? Set.of() : lists);
             missing.removeAll(held);
             if (missing.isEmpty()) {
-                lists.forEach(list -> locks.lockElements(mapping(list.owner.table).entity, list.owner.key(), list.name));
+                lists.forEach(
+                        list -> locks.lockElements(mapping(list.owner.table).entity, list.owner.key(), list.name));
                 lockOwningSides(result, locks);
                 return result;
             }

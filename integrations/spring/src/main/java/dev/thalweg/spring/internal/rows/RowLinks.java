@@ -63,7 +63,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         definitions.forEach((name, link) -> builder.rule(name, guard(link.type, link.prefix)));
         definitions.forEach((name, link) -> {
             if (link.protectsComments) {
-                builder.rule(name + ".comments", Comments.rule(LinkDefinition.COMMENTS, id -> id.startsWith(link.prefix)));
+                builder.rule(name + ".comments",
+                        Comments.rule(LinkDefinition.COMMENTS, id -> id.startsWith(link.prefix)));
             }
         });
         ServerMonitor owned = new ServerMonitor() {

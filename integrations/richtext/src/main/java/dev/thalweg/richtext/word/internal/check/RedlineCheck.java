@@ -64,7 +64,8 @@ public final class RedlineCheck {
                             clause + "two suggestions join into the number “" + pair.joined() + "”");
                 } else if (rivals.stream().anyMatch(ids -> ids.containsAll(pair.ids()))) {
                     omissions.add(Difference.KIND, clause + "two replacements of the same words join into “"
-                            + Names.shortened(pair.first().words() + pair.second().words(), Difference.MAX_QUOTE) + "”");
+                            + Names.shortened(pair.first().words() + pair.second().words(), Difference.MAX_QUOTE)
+                            + "”");
                 }
             }
         }
