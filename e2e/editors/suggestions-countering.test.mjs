@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { Suggestions } from "thalweg/suggestions";
 import { joinedNumbers } from "./node_modules/thalweg/suggestions/numbers.js";
-import { runsOf } from "./node_modules/thalweg/suggestions/runs.js";
+import { runsOf } from "./node_modules/thalweg/suggestions/shared.js";
 import { open, positionOf } from "./reviewed.mjs";
 
 const TERMS = "<p>Pay in 30 days.</p><p>End</p>";

@@ -13,7 +13,8 @@ import { toEditorPosition, toTextPosition } from "../prosemirror/index.js";
 import { changesOf } from "../prosemirror/spans.js";
 import { decorationsOf, type AuthorColors, type Spec } from "./decorations.js";
 import type { Author, DecisionOptions, Suggestions } from "./index.js";
-import { runsOf, type Runs } from "./runs.js";
+import type { Runs } from "./runs.js";
+import { runsOf } from "./shared.js";
 
 /* Editors read the composed text from the page shortly after the event. */
 const COMPOSITION_END_MILLIS = 60;

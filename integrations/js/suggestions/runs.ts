@@ -81,6 +81,17 @@ export class Runs {
         return this.#runs.slice(this.#search((run) => run.to > from), this.#search((run) => run.from >= to));
     }
 
+    /**
+     * Returns the runs within a distance of the edits that the text has just reported, or undefined if they may be any, because the
+     * edits are in several places, or belong to a transaction whose runs have not been read yet.
+     */
+    near(edits: readonly Edit[], reach: number): Run[] | undefined {
+        const [change, ...further] = changesOf(edits, Infinity);
+        const grown = change?.edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : 0), change.length) ?? 0;
+        const near = change ? this.within(change.at - reach, change.at + grown + reach) : [];
+        return further.length > 0 || near.some(({ span }) => !span) ? undefined : near;
+    }
+
     range(id: string): TextRange | undefined {
         this.#refresh();
         const runs = [...this.#entries.get(id)?.runs ?? []].sort((one, other) => one.from - other.from);
@@ -264,6 +275,3 @@ export class Runs {
         this.#version++;
     }
 }
-
-/** The runs of each `Suggestions`, for the highlights. They are not API. */
-export const runsOf = new WeakMap<object, Runs>();

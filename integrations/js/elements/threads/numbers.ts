@@ -1,10 +1,9 @@
 // Says in a card which numbers a decision on its suggestion gives, and notices the edits that may change these.
 
-import { changesOf } from "../../prosemirror/spans.js";
 import type { Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
 import { DIGIT, joinedNumbers, NUMBER_REACH } from "../../suggestions/numbers.js";
-import { runsOf } from "../../suggestions/runs.js";
+import { runsOf } from "../../suggestions/shared.js";
 import type { Messages } from "../messages/index.js";
 import type { Item } from "./items.js";
 import { shortened } from "./wording.js";
@@ -39,13 +38,9 @@ export function watchSurroundings(suggestions: Suggestions, listener: (isNear: (
         if (runs.isEmpty) {
             return;
         }
-        const [change, ...further] = changesOf(edits, Infinity);
-        const grown = change?.edits.reduce((sum, edit) => sum + ("insert" in edit ? edit.insert.length : 0), change.length) ?? 0;
-        const near = change ? runs.within(change.at - NUMBER_REACH, change.at + grown + NUMBER_REACH) : [];
-        // In a transaction, the changed runs have not been read yet.
-        const mayBeAny = further.length > 0 || near.some(({ span }) => !span);
-        if (mayBeAny || near.length > 0) {
-            queueMicrotask(() => listener((id) => mayBeAny || near.some(({ entries }) => entries.some((entry) => entry.id === id))));
+        const near = runs.near(edits, NUMBER_REACH);
+        if (!near || near.length > 0) {
+            queueMicrotask(() => listener((id) => !near || near.some(({ entries }) => entries.some((entry) => entry.id === id))));
         }
     });
 }
