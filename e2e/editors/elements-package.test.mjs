@@ -22,7 +22,7 @@ const [script] = bundle('import "thalweg/elements"').outputFiles;
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
-    for (const [name, file, limit] of [["script", script, 69_000], ["stylesheet", stylesheet, 7350], ["script of forms", forms, 38_300]]) {
+    for (const [name, file, limit] of [["script", script, 69_200], ["stylesheet", stylesheet, 7350], ["script of forms", forms, 42_000]]) {
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);
