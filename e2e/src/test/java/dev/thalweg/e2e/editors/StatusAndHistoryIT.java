@@ -149,6 +149,10 @@ class StatusAndHistoryIT extends OrderForms {
         type(control(page, "count"), "77");
         asBob("bob.order.lines.removeAt(0)");
         run("ada.container.connect()");
+        // The status shows the typed value only when the notice of the removed row no longer does.
+        assertThat(page.locator("dialog.thalweg-removed textarea")).hasValue("77");
+        assertThat(notice).containsText("bow saw");
+        page.keyboard().press("Escape");
         assertThat(notice)
                 .containsText(new String[] {"Another user deleted what you were editing.bow saw", "Quantity77"});
         assertThat(page.locator(".thalweg-returned")).hasCount(0);
