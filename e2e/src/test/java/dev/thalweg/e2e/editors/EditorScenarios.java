@@ -364,7 +364,8 @@ abstract class EditorScenarios {
         String after = html();
         KeptMarkup markup = new KeptMarkup(RichTextFormat.forColumns());
         assertThat(markup.apply(use.column(), exported, column(), markup.check(use.column(), exported)).column()
-                .replaceAll("\n|<p>(?:<br>|&nbsp;)?</p>", "")).contains(use.result(), "own");
+                .replaceAll("\n|<p>(?:<br>|&nbsp;)?</p>", "").replace("<td><br></td>", "<td></td>"))
+                .contains(use.result(), "own");
         ada.press("Control+z");
         awaitHtml(before);
 
