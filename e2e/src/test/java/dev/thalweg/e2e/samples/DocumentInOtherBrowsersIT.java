@@ -70,7 +70,14 @@ class DocumentInOtherBrowsersIT {
     }
 
     private static void until(Page page, WebDriver driver, String condition) {
-        page.waitForCondition(() -> driver.evaluate("String(" + condition + ")").equals("true"));
+        page.waitForCondition(() -> {
+            try {
+                return driver.evaluate("String(" + condition + ")").equals("true");
+            } catch (UnsupportedOperationException e) {
+                // Firefox returns null for a script that a navigation has interrupted.
+                return false;
+            }
+        });
     }
 
     private static void type(WebDriver driver, String name, String... keys) {
