@@ -81,7 +81,7 @@ final class InboxReader {
         return groups;
     }
 
-    /* Whoever would get a token for a document could read all this there. */
+    /* A user with a token for a document could read all this there. */
     private boolean permits(Source source) throws Refusal {
         if (!access.containsKey(source) && access.size() < MAX_SOURCES) {
             try {
