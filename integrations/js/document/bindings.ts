@@ -5,12 +5,9 @@ import type { Suggestions } from "../suggestions/index.js";
 import type { SharedString } from "../thalweg-string.js";
 import type { Container } from "../thalweg.js";
 import type { FormValue } from "../forms/options.js";
-import { FORMS, isInForm, own, type Control } from "./controls.js";
+import { FORMS, isInForm, LIVE, own, type Control } from "./controls.js";
 import type { Modules } from "./modules.js";
 import { detailsOf } from "./opening.js";
-
-/** The attribute of bound forms and elements. A morph removes it, because the server's HTML lacks it. */
-export const LIVE = "data-thalweg-live";
 
 /** What stays with a container while elements come and go. */
 interface Shared {

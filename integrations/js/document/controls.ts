@@ -3,6 +3,8 @@
 export const ELEMENTS = "thalweg-editor, thalweg-threads, thalweg-history, thalweg-status, thalweg-people";
 /** Other forms are not bound, so that a search cannot write a column. */
 export const FORMS = "form[method=dialog]:not([data-unbound])";
+/** The attribute of bound forms and elements. A morph removes it, because the server's HTML lacks it. */
+export const LIVE = "data-thalweg-live";
 
 const BLOCKED = "data-thalweg-blocked";
 const FAILURE = "data-thalweg-failure";
@@ -30,13 +32,17 @@ export function block(host: Element, blocked: boolean): void {
         }
         return;
     }
+    const mark = (element: Element, attribute: string) => {
+        element.setAttribute(attribute, "");
+        element.setAttribute(BLOCKED, attribute);
+    };
     for (const control of own<Control>(host, "input, textarea, select, button")) {
         if (isInForm(host, control) && !control.matches("[data-unbound], [disabled], [readonly]")) {
-            const attribute = control.matches(":read-write") ? "readonly" : "disabled";
-            control.setAttribute(attribute, "");
-            control.setAttribute(BLOCKED, attribute);
+            mark(control, control.matches(":read-write") ? "readonly" : "disabled");
         }
     }
+    // Without a document, these would say "Loading…" for good.
+    own(host, `:is(thalweg-threads, thalweg-history):not([${LIVE}], [hidden])`).forEach((each) => mark(each, "hidden"));
 }
 
 /** Says that editing is impossible. */

@@ -1,8 +1,8 @@
 // Follows a thalweg-document while it is in the page: its document, its descendants, and the modules that these need.
 
 import { page } from "../stores/work.js";
-import { Bindings, LIVE } from "./bindings.js";
-import { block, ELEMENTS, FORMS, own } from "./controls.js";
+import { Bindings } from "./bindings.js";
+import { block, ELEMENTS, FORMS, LIVE, own } from "./controls.js";
 import type { Shown } from "./loader.js";
 import type { Modules } from "./modules.js";
 import { followLibraries } from "./navigation.js";

@@ -1,7 +1,7 @@
 // Makes the submissions of Turbo and htmx wait for the page's edits, and keeps Turbo's morphs away from what is bound.
 
 import { awaitEdits } from "../stores/work.js";
-import { LIVE } from "./bindings.js";
+import { LIVE } from "./controls.js";
 
 interface Htmx2Request {
     readonly xhr: XMLHttpRequest;

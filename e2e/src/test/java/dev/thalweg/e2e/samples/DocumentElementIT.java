@@ -164,6 +164,8 @@ class DocumentElementIT {
         Page page = articles.user(browser, "ada");
         page.navigate(articles.address() + "/plain/article?id=0");
         assertBlocked(page, "This record does not exist");
+        assertThat(page.locator("thalweg-threads")).isHidden();
+        assertThat(page.locator("thalweg-history")).isHidden();
     }
 
     @Test

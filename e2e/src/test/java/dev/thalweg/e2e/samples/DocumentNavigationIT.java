@@ -84,7 +84,7 @@ class DocumentNavigationIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"turbo", "htmx2", "htmx4"})
+    @ValueSource(strings = {"plain", "turbo", "htmx2", "htmx4"})
     void aSubmissionWaitsForEditsAndCanBeCancelled(String library) {
         // That is how htmx 2 reports every cancelled request.
         browser.expect("htmx:(sendAbort|afterRequest)");
@@ -214,6 +214,7 @@ class DocumentNavigationIT {
         articles.logIn(page, "ada");
         button(page, "Try again").click();
         awaitStart(page);
+        assertThat(page.locator("thalweg-history")).isVisible();
         rename(page, "Droughts");
         articles.awaitRow(page, id, "Droughts|");
     }
