@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Rules for the text of sources and documentation that no compiler checks. */
@@ -82,7 +83,8 @@ class TextRulesTest {
         Set<String> missing = new TreeSet<>();
         for (Path page : filesEndingWith(".md")) {
             // Other pages also name classes of the JDK and of libraries.
-            boolean all = page.equals(ROOT.resolve("docs/architecture.md"));
+            boolean all = Stream.of("docs/architecture.md", "core/README.md", "server/README.md").map(ROOT::resolve)
+                    .anyMatch(page::equals);
             Matcher name = CLASS_NAME.matcher(withoutFencedCode(page));
             while (name.find()) {
                 boolean placeholder = name.group(1).matches("X[A-Z].*|.*X");
