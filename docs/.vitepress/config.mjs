@@ -240,6 +240,11 @@ export default defineConfig({
           Object.assign(token, { type: "fence", info: "text", markup: "```" });
         }
       });
+      // Vue would evaluate "{{" in inline code.
+      md.core.ruler.push("literal-code", ({ tokens }) => {
+        tokens.flatMap(({ children }) => children ?? []).filter(({ type, content }) => type === "code_inline" && content.includes("{{"))
+          .forEach((token) => token.attrSet("v-pre", ""));
+      });
       const fence = md.renderer.rules.fence;
       md.renderer.rules.fence = (tokens, index, ...others) => tokens[index].info.trim() === "mermaid"
         ? `<MermaidDiagram source="${encodeURIComponent(tokens[index].content)}" />\n`
