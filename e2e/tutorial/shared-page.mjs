@@ -75,5 +75,13 @@ await ada.getByRole("link", { name: /Hose/ }).click();
 await ada.locator("thalweg-threads").getByText("Yes, it is").waitFor();
 await ada.screenshot({ path: `${screenshots}/shared-page.png`, fullPage: true, animations: "disabled" });
 
+const [elsewhere, logout] = [await logIn("bob"), await (await bob.request.get(`${url}/logout`)).text()];
+await bob.request.post(`${url}/logout`, { form: { _csrf: logout.match(/name="_csrf"[^>]* value="([^"]+)"/)[1] } });
+await bob.locator("thalweg-status").getByText("Your session has ended").first().waitFor();
+await enter(elsewhere, "Name", "Nozzle");
+await until("the user's other session goes on", async () => await ada.getByLabel("Name", { exact: true }).inputValue() === "Nozzle");
+assert.equal(await bob.getByLabel("Name", { exact: true }).isEditable(), false);
+assert.notEqual(await bob.getByLabel("Name", { exact: true }).inputValue(), "Nozzle");
+
 await browser.close();
 assert.deepEqual(errors, []);
