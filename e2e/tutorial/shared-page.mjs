@@ -75,7 +75,8 @@ await ada.getByRole("link", { name: /Hose/ }).click();
 await ada.locator("thalweg-threads").getByText("Yes, it is").waitFor();
 await ada.screenshot({ path: `${screenshots}/shared-page.png`, fullPage: true, animations: "disabled" });
 
-const [elsewhere, logout] = [await logIn("bob"), await (await bob.request.get(`${url}/logout`)).text()];
+const elsewhere = await logIn("bob");
+const logout = await (await bob.request.get(`${url}/logout`)).text();
 await bob.request.post(`${url}/logout`, { form: { _csrf: logout.match(/name="_csrf"[^>]* value="([^"]+)"/)[1] } });
 await bob.locator("thalweg-status").getByText("Your session has ended").first().waitFor();
 await enter(elsewhere, "Name", "Nozzle");
