@@ -5,7 +5,7 @@
  *
  * <p><b>An edit</b> reaches {@code EditWriter} on the thread of the service's round, after all other checks.
  * {@code Difference} compares the form before and after it, and checks the options. {@code LinkedTables} then waits for
- * a transaction, which {@code Transactions} runs on {@code calls}, within the {@code ConnectionLimits}. There, a
+ * a {@code WriteCall}, which {@code Transactions} runs on {@code calls}, within the {@code ConnectionLimits}. There, a
  * {@code RowStore} locks and reads the rows, {@code Merge} applies the edit to them or finds a conflict, and the store
  * writes the result: {@code JpaStore} inside the application's hooks, or {@code CustomStore} with its queries. At
  * each flush, {@code WriteLocks} checks what Hibernate writes beyond the edit. The commit decides the edit. What the

@@ -1,0 +1,156 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.server.storage.DocumentKey;
+import java.lang.System.Logger.Level;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.springframework.dao.QueryTimeoutException;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.core.context.SecurityContextImpl;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/** A call whose commit decides an edit. No commit begins after the call is abandoned, and none that has begun is stopped. */
+final class WriteCall<T> extends TransactionCall<T> {
+    private final DocumentKey document;
+    private final Authentication author;
+    private final WriteConnection connection = new WriteConnection();
+    private volatile WriteOrder.@Nullable Turn turn;
+    private volatile @Nullable Thread thread;
+    /* The result of an attempt whose commit has begun. */
+    private volatile @Nullable T committing;
+
+    WriteCall(Transactions link, DocumentKey document, Authentication author, Supplier<T> work) {
+        super(link, document.tenantId(), link.writes, work);
+        this.document = document;
+        this.author = author;
+    }
+
+    @Override
+    T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
+        try {
+            return super.awaitResult();
+        } catch (TimeoutException e) {
+            var unused = abandon();
+            if (committing != null) {
+                // If the edit were deferred, the client would send the same words again.
+                return result.get(link.millis / 8, TimeUnit.MILLISECONDS);
+            }
+            // A hook that is only a little late gets an ordinary rollback, which keeps the connection.
+            CompletableFuture.delayedExecutor(link.millis / 2, TimeUnit.MILLISECONDS, link.threads.calls)
+                    .execute(this::abort);
+            return result.get(0, TimeUnit.MILLISECONDS);
+        }
+    }
+
+    /* The hook may wait for a transaction that waits for this one, which no database can detect. */
+    private void abort() {
+        Thread running = thread;
+        if (running == null) {
+            return;
+        }
+        Throwable place = new Throwable("It is waiting here");
+        place.setStackTrace(running.getStackTrace());
+        if (connection.abort()) {
+            Objects.requireNonNull(turn).overdue();
+            releasePermit();
+            LOG.log(Level.WARNING, "The link '" + link.prefix + "' has ended the transaction of an edit of " + document
+                    + ", because a hook or the database has exceeded the time limit of " + link.millis + " ms", place);
+        }
+    }
+
+    @Override
+    void authenticate() {
+        SecurityContextHolder.setContext(new SecurityContextImpl(author));
+    }
+
+    @Override
+    T withPermit() {
+        beginWaiting();
+        try (WriteOrder.Turn admitted = link.order.admit(document)) {
+            turn = admitted;
+            return super.withPermit();
+        } catch (InterruptedException e) {
+            throw new QueryTimeoutException("code of earlier edits of this document is still running", e);
+        }
+    }
+
+    @Override
+    T attempts() {
+        if (link.principals != null) {
+            SecurityContextHolder.setContext(new SecurityContextImpl(
+                    Objects.requireNonNull(link.principals.apply(author), "the option author has returned null")));
+        }
+        thread = Thread.currentThread();
+        return super.attempts();
+    }
+
+    /* Among callbacks of the same order, the earlier one runs first. So ours enclose the application's. */
+    @Override
+    T attempt() {
+        committing = null;
+        boolean hasEntities = link.writes == Database.Use.WRITE_ENTITIES;
+        if (hasEntities) {
+            JpaCommits.afterCompletion(link.manager, this::completed);
+        }
+        register(new TransactionSynchronization() {
+            @Override
+            public int getOrder() {
+                return HIGHEST_PRECEDENCE;
+            }
+
+            @Override
+            public void afterCommit() {
+                completed(true);
+            }
+
+            @Override
+            public void afterCompletion(int status) {
+                connection.end();
+            }
+        });
+        // Without callbacks, nothing would tell when the connection returns to its pool.
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            connection.begin(link.source);
+        }
+        T value = super.attempt();
+        if (hasEntities) {
+            JpaCommits.beforeCommit(link.manager, () -> beginCommit(value));
+        } else {
+            register(new TransactionSynchronization() {
+                @Override
+                public void beforeCommit(boolean readOnly) {
+                    beginCommit(value);
+                }
+            });
+        }
+        return value;
+    }
+
+    private static void register(TransactionSynchronization callback) {
+        if (TransactionSynchronizationManager.isSynchronizationActive()) {
+            TransactionSynchronizationManager.registerSynchronization(callback);
+        }
+    }
+
+    private synchronized void beginCommit(T value) {
+        requireNotAbandoned();
+        committing = value;
+        Objects.requireNonNull(turn).commits();
+    }
+
+    private void completed(boolean committed) {
+        connection.end();
+        T value = committing;
+        if (committed && value != null && result.complete(value)) {
+            Objects.requireNonNull(turn).awaitEarlier();
+            link.threads.listeners.begin(link.prefix);
+        }
+    }
+}
