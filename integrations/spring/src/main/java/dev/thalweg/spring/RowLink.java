@@ -48,9 +48,13 @@ public final class RowLink {
          *
          * <p>Listeners that run after the commit need {@code REQUIRES_NEW} to write, and their exceptions are logged.
          * Those of one document run in the order of its edits, unless they are {@code @Async} or the document moves to
-         * another instance. So a listener must not wait for an edit of its own record. Each holds one of the link's
-         * connections, at most two for a document, so slow ones delay edits and polls. If one is still running after
-         * one or two seconds, the log shows its stack, and the health is {@code DEGRADED} until it ends.
+         * another instance. Each holds one of the link's connections, so slow ones delay edits and polls. If one is
+         * still running after one or two seconds, the log shows its stack, and the health is {@code DEGRADED} until it
+         * ends.
+         *
+         * <p>While a listener is running, one more edit of its document is saved. After a second, so are all edits of
+         * the application's own {@code ThalwegClient}, so the listener can wait for one. Their listeners wait for their
+         * turn, unless the links have no connection left and a listener has run for ten seconds. That is logged.
          *
          * <p>A hook that exceeds the time limit is not interrupted, but its transaction is ended, and its further
          * statements fail. It runs outside any request, so beans with the scope of a request or session fail.

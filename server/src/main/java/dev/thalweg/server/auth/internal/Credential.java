@@ -44,6 +44,11 @@ public record Credential(TokenClaims claims, @Nullable ByteBuffer key, String se
                 null, "", NO_REVISION);
     }
 
+    /** Returns whether claims have the expiry of {@link #inProcess}. */
+    public static boolean isInProcess(TokenClaims claims) {
+        return claims.expires() == NEVER;
+    }
+
     /** Returns the value of {@link #CLAIM}. */
     public JsonObject claim() {
         return JsonObject.builder().put("session", session).put("revision", revision).build();

@@ -20,6 +20,7 @@ final class CommitListeners {
 
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final Duration SLOW = Duration.ofSeconds(1);
+    private static final Duration STUCK = Duration.ofSeconds(10);
     private static final Duration BETWEEN_WARNINGS = Duration.ofMinutes(1);
 
     private final Map<Thread, Running> running = new ConcurrentHashMap<>();
@@ -50,8 +51,17 @@ final class CommitListeners {
         return slow().map(CommitListeners::describe).distinct().toList();
     }
 
+    /** Returns whether a listener has run for so long that it may be waiting for an edit that gets no connection. */
+    boolean isStuck() {
+        return olderThan(STUCK).findAny().isPresent();
+    }
+
     private Stream<Running> slow() {
-        return running.values().stream().filter(each -> System.nanoTime() - each.start > SLOW.toNanos());
+        return olderThan(SLOW);
+    }
+
+    private Stream<Running> olderThan(Duration age) {
+        return running.values().stream().filter(each -> System.nanoTime() - each.start > age.toNanos());
     }
 
     private synchronized void warn(Stream<Running> listeners) {

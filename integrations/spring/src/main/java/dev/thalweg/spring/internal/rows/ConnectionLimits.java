@@ -12,12 +12,19 @@ import org.springframework.beans.PropertyAccessorFactory;
 
 /** Limits the connections that all links together take from each pool of the application. Thread-safe. */
 final class ConnectionLimits {
+    /**
+     * The links' share of one pool.
+     *
+     * @param reserve one further connection, for an edit for which the listeners that hold all others may be waiting
+     */
+    record Permits(Semaphore regular, Semaphore reserve) {}
+
     /* Half of the smallest default among the pools that Spring Boot supports, that of DBCP. */
     private static final int OF_UNKNOWN_POOL = 4;
     private static final String SIZE = "maximumPoolSize";
 
     private final @Nullable Integer configured;
-    private final Map<Object, Semaphore> pools = Collections.synchronizedMap(new WeakHashMap<>());
+    private final Map<Object, Permits> pools = Collections.synchronizedMap(new WeakHashMap<>());
 
     /** @param configured null for half of each pool */
     ConnectionLimits(@Nullable Integer configured) {
@@ -25,9 +32,9 @@ final class ConnectionLimits {
     }
 
     /** Returns the permits for a data source. Call it in the scope of a tenant, which may have a pool of its own. */
-    Semaphore of(DataSource source) {
-        return pools.computeIfAbsent(poolOf(source),
-                pool -> new Semaphore(configured == null ? halfOf(pool) : configured, true));
+    Permits of(DataSource source) {
+        return pools.computeIfAbsent(poolOf(source), pool -> new Permits(
+                new Semaphore(configured == null ? halfOf(pool) : configured, true), new Semaphore(1)));
     }
 
     /** Returns the HikariCP pool behind a data source, or else the data source. */

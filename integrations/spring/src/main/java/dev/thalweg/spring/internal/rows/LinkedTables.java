@@ -124,12 +124,16 @@ final class LinkedTables {
         }
     }
 
+    Decision write(OpenForm form, Authentication author, Difference edit) {
+        return write(form, new Author(author, false), edit);
+    }
+
     /**
      * Writes an edit, and accepts it if the tables have it afterwards.
      *
      * @throws TextColumns.Outdated if the document needs a refresh first
      */
-    Decision write(OpenForm form, Authentication author, Difference edit) {
+    Decision write(OpenForm form, Author author, Difference edit) {
         DocumentKey document = form.document();
         Contended contended = new Contended();
         try {

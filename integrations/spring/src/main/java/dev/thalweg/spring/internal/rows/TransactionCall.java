@@ -28,7 +28,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  *
  * <ol>
  * <li>{@link #authenticate} sets the security context. The rest runs in the scope of the tenant.
- * <li>{@link #withPermit} waits for a permit, and holds it until the end.
+ * <li>{@link #withPermit} waits for a permit in {@link #acquire}, and holds it until the end.
  * <li>{@link #attempts} runs transactions until one succeeds, or fails for another reason than a race.
  * <li>{@link #attempt} runs the work in each of them.
  * </ol>
@@ -120,15 +120,14 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     T withPermit() {
-        Semaphore permits = link.threads.connections.of(link.source);
+        ConnectionLimits.Permits permits = link.threads.connections.of(link.source);
         beginWaiting();
         try {
-            permits.acquire();
+            permit.set(acquire(permits));
         } catch (InterruptedException e) {
             link.threads.listeners.connectionsExhausted();
             throw new QueryTimeoutException("all connections of the links are in use", e);
         }
-        permit.set(permits);
         try {
             requireNotAbandoned();
             return attempts();
@@ -136,6 +135,12 @@ class TransactionCall<T> implements TransactionOperations {
             link.threads.listeners.end();
             releasePermit();
         }
+    }
+
+    /** Waits for a permit, and returns where it must be released. */
+    Semaphore acquire(ConnectionLimits.Permits permits) throws InterruptedException {
+        permits.regular().acquire();
+        return permits.regular();
     }
 
     final void releasePermit() {

@@ -60,7 +60,7 @@ final class Transactions {
      * Runs work that locks what it writes. It is repeated if a concurrent transaction wins. This returns at the commit,
      * without waiting for what the application runs afterwards.
      */
-    <T> T write(DocumentKey document, Authentication author, Supplier<T> work) {
+    <T> T write(DocumentKey document, Author author, Supplier<T> work) {
         return new WriteCall<>(this, document, author, work).await();
     }
 }

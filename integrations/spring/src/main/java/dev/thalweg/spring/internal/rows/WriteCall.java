@@ -5,12 +5,12 @@ import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.QueryTimeoutException;
-import org.springframework.security.core.Authentication;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -19,14 +19,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** A call whose commit decides an edit. No commit begins after the call is abandoned, and none that has begun is stopped. */
 final class WriteCall<T> extends TransactionCall<T> {
     private final DocumentKey document;
-    private final Authentication author;
+    private final Author author;
     private final WriteConnection connection = new WriteConnection();
     private volatile WriteOrder.@Nullable Turn turn;
     private volatile @Nullable Thread thread;
     /* The result of an attempt whose commit has begun. */
     private volatile @Nullable T committing;
+    private ConnectionLimits.@Nullable Permits pool;
+    private boolean usesReserve;
 
-    WriteCall(Transactions link, DocumentKey document, Authentication author, Supplier<T> work) {
+    WriteCall(Transactions link, DocumentKey document, Author author, Supplier<T> work) {
         super(link, document.tenantId(), link.writes, work);
         this.document = document;
         this.author = author;
@@ -67,13 +69,13 @@ final class WriteCall<T> extends TransactionCall<T> {
 
     @Override
     void authenticate() {
-        SecurityContextHolder.setContext(new SecurityContextImpl(author));
+        SecurityContextHolder.setContext(new SecurityContextImpl(author.authentication()));
     }
 
     @Override
     T withPermit() {
         beginWaiting();
-        try (WriteOrder.Turn admitted = link.order.admit(document)) {
+        try (WriteOrder.Turn admitted = link.order.admit(document, author.isApplication())) {
             turn = admitted;
             return super.withPermit();
         } catch (InterruptedException e) {
@@ -82,10 +84,22 @@ final class WriteCall<T> extends TransactionCall<T> {
     }
 
     @Override
+    Semaphore acquire(ConnectionLimits.Permits permits) throws InterruptedException {
+        pool = permits;
+        usesReserve = author.isApplication() && isStalled() && permits.reserve().tryAcquire();
+        return usesReserve ? permits.reserve() : super.acquire(permits);
+    }
+
+    /* Listeners that wait for edits of the application would never return their connections. */
+    private boolean isStalled() {
+        return Objects.requireNonNull(pool).regular().availablePermits() == 0 && link.threads.listeners.isStuck();
+    }
+
+    @Override
     T attempts() {
         if (link.principals != null) {
-            SecurityContextHolder.setContext(new SecurityContextImpl(
-                    Objects.requireNonNull(link.principals.apply(author), "the option author has returned null")));
+            SecurityContextHolder.setContext(new SecurityContextImpl(Objects.requireNonNull(
+                    link.principals.apply(author.authentication()), "the option author has returned null")));
         }
         thread = Thread.currentThread();
         return super.attempts();
@@ -149,7 +163,12 @@ final class WriteCall<T> extends TransactionCall<T> {
         connection.end();
         T value = committing;
         if (committed && value != null && result.complete(value)) {
-            Objects.requireNonNull(turn).awaitEarlier();
+            WriteOrder.Turn own = Objects.requireNonNull(turn);
+            if (!own.awaitEarlier(() -> (own.exceedsLimit || usesReserve) && isStalled())) {
+                LOG.log(Level.WARNING, "The listeners of the application's own edit of " + document + " run before"
+                        + " those of earlier edits, because slow listeners hold all connections of the links. Run"
+                        + " these in the background, for example with @Async");
+            }
             link.threads.listeners.begin(link.prefix);
         }
     }

@@ -6,12 +6,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Limits the writes of each document of a link, and runs what follows their commits in order. Thread-safe. */
 final class WriteOrder {
     /* One runs its listeners, while the next is saved. That one then keeps its connection until it has its turn. */
     private static final int MAX_WRITES = 2;
     private static final int MAX_DOUBLINGS = 6;
+    /* Until then, a listener slows down the application's edits, or a job would take all connections. */
+    private static final long BLOCKING_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final long CHECK_MILLIS = 250;
 
     private static final class Writes {
         final List<Turn> admitted = new ArrayList<>();
@@ -19,6 +24,11 @@ final class WriteOrder {
         /* Those whose transaction was ended, and whose hook has not returned. */
         final List<Turn> overdue = new ArrayList<>();
         long pausedUntil = System.nanoTime();
+
+        boolean isBlockedByListener() {
+            Long since = committing.isEmpty() ? null : committing.getFirst().listeningSince;
+            return since != null && System.nanoTime() - since > BLOCKING_NANOS;
+        }
     }
 
     private final Map<DocumentKey, Writes> documents = new HashMap<>();
@@ -29,17 +39,22 @@ final class WriteOrder {
         pauseNanos = TimeUnit.MILLISECONDS.toNanos(pauseMillis);
     }
 
-    /** Waits until a document may begin a further write. The caller must close the result. */
-    synchronized Turn admit(DocumentKey document) throws InterruptedException {
+    /**
+     * Waits until a document may begin a further write. The caller must close the result.
+     *
+     * @param passesListener whether the running listener may be waiting for this write, which then exceeds the limit
+     */
+    synchronized Turn admit(DocumentKey document, boolean passesListener) throws InterruptedException {
         while (true) {
             Writes writes = documents.computeIfAbsent(document, absent -> new Writes());
             long pause = writes.pausedUntil - System.nanoTime();
+            boolean isFull = writes.admitted.size() >= MAX_WRITES;
             if (pause > 0) {
                 TimeUnit.NANOSECONDS.timedWait(this, pause);
-            } else if (writes.admitted.size() >= MAX_WRITES) {
-                wait();
+            } else if (isFull && !(passesListener && writes.isBlockedByListener())) {
+                wait(CHECK_MILLIS);
             } else {
-                writes.admitted.add(new Turn(document, writes));
+                writes.admitted.add(new Turn(document, writes, isFull));
                 return writes.admitted.getLast();
             }
         }
@@ -47,10 +62,13 @@ final class WriteOrder {
 
     /** The place of one write among those of its document. */
     final class Turn implements AutoCloseable {
+        final boolean exceedsLimit;
         private final DocumentKey document;
         private final Writes writes;
+        private @Nullable Long listeningSince;
 
-        private Turn(DocumentKey document, Writes writes) {
+        private Turn(DocumentKey document, Writes writes, boolean exceedsLimit) {
+            this.exceedsLimit = exceedsLimit;
             this.document = document;
             this.writes = writes;
         }
@@ -64,21 +82,30 @@ final class WriteOrder {
             }
         }
 
-        /** Waits until the writes that have committed earlier are closed. */
-        void awaitEarlier() {
+        /**
+         * Waits until the writes that have committed earlier are closed.
+         *
+         * @param givesUp is asked from time to time
+         * @return false if it has given up
+         */
+        boolean awaitEarlier(BooleanSupplier givesUp) {
             boolean interrupted = false;
+            boolean isFirst;
             synchronized (WriteOrder.this) {
-                while (writes.committing.indexOf(this) > 0) {
+                while (writes.committing.indexOf(this) > 0 && !givesUp.getAsBoolean()) {
                     try {
-                        WriteOrder.this.wait();
+                        WriteOrder.this.wait(CHECK_MILLIS);
                     } catch (InterruptedException e) {
                         interrupted = true;
                     }
                 }
+                isFirst = writes.committing.indexOf(this) <= 0;
+                listeningSince = System.nanoTime();
             }
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
+            return isFirst;
         }
 
         /**

@@ -32,29 +32,47 @@ class WriteOrderTest {
 
     @Test
     void aWriteWaitsForEarlierCommitsButNotForEarlierAttempts() throws InterruptedException {
-        WriteOrder.Turn abandoned = order.admit(DOCUMENT);
-        WriteOrder.Turn first = order.admit(DOCUMENT);
+        WriteOrder.Turn abandoned = order.admit(DOCUMENT, false);
+        WriteOrder.Turn first = order.admit(DOCUMENT, false);
         first.commits();
-        first.awaitEarlier();
-        var admitted = waiting(() -> order.admit(DOCUMENT));
+        first.awaitEarlier(() -> false);
+        var admitted = waiting(() -> order.admit(DOCUMENT, false));
         abandoned.close();
         WriteOrder.Turn second = result(admitted);
         second.commits();
-        var listeners = waiting(() -> {
-            second.awaitEarlier();
-            return true;
-        });
+        var listeners = waiting(() -> second.awaitEarlier(() -> false));
         first.close();
         assertThat(result(listeners)).isTrue();
     }
 
     @Test
+    void onlyAWriteOfTheApplicationPassesAListenerAndItKeepsItsPlace() throws InterruptedException {
+        WriteOrder.Turn first = order.admit(DOCUMENT, false);
+        WriteOrder.Turn second = order.admit(DOCUMENT, false);
+        var page = waiting(() -> order.admit(DOCUMENT, false));
+        var application = waiting(() -> order.admit(DOCUMENT, true));
+        first.commits();
+        second.commits();
+        first.awaitEarlier(() -> false);
+        WriteOrder.Turn third = result(application);
+        third.commits();
+        var listeners = waiting(() -> third.awaitEarlier(() -> false));
+        first.close();
+        assertThat(third.exceedsLimit).isTrue();
+        assertThat(third.awaitEarlier(() -> true)).isFalse();
+        assertThat(page).isNotDone();
+        second.close();
+        assertThat(result(listeners)).isTrue();
+        assertThat(result(page).exceedsLimit).isFalse();
+    }
+
+    @Test
     void aSecondHookThatDoesNotReturnPausesItsDocumentUntilOneReturns() throws InterruptedException {
-        WriteOrder.Turn first = order.admit(DOCUMENT);
+        WriteOrder.Turn first = order.admit(DOCUMENT, false);
         first.overdue();
-        order.admit(DOCUMENT).overdue();
-        var third = waiting(() -> order.admit(DOCUMENT));
-        order.admit(new DocumentKey("acme", "order-2")).close();
+        order.admit(DOCUMENT, false).overdue();
+        var third = waiting(() -> order.admit(DOCUMENT, false));
+        order.admit(new DocumentKey("acme", "order-2"), false).close();
         first.close();
         assertThat(result(third)).isNotNull();
     }

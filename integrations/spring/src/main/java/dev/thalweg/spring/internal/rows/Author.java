@@ -1,0 +1,36 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.protocol.internal.Authorities;
+import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import java.util.Set;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.core.Authentication;
+import org.springframework.security.core.authority.AuthorityUtils;
+
+/**
+ * Who has made an edit.
+ *
+ * @param isApplication whether it comes from a Java client of the application, for which a listener may be waiting
+ */
+record Author(Authentication authentication, boolean isApplication) {
+    static Author of(Submission submission) {
+        TokenClaims claims = submission.claims();
+        // The service also makes the restores of pages in this process.
+        boolean isApplication = claims.scopes().contains(Scopes.MANAGE)
+                || (Credential.isInProcess(claims) && !RestoreClient.is(submission.client()));
+        return new Author(UsernamePasswordAuthenticationToken.authenticated(Credential.user(claims), "",
+                AuthorityUtils.createAuthorityList(authorities(claims))), isApplication);
+    }
+
+    private static Set<String> authorities(TokenClaims claims) {
+        try {
+            return Authorities.in(claims.scopes());
+        } catch (IllegalStateException tooManyForToken) {
+            return Set.of();
+        }
+    }
+}
