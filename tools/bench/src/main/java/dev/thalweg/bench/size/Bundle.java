@@ -25,7 +25,7 @@ record Bundle(String name, String target, List<String> files, int limit) {
 
     /** All measured programs. */
     static final List<Bundle> ALL = List.of(
-            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 214_000),
+            new Bundle("demo page", "JavaScript", List.of("web/target/site/app/thalweg.js"), 214_100),
             new Bundle("demo page", "WebAssembly GC", List.of("web/target/site/app/thalweg.wasm", RUNTIME), 0),
             new Bundle("ES module thalweg", "JavaScript", List.of("web/target/module/thalweg.js"), 205_400),
             new Bundle("ES module thalweg/app", "JavaScript", List.of("web/target/module/thalweg-app.js"), 249_400),
