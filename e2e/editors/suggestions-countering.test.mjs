@@ -192,8 +192,11 @@ test("without the option, declining an offer that was retyped after Backspace jo
     await expect(terms("3045"), terms("3045"));
 });
 
-for (const { about, stored, buildsOn } of JSON.parse(readFileSync(new URL("../released/data/7fbaaf8b/editors/counter-offers.json", import.meta.url), "utf8"))) {
-    test(`a counter-offer of release 7fbaaf8b builds on the same offers: ${about}`, async (t) => {
+const offersOf = (release) => JSON.parse(readFileSync(new URL(`../released/data/${release}/editors/counter-offers.json`, import.meta.url), "utf8"))
+    .map((offer) => [release, offer]);
+
+for (const [release, { about, stored, buildsOn }] of ["7fbaaf8b", "36d8e4bc"].flatMap(offersOf)) {
+    test(`a counter-offer of release ${release} builds on the same offers: ${about}`, async (t) => {
         const { ada } = await open(t, TERMS, "reviewer", { counterOffers: true });
         const text = ada.text.collaborative();
         text.apply([{ delete: text.length }, ...stored]);

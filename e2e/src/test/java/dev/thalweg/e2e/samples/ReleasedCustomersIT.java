@@ -5,17 +5,21 @@ import static dev.thalweg.e2e.samples.CustomersSampleIT.awaitSaved;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.button;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.control;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.enter;
+import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -105,6 +109,54 @@ class ReleasedCustomersIT {
             assertThat(ada.locator("main")).containsText("Mina Patel junior, on Fridays");
             ada.navigate("about:blank");
         }
+    }
+
+    @Test
+    void continuesItsInboxFormatsAndTemplateAlsoInPagesOfThatRelease(@TempDir Path folder) throws Exception {
+        try (ChildProcess sample = start("36d8e4bc", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            Locator text = ada.locator("#description [role=textbox]");
+            assertThat(text.locator("sup, sub")).hasText(new String[] {"2", "2"});
+            assertThat(text.locator("[data-indent='2'] mark[data-color='#fff3a3']")).hasText("Urgent");
+            assertThat(text.locator("hr + ol[start='4'][type=a] li")).hasText(new String[] {"Sound", "Dredge"});
+            assertThat(text.locator("td[colspan='2']")).hasText("Depths");
+            assertThat(text.locator("img[width='50%']")).hasJSProperty("naturalWidth", 120);
+
+            // A page that was loaded before a deployment asks the new backend for its schema, token and inbox.
+            Page bob = browser.blank(new Browser.NewContextOptions());
+            serveReleasedScripts(bob, folder);
+            bob.navigate(address + "customers/2");
+            control(bob, "Username").fill("bob");
+            enter(bob, "Password", PASSWORD);
+            awaitSaved(bob);
+            bob.getByText("Your account is open. Welcome.").first().click();
+            bob.keyboard().press("End");
+            bob.keyboard().type(" Regards");
+            enter(bob, "City", "Goole");
+            awaitSaved(bob);
+            assertThat(ada.request().get(address + "customers/2").text()).contains("value=\"Goole\"",
+                    "<div>", "{% if trade %}", "Dear {{ name }},", "{% endif %}", "Welcome. Regards</p>");
+
+            // The projection has caught up once this reply is there. It must not have repeated the one that Bob has read.
+            threadsOf(ada).reply(-1, "Or the gate.\n");
+            bob.waitForCondition(
+                    () -> bob.request().get(address + "thalweg/inbox?entries=true").text().contains("Or the gate."));
+            bob.locator(".thalweg-bell").click();
+            assertThat(bob.locator("a.thalweg-entry")).containsText(new String[] {"Or the gate.", "Not yet."});
+            assertThat(bob.locator(".thalweg-bell")).hasAccessibleName("Notifications, 1 unread");
+            ada.navigate(address + "customers/1?thalweg-thread=6aecdc671176");
+            assertThat(ada.locator(".thalweg-thread[aria-current]")).containsText("Have they moved?");
+            List.of(ada, bob).forEach(page -> page.navigate("about:blank"));
+        }
+    }
+
+    private static void serveReleasedScripts(Page page, Path folder) throws IOException {
+        Path files = Files.createDirectory(folder.resolve("scripts"));
+        Path archive = ReleasedSample.DATA.resolveSibling("clients/36d8e4bc-tag.tar.gz");
+        ProcessCommand.of("tar", "-xzf", archive.toString()).folder(files).run();
+        page.route("**/webjars/thalweg/**", route -> route.fulfill(new Route.FulfillOptions()
+                .setPath(files.resolve(route.request().url().replaceFirst(".*/webjars/thalweg/", "")))));
     }
 
     private ChildProcess start(String release, Path folder) throws IOException {

@@ -2,6 +2,7 @@ package dev.thalweg.service.levee;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
@@ -11,6 +12,7 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +37,25 @@ class ReleasedWatershedTest {
             assertThat(client.next("type", "op").number("clientSequenceNumber")).isEqualTo(44);
             client.edit(45);
             assertThat(client.stored()).isEqualTo(45);
+        }
+    }
+
+    @Test
+    void listsTheVersionsOfAClientThatWaitsForAcknowledgements(@TempDir Path folder) throws Exception {
+        Files.copy(DATA.resolve("36d8e4bc/watershed/documents.sqlite"), folder.resolve("documents.sqlite"));
+        try (SqliteStore store = SqliteStore.open(folder);
+                ThalwegServer server = ThalwegServer.start(SETTINGS, store, outcomes -> new MemoryJournal());
+                WatershedClient client = new WatershedClient(server.address(), "weir")) {
+            assertThat(client.load()).isEqualTo("high water");
+            List<JsonObject> versions = client.versions(10);
+            assertThat(versions).hasSize(2);
+            assertThat(client.load(versions.getLast().string("sha"))).isEqualTo("low water");
+            client.socket.push("requestOps", "{\"from\":0}");
+            for (JsonObject version : versions.reversed()) {
+                assertThat(client.next("type", "summaryAck").object("contents").string("handle"))
+                        .isEqualTo(version.string("sha"));
+            }
+            assertThat(client.next("type", "op").number("clientSequenceNumber")).isEqualTo(5);
         }
     }
 
