@@ -50,10 +50,27 @@ export function joined(ts, options, project, entry) {
     const statements = new Map();
     const exported = new Set(exportsOf(entry).map(target));
     const names = new Map(exportsOf(entry).map((symbol) => [target(symbol).name, symbol.name]));
+    /** Returns a statement in which unexported constants have numbers, because several files declare the same name. */
+    const constants = [];
+    function numbered(statement) {
+        let result = statement.getText();
+        const visit = (node) => {
+            node.getChildren().toReversed().forEach(visit);
+            const symbol = ts.isIdentifier(node) && checker.getSymbolAtLocation(node);
+            const declaration = symbol?.valueDeclaration;
+            if (declaration && ts.isVariableDeclaration(declaration) && isOwn(declaration) && !exported.has(symbol)) {
+                const end = node.end - statement.getStart();
+                const number = constants.includes(symbol) ? constants.indexOf(symbol) + 1 : constants.push(symbol);
+                result = `${result.slice(0, end)}_${number}${result.slice(end)}`;
+            }
+        };
+        visit(statement);
+        return result;
+    }
     const add = (symbol) => symbol.declarations.filter(isOwn).forEach((declaration) => {
         const node = ts.isVariableDeclaration(declaration) ? declaration.parent.parent : declaration;
         if (!statements.has(node)) {
-            statements.set(node, (exported.has(symbol) ? "export " : "") + node.getText().replace(/^export /, ""));
+            statements.set(node, (exported.has(symbol) ? "export " : "") + numbered(node).replace(/^export /, ""));
             follow(node);
         }
     });
