@@ -119,14 +119,18 @@ final class TypeScriptSource {
     String formats(Map<String, Class<?>> fields) {
         List<String> members = new ArrayList<>();
         fields.forEach((property, type) -> {
-            String format = INTEGERS.contains(MethodType.methodType(type).wrap().returnType()) ? "integer"
-                    : FORMATS.get(type);
+            String format = format(type);
             String value = format != null ? quoted(format) : type.isEnum() ? unions.get(type) : null;
             if (value != null) {
                 members.add(property(property) + ": " + value);
             }
         });
         return formats && !members.isEmpty() ? block(members) + ifTyped(" as const") : null;
+    }
+
+    /** Returns the format of a class that is no enum, or null if it has none. */
+    static @Nullable String format(Class<?> type) {
+        return INTEGERS.contains(MethodType.methodType(type).wrap().returnType()) ? "integer" : FORMATS.get(type);
     }
 
     /** Returns the literals of an enum's constants, as they are stored. */

@@ -83,7 +83,7 @@ final class TypeScriptTrees {
         return classes.containsKey(type) ? "new " + classes.get(type) + "(" + content + ")" : content;
     }
 
-    private static TreeType<?> variant(TreeType<?> type, String name) {
+    static TreeType<?> variant(TreeType<?> type, String name) {
         return !of(type).union() ? type : variant(of(type).children().stream()
                 .filter(each -> of(each).names().contains(name)).findFirst().orElseThrow(), name);
     }
@@ -196,7 +196,7 @@ final class TypeScriptTrees {
     }
 
     /* Returns the properties by stored key. A key that is missing is its own property. */
-    private static Map<String, String> properties(Composition type, NodeSchema.ObjectNode object) {
+    static Map<String, String> properties(Composition type, NodeSchema.ObjectNode object) {
         Map<String, String> properties = new HashMap<>();
         if (RecordClass.isRecord(type.values())) {
             new RecordClass<>(type.values()).fields().forEach(field -> properties.put(field.key(), field.name()));
