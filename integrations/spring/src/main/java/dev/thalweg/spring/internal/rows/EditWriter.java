@@ -3,18 +3,13 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
-import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.ChangeRecorder;
-import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.authority.AuthorityUtils;
 
 /** Writes the edits of one link's documents to its tables, after all checks. */
 final class EditWriter {
@@ -88,23 +83,12 @@ final class EditWriter {
             }
             Difference edit = new Difference(before, after, RestoreClient.is(submission.client()));
             return edit.isEmpty() ? Decision.ACCEPT
-                    : tables.write(polls.form(submission.document()), author(submission), edit);
+                    : tables.write(polls.form(submission.document()), Author.of(submission), edit);
         } catch (Rejected e) {
             return e.decision("");
         } catch (TextColumns.Outdated e) {
             polls.refreshSoon(polls.form(submission.document()));
             return AFTER_REFRESH;
         }
-    }
-
-    private static Authentication author(Submission submission) {
-        Set<String> authorities;
-        try {
-            authorities = Authorities.in(submission.claims().scopes());
-        } catch (IllegalStateException tooManyForToken) {
-            authorities = Set.of();
-        }
-        return UsernamePasswordAuthenticationToken.authenticated(Credential.user(submission.claims()), "",
-                AuthorityUtils.createAuthorityList(authorities));
     }
 }
