@@ -51,10 +51,13 @@ final class Difference {
     final List<Row> removed = new ArrayList<>();
     /** All rows of the document after the edit, by identifier. */
     final Map<String, Row> after;
+    /** Whether the edit restores an earlier version. */
+    final boolean restores;
     private final Map<String, Row> before;
 
     /** @throws Rejected if the options of the link do not permit the edit */
     Difference(Row oldRoot, Row newRoot, boolean restores) {
+        this.restores = restores;
         before = oldRoot.byId();
         after = newRoot.byId();
         for (Row row : after.values()) {
