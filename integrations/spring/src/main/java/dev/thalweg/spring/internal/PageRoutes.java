@@ -67,7 +67,18 @@ public final class PageRoutes {
             String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""));
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
-            return refused(refusal);
+            return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()
+                    .put("message", refusal.failure().message()).putIfPresent("userId", userId(request)).build());
+        }
+    }
+
+    /* A page that has outlived a login learns from it that the unsaved work in its status is another user's. */
+    private @Nullable JsonValue userId(ServerRequest request) {
+        try {
+            return tokens.user(user(request), tokens.tenant(user(request), tenant(request))).get("id");
+        } catch (DocumentTokens.Refusal | RuntimeException e) {
+            // An authorizer need not know the users whom it refuses.
+            return null;
         }
     }
 
