@@ -3,6 +3,7 @@
 import { BaseElement } from "../elements/base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../elements/dom.js";
 import { Parts } from "../elements/threads/parts.js";
+import { linkListeners, threadIn } from "../elements/threads/shown.js";
 import { activeElement } from "../internal/focus.js";
 import { starterPath } from "../internal/starter.js";
 import { all, type Unsubscribe } from "../stores/store.js";
@@ -126,7 +127,11 @@ export class InboxElement extends BaseElement implements InboxProperties {
                 }
                 if (type === "click" && !ctrlKey && !metaKey) {
                     // Later, because routers ignore a link that is no longer in the page.
-                    setTimeout(() => this.#close());
+                    setTimeout(() => {
+                        const thread = threadIn(link.href);
+                        this.#close();
+                        linkListeners.forEach((listener) => listener(thread));
+                    });
                 }
             };
             link.addEventListener("click", open);

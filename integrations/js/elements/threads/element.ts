@@ -27,7 +27,7 @@ import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
 import { isGone, itemWithId } from "./requested.js";
-import { reportCards, threadInAddress } from "./shown.js";
+import { linkListeners, reportCards, threadIn } from "./shown.js";
 import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
@@ -101,6 +101,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #current: string | undefined;
     #applied: string | undefined;
     #hasReadAddress = false;
+    /* The thread of the notification that the user has clicked, until it is listed. It may belong to another document. */
+    #linked: string | undefined;
     /* The key of the item that `selected` has named, and whether its words or its control were in the page when it was revealed. */
     #requested: { readonly key: string; isPlaced: boolean } | undefined;
     /* The value of `selected` that the notice has reported as deleted. */
@@ -125,12 +127,14 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
         addEventListener("beforeprint", unfold);
         addStyle({ dom: this, root: this.getRootNode() as Document }, INTERNAL_NOT_PRINTED);
+        const follow = (id: string | undefined) => ((this.#linked = id), update());
         labelListeners.add(update);
+        linkListeners.add(follow);
         this.addEventListener("input", this.#drafts.report);
         this.addEventListener("keydown", this.#pressed);
         return all(...places.sources.map((each) => each.on("changed", () => (places.forget(), update()))), ...places.suggestions.map((each) => this.#watchSuggestions(each)),
             this.#link.watch(), this.#layout.watch(), this.#drafts.watch(places.sources), () => removeEventListener("beforeprint", unfold),
-            () => labelListeners.delete(update),
+            () => labelListeners.delete(update), () => linkListeners.delete(follow),
             ...places.sources.map(containerOf).flatMap((each) => (each.disposed ? [] : [each.on("closed", update), each.on("connected", update)])));
     }
 
@@ -390,9 +394,13 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     /* A page can have an element for each of many targets, of which only one has the thread. */
     #selectFromAddress(): void {
         if (!this.#hasReadAddress && this.#places.sources.length + this.#places.suggestions.length > 0) {
-            const id = threadInAddress();
+            const id = threadIn(location.href);
             this.#hasReadAddress = true;
             this.selected ??= !this.target || this.#items.some((each) => hasId(each, id)) ? id : undefined;
+        }
+        if (itemWithId(this.#items, this.#linked)) {
+            // It may be selected already, but out of view.
+            [this.selected, this.#applied, this.#linked] = [this.#linked, undefined, undefined];
         }
     }
 

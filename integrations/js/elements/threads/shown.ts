@@ -7,6 +7,8 @@ import type { Card } from "./card.js";
 export const shownCards = new Map<BaseElement, readonly Card[]>();
 /** They are called after each change of `shownCards`. */
 export const cardListeners = new Set<() => void>();
+/** They get the thread of a notification that the user has clicked. A router may follow its link without loading the page. */
+export const linkListeners = new Set<(id: string | undefined) => void>();
 
 /** @param cards undefined if the element has left the page */
 export function reportCards(list: BaseElement, cards: readonly Card[] | undefined): void {
@@ -19,4 +21,4 @@ export function reportCards(list: BaseElement, cards: readonly Card[] | undefine
 }
 
 /** Returns the id of the thread or suggestion to which a notification has led. A fragment would not survive a login. */
-export const threadInAddress = (): string | undefined => new URLSearchParams(location.search).get("thalweg-thread") || undefined;
+export const threadIn = (address: string): string | undefined => new URL(address).searchParams.get("thalweg-thread") || undefined;
