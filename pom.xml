@@ -85,7 +85,8 @@
     <jacoco.version>0.8.14</jacoco.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jspecify.version>1.0.0</jspecify.version>
-    <junit.version>6.1.3</junit.version>
+    <junit.version>5.14.4</junit.version>
+    <junit-platform.version>1.14.4</junit-platform.version>
     <logback.version>1.6.6</logback.version>
     <lz4.version>1.8.0</lz4.version>
     <micrometer.version>1.17.2</micrometer.version>

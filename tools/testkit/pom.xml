@@ -45,7 +45,7 @@
     <dependency>
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <version>${junit.version}</version>
+      <version>${junit-platform.version}</version>
       <scope>provided</scope>
     </dependency>
   </dependencies>
