@@ -14,7 +14,7 @@ class CodeSampleTest {
 
     @ParameterizedTest
     @CsvSource({"docs/install.md, java program, data-sample", "README.md, java spring, data-sample=\"rule\"",
-        "README.md, html, data-sample=\"page\""})
+        "README.md, html, data-sample=\"page\"", "README.md, properties, data-sample=\"properties\""})
     void pageShowsTheProgramOfTheManual(String page, String language, String attribute) throws IOException {
         String program = Files.readString(ROOT.resolve(page)).split("```" + language + "\n", -1)[1]
                 .split("\n```", -1)[0];

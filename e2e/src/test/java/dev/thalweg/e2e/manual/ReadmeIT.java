@@ -114,7 +114,7 @@ class ReadmeIT {
         }
     }
 
-    /** Compiles the README's example with the authorizer and the properties that the demo page adds to it. */
+    /** Compiles the README's example, with its properties and its page. */
     private ProcessCommand shop(int port) throws IOException {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
@@ -128,19 +128,14 @@ class ReadmeIT {
         }
         String path = String.join(File.pathSeparator, libraries);
         Path source = Files.writeString(folder.resolve("Shop.java"),
-                SHOP + sample("access") + block("README.md", "java spring") + "}");
+                SHOP + block("README.md", "java spring") + "}");
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", path, "-d",
                 folder.toString(), source.toString())).isZero();
-        Files.writeString(folder.resolve("application.properties"), sample("properties"));
+        Files.writeString(folder.resolve("application.properties"), block("README.md", "properties"));
         Files.writeString(Files.createDirectory(folder.resolve("static")).resolve("index.html"),
                 block("README.md", "html"));
         return ProcessCommand.java(List.of("-XX:TieredStopAtLevel=1", "-cp", path, "shop.Shop",
                 "--server.address=127.0.0.1", "--server.port=" + port)).folder(folder).limit(Duration.ofMinutes(5));
-    }
-
-    private static String sample(String name) throws IOException {
-        return Files.readString(ROOT.resolve("web/static/index.html"))
-                .split("<code data-sample=\"" + name + "\">", -1)[1].split("</code>", -1)[0].replace("&gt;", ">");
     }
 
     /** Opens the page as a user whose name is their role. */
