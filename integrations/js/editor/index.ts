@@ -26,7 +26,7 @@ declare global {
 declare module "react" {
     namespace JSX {
         interface IntrinsicElements {
-            "thalweg-editor": JsxProperties<EditorProperties>;
+            "thalweg-editor": Omit<JsxProperties<EditorProperties>, "upload"> & { upload?: EditorProperties["upload"] | string };
         }
     }
 }

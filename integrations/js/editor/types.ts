@@ -28,8 +28,8 @@ export interface EditorProperties {
      * user sees the message of an error. Without this function, users cannot add picture files. Pictures that pasted HTML names by such
      * a URL keep it.
      *
-     * Instead of the function, the attribute `upload` can have a URL of the page's origin. The element posts each picture there as the
-     * part `file`, with the CSRF token of the Spring Boot starter. The response has the status 201 and a `Location`; users see reasons for
+     * Instead of the function, the attribute `upload` can have a URL of the page's origin, or of that of `setBackend`. The element posts each
+     * picture there as the part `file`, with the CSRF token of the Spring Boot starter. The response has the status 201 and a `Location`; users see reasons for
      * 401, 403, 413 and 415. The attribute does not set this property, which wins.
      */
     upload?: ((file: File) => Promise<string>) | undefined;
