@@ -3,6 +3,7 @@ package dev.thalweg.jvm;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.jvm.internal.SchemaFunction;
+import dev.thalweg.jvm.internal.SchemaJson;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.internal.Declarations;
@@ -119,6 +120,11 @@ public final class TypeScriptSchema {
         boolean hasTrees = parts.stream().anyMatch(part -> part.root() != null);
         return new SchemaFunction(source.function(hasTrees ? "{ schema, configurations }" : "{ schema }"),
                 !parts.stream().map(TypeScriptSchema::className).allMatch(APP_STRUCTURES::contains));
+    }
+
+    /** For the starter only; not part of the API. */
+    public SchemaJson asJson() {
+        return new SchemaJson(SchemaDescription.of(parts, release, TypeScriptSchema::className));
     }
 
     private void declare(TypeScriptSource source) {
