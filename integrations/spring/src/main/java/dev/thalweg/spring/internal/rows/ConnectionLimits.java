@@ -11,7 +11,7 @@ import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.PropertyAccessorFactory;
 
 /** Limits the connections that all links together take from each pool of the application. Thread-safe. */
-final class ConnectionLimits {
+public final class ConnectionLimits {
     /**
      * The links' share of one pool.
      *
@@ -19,8 +19,8 @@ final class ConnectionLimits {
      */
     record Permits(Semaphore regular, Semaphore reserve) {}
 
-    /* Half of the smallest default among the pools that Spring Boot supports, that of DBCP. */
-    private static final int OF_UNKNOWN_POOL = 4;
+    /* The smallest default among the pools that Spring Boot supports, that of DBCP. */
+    private static final int UNKNOWN_SIZE = 8;
     private static final String SIZE = "maximumPoolSize";
 
     private final @Nullable Integer configured;
@@ -34,7 +34,8 @@ final class ConnectionLimits {
     /** Returns the permits for a data source. Call it in the scope of a tenant, which may have a pool of its own. */
     Permits of(DataSource source) {
         return pools.computeIfAbsent(poolOf(source), pool -> new Permits(
-                new Semaphore(configured == null ? halfOf(pool) : configured, true), new Semaphore(1)));
+                new Semaphore(configured == null ? Math.max(1, sizeOf(source) / 2) : configured, true),
+                new Semaphore(1)));
     }
 
     /** Returns the HikariCP pool behind a data source, or else the data source. */
@@ -47,9 +48,10 @@ final class ConnectionLimits {
         }
     }
 
-    private static int halfOf(Object pool) {
-        BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(pool);
+    /** Returns how many connections the pool behind a data source can have. */
+    public static int sizeOf(DataSource source) {
+        BeanWrapper properties = PropertyAccessorFactory.forBeanPropertyAccess(poolOf(source));
         return properties.isReadableProperty(SIZE) && properties.getPropertyValue(SIZE) instanceof Integer size
-                && size > 0 ? Math.max(1, size / 2) : OF_UNKNOWN_POOL;
+                && size > 0 ? size : UNKNOWN_SIZE;
     }
 }
