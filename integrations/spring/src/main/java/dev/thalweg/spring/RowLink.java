@@ -330,6 +330,41 @@ public final class RowLink {
     }
 
     /**
+     * Lets rows be shared whose keys have spaces, slashes, umlauts or any other characters. Otherwise the id of a document
+     * must be printable ASCII without spaces and any of {@code /\?#%}.
+     *
+     * <p>Keys of ASCII letters, digits, {@code -}, {@code _} and {@code .} keep their ids. Each other character becomes
+     * three for each of its bytes in UTF-8, and an id can have at most 200. So get ids from {@link #documentId}, and keys
+     * from {@link #key}.
+     *
+     * <p>If a row with another character, such as {@code @}, already has a document, it gets a new one without the
+     * comments and the history. Call {@link #deleteDocument} for such rows before you add this option.
+     */
+    public RowLink encodeKeys() {
+        return with(copy -> copy.encodesKeys = true);
+    }
+
+    /**
+     * Returns the id of a row's document, for the {@code name} of {@code thalweg-document}. It makes no query.
+     *
+     * @throws IllegalArgumentException if the link {@linkplain #encodeKeys encodes keys}, and this one has an unpaired
+     *                                  surrogate
+     */
+    public String documentId(Object key) {
+        return definition.documentId(key);
+    }
+
+    /**
+     * Returns the key in the id of a document, for a {@link DocumentAuthorizer} or an {@link Inbox}. It makes no query.
+     *
+     * @return any text that a user has sent, so it need not be a number or a UUID. Empty if {@link #documentId} has
+     *         this result for no text, as for the id of another link
+     */
+    public Optional<String> key(String documentId) {
+        return Optional.ofNullable(definition.key(documentId));
+    }
+
+    /**
      * Returns a view of this bean whose {@link #prepare}, {@link #refresh} and {@link #deleteDocument} work in a tenant.
      * With a {@link TenantResolver}, these methods otherwise throw an {@link IllegalStateException}.
      */
@@ -349,10 +384,11 @@ public final class RowLink {
      * connection first.
      *
      * @return the id of the document, or empty if there is no such row
-     * @throws dev.thalweg.jvm.ServiceException if the rows cannot be read, or the document cannot be written
+     * @throws dev.thalweg.jvm.ServiceException if the rows cannot be read, the document cannot be written, or its id
+     *                                          is {@linkplain #encodeKeys not valid}
      */
     public Optional<String> prepare(Object key) {
-        String id = definition.prefix + key;
+        String id = documentId(key);
         return definition.running().prepare(tenantId, id) ? Optional.of(id) : Optional.empty();
     }
 
@@ -361,7 +397,7 @@ public final class RowLink {
      * transaction, the refresh begins after the commit.
      */
     public void refresh(Object key) {
-        definition.running().refresh(tenantId, definition.prefix + key);
+        definition.running().refresh(tenantId, documentId(key));
     }
 
     /**
@@ -375,7 +411,7 @@ public final class RowLink {
      * @throws dev.thalweg.jvm.ServiceException if the document may still exist; call it again then
      */
     public void deleteDocument(Object key) {
-        definition.running().delete(tenantId, definition.prefix + key);
+        definition.running().delete(tenantId, documentId(key));
     }
 
     /** For the starter only; not part of the API. */

@@ -70,6 +70,7 @@ public final class LinkDefinition {
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
     public boolean protectsComments;
+    public boolean encodesKeys;
     public @Nullable String tenantAttribute;
     public @Nullable BiConsumer<String, Runnable> tenantScope;
     final Class<?> record;
@@ -100,9 +101,24 @@ public final class LinkDefinition {
         copy.hooks.addAll(hooks);
         copy.author = author;
         copy.protectsComments = protectsComments;
+        copy.encodesKeys = encodesKeys;
         copy.tenantAttribute = tenantAttribute;
         copy.tenantScope = tenantScope;
         return copy;
+    }
+
+    /** Returns the id of a row's document, which need not be valid. */
+    public String documentId(Object key) {
+        return prefix + (encodesKeys ? KeyEncoding.encode(String.valueOf(key)) : key);
+    }
+
+    /** Returns the text of the key for which {@link #documentId} has this result, or null. */
+    public @Nullable String key(String documentId) {
+        if (!documentId.startsWith(prefix)) {
+            return null;
+        }
+        String rest = documentId.substring(prefix.length());
+        return encodesKeys ? KeyEncoding.decode(rest) : rest;
     }
 
     /** Returns whether the documents have a map for comments. */

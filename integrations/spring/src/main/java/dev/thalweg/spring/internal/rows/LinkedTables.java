@@ -28,7 +28,7 @@ final class LinkedTables {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
 
     final Table root;
-    private final String prefix;
+    private final LinkDefinition link;
     private final RowStore store;
     private final Transactions transactions;
     private final @Nullable BeanValidation validation;
@@ -38,7 +38,7 @@ final class LinkedTables {
      * @throws IllegalArgumentException if the link does not fit the application
      */
     LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
-        prefix = link.prefix;
+        this.link = link;
         root = Table.of(link);
         validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
         PlatformTransactionManager manager;
@@ -75,12 +75,13 @@ final class LinkedTables {
     }
 
     private String key(DocumentKey document) {
-        return document.documentId().substring(prefix.length());
+        return Objects.requireNonNull(link.key(document.documentId()));
     }
 
     /** Returns whether the id of a document ends with a key in its one valid spelling. */
     boolean hasKey(DocumentKey document) {
-        return RowStore.parse(store.keyType(), key(document)) != null;
+        String key = link.key(document.documentId());
+        return key != null && RowStore.parse(store.keyType(), key) != null;
     }
 
     /** Creates the table of keys if it is missing. If the database is unavailable, the first use does so. */

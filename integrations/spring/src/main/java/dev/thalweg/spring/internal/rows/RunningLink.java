@@ -1,7 +1,9 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.Limit;
+import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +20,7 @@ final class RunningLink implements LinkDefinition.Running {
     final Problems problems = new Problems();
     final Polls polls;
     final EditWriter writer;
+    private final LinkedTables tables;
     private final Refresher refresher;
     private final LinkedTexts texts;
     private final LinkThreads threads;
@@ -31,7 +34,7 @@ final class RunningLink implements LinkDefinition.Running {
         onlyTenant = hasTenants ? null : service.tenant();
         // The link must decide before the service gives up on it.
         long millis = service.server().replicas().limits().get(Limit.CHECK_TIME) * 4 / 5;
-        LinkedTables tables = new LinkedTables(link, context, threads, millis);
+        tables = new LinkedTables(link, context, threads, millis);
         LinkedTree tree = new LinkedTree(link, tables.root);
         texts = tree.texts;
         refresher = new Refresher(service, tree, tables);
@@ -60,6 +63,7 @@ final class RunningLink implements LinkDefinition.Running {
     List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes) {
         DocumentKey document = document(tenantId, documentId);
         try {
+            requireValidId(document);
             Refresher.Result result = refresher.refresh(polls.form(document), true);
             problems.clear(document);
             // The refresh may have loaded the document.
@@ -74,6 +78,19 @@ final class RunningLink implements LinkDefinition.Running {
             };
         } catch (RuntimeException e) {
             throw problems.report(document, e);
+        }
+    }
+
+    /* The service's own refusal would count as temporary, like all its failures. A missing row is reported as such. */
+    private void requireValidId(DocumentKey document) {
+        try {
+            String unused = DocumentStorage.idFor(document.documentId());
+        } catch (ProtocolException e) {
+            if (tables.hasKey(document) && !tables.load(List.of(document)).isEmpty()) {
+                throw new IllegalArgumentException("Keys of any characters need RowLink.encodeKeys and documentId",
+                        new Rejected(null, Rejected.UNREADABLE,
+                                "This record cannot be shared as '" + document.documentId() + "': " + e.getMessage()));
+            }
         }
     }
 
