@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.hibernate.dialect.Dialect;
 import org.hibernate.dialect.H2Dialect;
+import org.hibernate.dialect.MariaDBDialect;
 import org.hibernate.dialect.MySQLDialect;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -18,8 +19,9 @@ import org.hibernate.persister.entity.UnionSubclassEntityPersister;
 
 /** Locks the rows of JPA entities until the end of the transaction. */
 /*
- * Hibernate's own lock is not enough in two cases, for which this class writes SQL. In PostgreSQL, it is FOR NO KEY UPDATE,
- * which admits new children. For an entity with several tables, it fails on an outer join or a union, or skips tables.
+ * Hibernate's own lock is not enough in three cases, for which this class writes SQL. In PostgreSQL, it is FOR NO KEY UPDATE,
+ * which admits new children. For an entity with several tables, it fails on an outer join or a union, or skips tables. And
+ * for MySQL, it is FOR UPDATE OF, which fails if the server behind MySQL's driver is MariaDB.
  */
 final class EntityLocks {
     /** An edit waits only for its root: a job that has locked another row may need the root next, which would be a deadlock. */
@@ -53,10 +55,11 @@ final class EntityLocks {
         List<KeyColumn> tables = tables(persister);
         boolean spansTables = tables.size() > 1 || persister instanceof UnionSubclassEntityPersister;
         Dialect dialect = session.getJdbcServices().getDialect();
+        boolean isMySql = dialect instanceof MySQLDialect && !(dialect instanceof MariaDBDialect);
         if (dialect instanceof PostgreSQLDialect && (spansTables || kind == Kind.EXCLUSIVE)) {
             String clause = kind == Kind.EXCLUSIVE ? "for update" : "for no key update";
             tables.forEach(table -> lockWithSql(session, table, typed, clause, kind));
-        } else if (spansTables && (dialect instanceof MySQLDialect || dialect instanceof H2Dialect)) {
+        } else if (isMySql || (spansTables && (dialect instanceof MariaDBDialect || dialect instanceof H2Dialect))) {
             tables.forEach(table -> lockWithSql(session, table, typed, "for update", kind));
         } else {
             lockWithHibernate(entities, entity, typed, kind);

@@ -146,10 +146,15 @@ abstract class HookTransactionsTest {
     /** Returns null for H2. */
     abstract DatabaseServer startServer(Path folder) throws IOException;
 
+    String[] properties() {
+        return new String[0];
+    }
+
     @BeforeAll
     void start(@TempDir Path folder) throws IOException {
         server = startServer(folder);
-        application = HotelApplication.start(Links.class, server == null ? "jdbc:h2:mem:hotel" : server.url());
+        application = HotelApplication.start(Links.class, server == null ? "jdbc:h2:mem:hotel" : server.url(),
+                properties());
         sql = new JdbcTemplate(application.getBean(DataSource.class));
         entities = SharedEntityManagerCreator
                 .createSharedEntityManager(application.getBean(EntityManagerFactory.class));
