@@ -183,6 +183,16 @@ class RecordCodecsTest {
     }
 
     @Test
+    void aCharIsAStringOfOneCharacter() throws Exception {
+        record Seat(char row) {}
+        Codec<Seat> codec = RecordCodecs.of(Seat.class);
+        assertThat(codec.encode(new Seat('Ä')).toJson()).isEqualTo("{\"row\":\"Ä\"}");
+        assertThat(codec.decode(JsonValue.parse("{\"row\":\" \"}"), "value")).isEqualTo(new Seat(' '));
+        JsonValue two = JsonValue.parse("{\"row\":\"AB\"}");
+        assertThat(codec.read(two)).isEqualTo(new Reading.NotDecoded<>(two, "value.row: 2 characters, a char has one"));
+    }
+
+    @Test
     void noValueOfAnotherProgramThrows() throws Exception {
         Codec<Leaves> codec = RecordCodecs.of(Leaves.class);
         for (char key = 'a'; key <= 'z'; key++) {

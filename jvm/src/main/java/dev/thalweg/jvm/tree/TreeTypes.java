@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>A record is an object, and a sealed interface is one of its records.
  * <li>A {@code List} is an array, and a {@code Map} with string keys is a map; see {@link TypeName}.
- * <li>{@code String}, enums, {@code UUID}, {@code BigDecimal} and the dates, times and durations of {@code java.time} are
- * strings. The primitive numbers and their classes are numbers; a {@code long} must be less than 2<sup>53</sup> in
+ * <li>{@code String}, {@code char}, enums, {@code UUID}, {@code BigDecimal} and the dates, times and durations of
+ * {@code java.time} are strings.
+ * <li>The primitive numbers and their classes are numbers; a {@code long} must be less than 2<sup>53</sup> in
  * magnitude. {@code boolean} and {@link Handle} are leaves, too, and {@link JsonValue} is any leaf.
  * <li>A component is an optional field if it is an {@code Optional} or has an annotation named {@code Nullable}. See also
  * {@link Identifier} and {@link StoredKey}.

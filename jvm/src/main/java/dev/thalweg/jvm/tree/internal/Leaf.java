@@ -41,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
     /** Lists the classes for messages. */
-    public static final String NAMES = "an enum, String, a number, boolean, UUID, a date, time or duration of java.time,"
-            + " Handle or JsonValue";
+    public static final String NAMES = "an enum, String, char, a number, boolean, UUID, a date, time or duration of"
+            + " java.time, Handle or JsonValue";
 
     private static final long MAX_SAFE_INTEGER = (1L << 53) - 1;
     /* Other clients choose the text, and parsing a number takes quadratic time. */
@@ -51,6 +51,7 @@ public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
 
     private static final Map<Class<?>, Leaf<?>> ALL = Stream.<Leaf<?>>of(
             new Leaf<>(String.class, Codecs.STRING, TreeSchema.STRING),
+            new Leaf<>(Character.class, Codecs.STRING.mapped(Leaf::character, String::valueOf), TreeSchema.STRING),
             new Leaf<>(Boolean.class, Codecs.BOOL, TreeSchema.BOOLEAN),
             new Leaf<>(Handle.class, Codecs.JSON.mapped(Leaf::handle, Handle::toJson), TreeSchema.HANDLE),
             number(Double.class, Codecs.NUMBER),
@@ -123,6 +124,13 @@ public record Leaf<T>(Class<T> values, Codec<T> codec, String treeType) {
         if (text.length() > MAX_PARSED_LENGTH) {
             throw new IllegalArgumentException(text.length() + " characters, the limit is " + MAX_PARSED_LENGTH);
         }
+    }
+
+    private static char character(String text) {
+        if (text.length() != 1) {
+            throw new IllegalArgumentException(text.length() + " characters, a char has one");
+        }
+        return text.charAt(0);
     }
 
     private static UUID uuid(String text) {
