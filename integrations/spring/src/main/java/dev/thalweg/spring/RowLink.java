@@ -86,6 +86,7 @@ public final class RowLink {
      * <li>Let the binding of a page create the rows of a list. If a child has a required column that the record lacks,
      * set it in a field initializer or a {@code @PrePersist} method, which can read the parent and the author's
      * {@code Authentication}.
+     * <li>A new row has the class that its list declares. If that is abstract, adding a row is rejected.
      * <li>A list of keys or values is a set, on either side of a {@code @ManyToMany}. Only the additions and removals
      * of an edit are written. They never conflict, and delete no entity. Other elements keep their order and
      * duplicates.
@@ -248,6 +249,9 @@ public final class RowLink {
      * <p>A deletion follows the cascades of the entities and tables, also to children that the record lacks. H2 cannot
      * protect a child that another transaction is inserting at that moment. A deletion that was made offline includes
      * the children that were added since. Undo inserts a row with a new key, and with defaults in its unmapped columns.
+     *
+     * <p>If the entity has subclasses, undo restores the row's class, which the instance remembers for the link's latest
+     * 10,000 deletions. After a restart, or on another instance, such an undo is rejected.
      */
     public RowLink allowDeleting(String... paths) {
         return with(copy -> copy.deletable.addAll(List.of(paths)));

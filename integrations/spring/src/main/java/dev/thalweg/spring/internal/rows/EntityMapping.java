@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.jvm.tree.internal.Leaf;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.JoinColumn;
 import jakarta.persistence.ManyToMany;
@@ -17,12 +18,14 @@ import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.hibernate.annotations.ColumnTransformer;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -66,6 +69,8 @@ final class EntityMapping {
     final Map<Table.Column, Keyed> references = new HashMap<>();
     /** For the columns that are no references: the class of the attribute, or of its elements. */
     final Map<Table.Column, Class<?>> types = new HashMap<>();
+    /** The columns that Hibernate reads and writes with SQL of the application. */
+    final Set<Table.Column> transformed = new HashSet<>();
     /** For the inverse sides of many-to-many associations: the attribute of the other entity that owns them. */
     final Map<Table.Column, String> owningSides = new HashMap<>();
     /** For each set, the query for pairs of a row's key and an element. */
@@ -154,9 +159,11 @@ final class EntityMapping {
             Attribute<?, ?> outer = attribute(owner, name, path);
             Table.require(outer.getPersistentAttributeType() == Attribute.PersistentAttributeType.EMBEDDED, path,
                     "is in a nested record, which needs an embeddable");
+            noteTransformer(column, outer);
             owner = (ManagedType<?>) ((SingularAttribute<?, ?>) outer).getType();
         }
         Attribute<?, ?> attribute = attribute(owner, names.getLast(), path);
+        noteTransformer(column, attribute);
         MergedAnnotations annotations = annotations(attribute);
         LinkDefinition.Reference<?> check = link.references.get(path);
         boolean writable = !column.name.equals(mappedBy)
@@ -189,12 +196,20 @@ final class EntityMapping {
             Table.require(check == null, path, "is no reference to an entity");
             Class<?> stored = column.isSet ? values.getJavaType() : javaType(owner, attribute);
             Table.require(Conversions.exists(column.type, stored), path,
-                    "is a " + column.type.getName() + ", but its attribute is a " + stored.getName());
+                    "is a " + column.type.getName() + ", but its attribute is a " + stored.getName()
+                            + (Leaf.of(stored) == null ? ". Leave the component out, or link an attribute with "
+                                    + "one of these types: " + Leaf.NAMES : ". Give the component that type"));
             types.put(column, stored);
         }
         column.insertable &= writable && permits(annotations, "insertable");
         column.updatable &= writable && permits(annotations, "updatable")
                 && !entity.type.getJavaType().isAnnotationPresent(org.hibernate.annotations.Immutable.class);
+    }
+
+    private void noteTransformer(Table.Column column, Attribute<?, ?> attribute) {
+        if (annotations(attribute).isPresent(ColumnTransformer.class)) {
+            transformed.add(column);
+        }
     }
 
     private static Optional<String> owningSide(MergedAnnotations annotations) {

@@ -1,7 +1,5 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.Rows;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.CacheStoreMode;
@@ -11,7 +9,6 @@ import jakarta.persistence.FlushModeType;
 import jakarta.persistence.LockModeType;
 import jakarta.persistence.metamodel.EntityType;
 import jakarta.persistence.metamodel.SingularAttribute;
-import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -26,8 +23,6 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.hibernate.Hibernate;
-import org.hibernate.annotations.DynamicUpdate;
-import org.hibernate.annotations.Immutable;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanUtils;
 import org.springframework.context.ApplicationContext;
@@ -43,8 +38,6 @@ final class JpaStore implements RowStore {
     /* Hibernate deletes all its elements, and inserts them again. */
     private record RewrittenList(Row owner, String name) {}
 
-    private static final System.Logger LOG = SafeLog.of(RowLink.class);
-
     private final LinkDefinition link;
     private final EntityManagerFactory factory;
     /* Parents first. */
@@ -53,6 +46,7 @@ final class JpaStore implements RowStore {
     /* Those that an edit can write. */
     private final Set<Class<?>> entityClasses = new HashSet<>();
     private final @Nullable EntityConstraints constraints;
+    private final RowClasses classes;
 
     JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
             @Nullable BeanValidation validation) {
@@ -63,6 +57,7 @@ final class JpaStore implements RowStore {
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
         root = mapping(table);
+        classes = new RowClasses(mappings.values(), factory.getMetamodel());
         for (EntityMapping mapping : mappings.values()) {
             entityClasses.add(mapping.entity.type().getJavaType());
             mapping.owningSides.keySet().forEach(column -> entityClasses
@@ -91,19 +86,6 @@ final class JpaStore implements RowStore {
                         entity.getName() + " is no entity of a JpaTransactionManager bean"));
     }
 
-    /** Warns if the application's own saving of a root entity would revert edits. */
-    static void checkRoot(ApplicationContext context, Class<?> entity) {
-        EntityType<?> type = Objects
-                .requireNonNull(((JpaTransactionManager) managerOf(context, entity)).getEntityManagerFactory())
-                .getMetamodel().entity(entity);
-        if (type.getSingularAttributes().stream().noneMatch(SingularAttribute::isVersion)
-                && !entity.isAnnotationPresent(DynamicUpdate.class) && !entity.isAnnotationPresent(Immutable.class)) {
-            LOG.log(Level.WARNING, "The linked entity " + entity.getName() + " has neither @Version nor @DynamicUpdate."
-                    + " If other code loads and saves it, Hibernate writes all columns, and reverts the edits that"
-                    + " users have saved in between. Add one of these annotations");
-        }
-    }
-
     static @Nullable DataSource dataSource(PlatformTransactionManager manager) {
         return manager instanceof JpaTransactionManager jpa ? jpa.getDataSource() : null;
     }
@@ -114,6 +96,11 @@ final class JpaStore implements RowStore {
 
     private EntityManager entities() {
         return Objects.requireNonNull(EntityManagerFactoryUtils.getTransactionalEntityManager(factory));
+    }
+
+    @Override
+    public List<String> warnings() {
+        return mappings.values().stream().flatMap(mapping -> EntityWarnings.of(mapping, factory).stream()).toList();
     }
 
     @Override
@@ -320,6 +307,7 @@ final class JpaStore implements RowStore {
         }
         for (Row row : merge.deletes) {
             Object entity = find(row);
+            classes.deleting(write.tenantId(), row, entity);
             emptiedSets(row).forEach((cell, change) -> changeOwningSide(entity, cell, change));
             remove(children(row.parent(), row.table), entity);
             entities().remove(entity);
@@ -346,7 +334,7 @@ final class JpaStore implements RowStore {
 
     private void insert(Row row, Object rootEntity, Rows.Write<?> write) {
         EntityMapping mapping = mapping(row.table);
-        Object entity = BeanUtils.instantiateClass(mapping.entity.type().getJavaType());
+        Object entity = BeanUtils.instantiateClass(classes.toInsert(write.tenantId(), row, mapping));
         set(entity, row.table.columns.stream()
                 .filter(column -> column.insertable && !column.isSet && row.get(column) != null)
                 .map(column -> new Difference.Cell(row, column)).toList(), write);

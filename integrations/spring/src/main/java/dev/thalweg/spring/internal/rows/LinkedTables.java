@@ -70,6 +70,10 @@ final class LinkedTables {
         return ClassUtils.isPresent(name, LinkedTables.class.getClassLoader());
     }
 
+    List<String> warnings() {
+        return store.warnings();
+    }
+
     private boolean hasLists() {
         return !root.children.isEmpty();
     }
@@ -171,6 +175,7 @@ final class LinkedTables {
         if (merge.isEmpty()) {
             return normalized;
         }
+        merge.inserts.forEach(row -> row.wasDeleted = keys.isDeleted(row.id));
         try {
             store.write(document.tenantId(), merge);
         } catch (RuntimeException e) {

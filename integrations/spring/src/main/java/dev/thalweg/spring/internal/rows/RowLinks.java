@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.EditRule;
@@ -13,6 +14,7 @@ import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.SetupException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +34,7 @@ import org.springframework.util.ClassUtils;
 
 /** Connects the application's {@link RowLink} beans to its service. Without such beans, it does nothing. */
 public final class RowLinks implements SmartInitializingSingleton, SmartLifecycle, DisposableBean {
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final int POLL_MILLIS = 1000;
 
     private final ApplicationContext context;
@@ -130,8 +133,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             link.started(started.getLast());
         });
         links = List.copyOf(started);
-        definitions.values().stream().map(link -> link.source).filter(LinkDefinition.Entity.class::isInstance)
-                .distinct().forEach(root -> JpaStore.checkRoot(context, ((LinkDefinition.Entity) root).type()));
+        links.stream().flatMap(link -> link.tables.warnings().stream()).distinct()
+                .forEach(warning -> LOG.log(Level.WARNING, warning));
     }
 
     private void check(String name, LinkDefinition link, EmbeddedService service) {

@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -32,6 +33,11 @@ interface RowStore {
     /** Reads a root again after a write. It may lack the rows of tables that the write has not changed. */
     default @Nullable Row readBack(String tenantId, Merge merge) {
         return load(tenantId, Set.of(merge.root.key())).get(merge.root.key());
+    }
+
+    /** Returns what the log of the start must say about the tables. */
+    default List<String> warnings() {
+        return List.of();
     }
 
     /** Returns whether the values of a class can be keys. */

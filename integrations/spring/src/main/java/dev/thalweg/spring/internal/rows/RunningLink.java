@@ -20,7 +20,7 @@ final class RunningLink implements LinkDefinition.Running {
     final Problems problems = new Problems();
     final Polls polls;
     final EditWriter writer;
-    private final LinkedTables tables;
+    final LinkedTables tables;
     private final Refresher refresher;
     private final LinkedTexts texts;
     private final LinkThreads threads;
