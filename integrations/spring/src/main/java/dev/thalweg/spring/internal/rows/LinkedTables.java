@@ -15,7 +15,6 @@ import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
-import org.springframework.security.core.Authentication;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.util.ClassUtils;
 
@@ -127,10 +126,6 @@ final class LinkedTables {
         if (hasLists()) {
             int unused = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
         }
-    }
-
-    Decision write(OpenForm form, Authentication author, Difference edit) {
-        return write(form, new Author(author, false), edit);
     }
 
     /**
