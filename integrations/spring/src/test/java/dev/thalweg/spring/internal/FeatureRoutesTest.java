@@ -135,8 +135,8 @@ class FeatureRoutesTest {
             HttpResponse<String> schema = get(port, "ada", SCHEMA + "note-1");
             assertThat(schema.headers().firstValue("Content-Type")).hasValue("text/javascript;charset=UTF-8");
             assertThat(schema.headers().firstValue("Cache-Control")).hasValue("no-store");
-            assertThat(schema.body()).contains("tree: \"note\", fields: [\"title\", \"body\"]", "comments: true",
-                    "full: false", "class Note extends").doesNotContain("import", "export class");
+            assertThat(schema.body()).contains("\"tree\":\"note\",\"fields\":[\"title\",\"body\"]",
+                    "\"comments\":true,\"full\":false", "class Note extends").doesNotContain("import", "export class");
             assertThat(context.getBean(Notes.class).loads).hasValue(0);
 
             assertThat(get(port, "ada", SCHEMA + "other-1").statusCode()).isEqualTo(404);

@@ -1,36 +1,44 @@
 package dev.thalweg.spring.internal.rows;
 
-import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.internal.SchemaFunction;
 import dev.thalweg.schema.internal.Declarations;
 import java.lang.reflect.RecordComponent;
 import java.util.Objects;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Generates the JavaScript module that describes a link to {@code thalweg-document}; see {@code document/requests.ts}. */
+/** Describes a link that has started to {@code thalweg-document}; see {@code specifications/document-element.md}. */
 public final class LinkModule {
     private LinkModule() {}
 
-    /** Returns the source for a link that has started. */
+    /** Returns the source of a JavaScript module. */
     public static String of(LinkDefinition link) {
         SchemaFunction schema = TypeScriptSchema.of(link.type).withFormats().asFunction();
+        return "export const link = " + members(link, schema).toJson() + ";\n\nexport default " + schema.source()
+                + ";\n";
+    }
+
+    /** Returns the same as data, for pages that send headers, which an import cannot have. */
+    public static JsonObject json(LinkDefinition link) {
+        TypeScriptSchema schema = TypeScriptSchema.of(link.type);
+        return JsonObject.of("link", members(link, schema.asFunction()), "schema", schema.asJson().value());
+    }
+
+    private static JsonObject members(LinkDefinition link, SchemaFunction schema) {
         String tree = Objects.requireNonNull(Declarations.get().parts(link.type)).stream()
                 .filter(part -> part.root() != null && Declarations.get().values(part.root()) == link.record)
                 .findFirst().orElseThrow().key();
-        return "export const link = { tree: " + JsonValue.of(tree).toJson()
-                + ", fields: " + array(Stream.of(link.record.getRecordComponents()).map(RecordComponent::getName))
-                + ", text: " + texts(link, PlainText.class) + ", html: " + texts(link, HtmlText.class)
-                + ", comments: " + link.hasComments() + ", full: " + schema.needsFullClient() + " };\n\n"
-                + "export default " + schema.source() + ";\n";
+        return JsonObject.builder().put("tree", tree)
+                .put("fields", JsonArray
+                        .ofStrings(Stream.of(link.record.getRecordComponents()).map(RecordComponent::getName).toList()))
+                .put("text", texts(link, PlainText.class)).put("html", texts(link, HtmlText.class))
+                .put("comments", link.hasComments()).put("full", schema.needsFullClient()).build();
     }
 
-    private static String texts(LinkDefinition link, Class<? extends TextFormat> format) {
-        return array(link.texts.keySet().stream().filter(name -> format.isInstance(link.texts.get(name))).sorted());
-    }
-
-    private static String array(Stream<String> names) {
-        return names.map(name -> JsonValue.of(name).toJson()).collect(Collectors.joining(", ", "[", "]"));
+    private static JsonArray texts(LinkDefinition link, Class<? extends TextFormat> format) {
+        return JsonArray.ofStrings(
+                link.texts.keySet().stream().filter(name -> format.isInstance(link.texts.get(name))).sorted().toList());
     }
 }
