@@ -4,6 +4,7 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.schema.internal.Subsequence;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Gives a tree its earlier content. Nodes that still exist are edited and moved, and the others are inserted as copies
- * with their identifiers. The schema stays, because it only ever allows more.
+ * with their identifiers. The schema stays, so the content from before the rebuild of a linked tree may not fit.
  */
 /*
  * The edits go from the root downwards. All ancestors of an array are in their final places when it is filled, so no node
@@ -45,8 +46,8 @@ final class TreeRestore {
     /** Makes the edits, or none if the content does not fit the present schema. */
     static void apply(SharedTree earlier, SharedTree tree, Lineage lineage, Place place) {
         if (lineage.comparesOnly() && tree.initialized() && !tree.schema().equals(earlier.schema())) {
-            // The state to reach is the later one then.
-            tree.upgradeSchema(earlier.schema());
+            // The state to reach is the later one then. Its schema allows less if a link has rebuilt the tree.
+            tree.upgradeSchema(SchemaRules.union(tree.schema(), earlier.schema()));
         }
         TreeNode root = earlier.root();
         if (root == null && tree.root() == null) {

@@ -88,6 +88,17 @@ public final class Editor {
         }
     }
 
+    /**
+     * Replaces the schema by one that may allow less. The content must fit it. Rules refuse such an edit, so only the link
+     * of a row makes it.
+     */
+    public void replaceSchema(TreeSchema schema) {
+        requireAlone("the schema cannot be replaced");
+        if (!schema.equals(forest.schema.schema())) {
+            before = StoredSchema.of(schema);
+        }
+    }
+
     /** Replaces or clears the root. */
     public void setRoot(@Nullable TreeContent content) {
         if (forest.schema.schema().root().kind() == FieldSchema.Kind.FORBIDDEN) {

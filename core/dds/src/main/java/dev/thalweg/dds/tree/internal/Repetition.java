@@ -25,6 +25,8 @@ final class Repetition {
     private final Timeline timeline;
     private final Forest forest;
     private final Log log = new Log();
+    /* The schema for which the pending commits were last validated. */
+    private TreeSchema validated = TreeSchema.EMPTY;
     /** Called when commits have become stale. Null if dropped commits are not kept. */
     @Nullable
     Runnable listener;
@@ -104,15 +106,32 @@ final class Repetition {
         timeline.showTrunk(timeline.end());
         // The cells that are not made any more, and the cells before them.
         Map<Cell, @Nullable Cell> anchors = new HashMap<>();
+        // Only the rebuild of a linked tree narrows a schema. It may have replaced nodes, whose edits would have no effect.
+        boolean rebuilt = !validated.nodes().isEmpty() && SchemaRules.missing(forest.schema.schema(), validated) != null;
+        validated = forest.schema.schema();
         for (Commit commit : timeline.pending) {
             if (Commit.changesSchema(commit.changes)) {
                 validateSchema(commit);
+            } else if (rebuilt && editsRemoved(commit)) {
+                commit.changes.forEach(change -> skipCells(change, anchors));
+                discard(commit, "another client has changed the schema, and has removed the node of this edit");
             } else {
                 commit.changes.forEach(change -> validate(commit, change, anchors, true));
             }
             timeline.push(commit, Commit.TRUNK);
         }
         timeline.showTrunk(timeline.end());
+    }
+
+    private boolean editsRemoved(Commit commit) {
+        for (Step step : commit.steps()) {
+            Node node = step.target == null ? step.node : step.target.owner;
+            // The nodes that the commit builds do not exist yet, and so count as deleted.
+            if (node != null && forest.status(node) == TreeNode.Status.REMOVED) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void validateSchema(Commit commit) {

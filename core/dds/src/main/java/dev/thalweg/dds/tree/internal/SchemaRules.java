@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks schemas, and compares them. */
 public final class SchemaRules {
+    private static final FieldSchema NONE = new FieldSchema(FieldSchema.Kind.FORBIDDEN, List.of());
+
     private SchemaRules() {}
 
     /**
@@ -62,6 +64,51 @@ public final class SchemaRules {
         return allowed.isEmpty();
     }
 
+    /**
+     * Returns the smallest schema that allows all that two others do. Of two kinds of nodes with one name, it has the
+     * second, and so is no upgrade of the first schema.
+     */
+    public static TreeSchema union(TreeSchema first, TreeSchema second) {
+        Map<String, NodeSchema> nodes = new LinkedHashMap<>(first.nodes());
+        second.nodes().forEach((type, node) -> nodes.put(type, union(nodes.get(type), node)));
+        return new TreeSchema(union(first.root(), second.root()), nodes);
+    }
+
+    private static NodeSchema union(@Nullable NodeSchema first, NodeSchema second) {
+        if (first instanceof NodeSchema.ArrayNode one && second instanceof NodeSchema.ArrayNode other) {
+            return new NodeSchema.ArrayNode(join(one.types(), other.types()));
+        }
+        if (first instanceof NodeSchema.MapNode one && second instanceof NodeSchema.MapNode other) {
+            return new NodeSchema.MapNode(join(one.types(), other.types()));
+        }
+        if (first instanceof NodeSchema.ObjectNode one && second instanceof NodeSchema.ObjectNode other) {
+            Map<String, FieldSchema> fields = new LinkedHashMap<>(one.fields());
+            fields.putAll(other.fields());
+            for (String key : new ArrayList<>(fields.keySet())) {
+                fields.put(key, union(one.fields().getOrDefault(key, NONE), other.fields().getOrDefault(key, NONE)));
+            }
+            return new NodeSchema.ObjectNode(fields);
+        }
+        return second;
+    }
+
+    private static FieldSchema union(FieldSchema first, FieldSchema second) {
+        return new FieldSchema(allows(first.kind(), second.kind()) ? first.kind()
+                : allows(second.kind(), first.kind()) ? second.kind() : FieldSchema.Kind.OPTIONAL,
+                join(first.types(), second.types()));
+    }
+
+    private static List<String> join(List<String> first, List<String> second) {
+        List<String> both = new ArrayList<>(first);
+        both.addAll(second);
+        return both;
+    }
+
+    private static boolean allows(FieldSchema.Kind next, FieldSchema.Kind previous) {
+        return next == previous || next == FieldSchema.Kind.OPTIONAL
+                || (next == FieldSchema.Kind.REQUIRED && previous == FieldSchema.Kind.IDENTIFIER);
+    }
+
     /* Each is a type, a key, and a type of children or the kind of the field. */
     private static Set<List<String>> allowances(TreeSchema schema) {
         Set<List<String>> all = new HashSet<>();
@@ -96,13 +143,12 @@ public final class SchemaRules {
             return missing(map.types(), old.types(), type);
         }
         if (next instanceof NodeSchema.ObjectNode object && previous instanceof NodeSchema.ObjectNode old) {
-            FieldSchema none = new FieldSchema(FieldSchema.Kind.FORBIDDEN, List.of());
             List<String> keys = new ArrayList<>(old.fields().keySet());
             keys.addAll(object.fields().keySet());
             String missing = null;
             for (int i = 0; missing == null && i < keys.size(); i++) {
                 String key = keys.get(i);
-                missing = missing(object.fields().getOrDefault(key, none), old.fields().getOrDefault(key, none),
+                missing = missing(object.fields().getOrDefault(key, NONE), old.fields().getOrDefault(key, NONE),
                         "field " + key + " of " + type);
             }
             return missing;
@@ -112,9 +158,7 @@ public final class SchemaRules {
     }
 
     private static @Nullable String missing(FieldSchema next, FieldSchema previous, String where) {
-        boolean wider = next.kind() == previous.kind() || next.kind() == FieldSchema.Kind.OPTIONAL
-                || (next.kind() == FieldSchema.Kind.REQUIRED && previous.kind() == FieldSchema.Kind.IDENTIFIER);
-        if (wider) {
+        if (allows(next.kind(), previous.kind())) {
             return missing(next.types(), previous.types(), where);
         }
         return switch (previous.kind()) {

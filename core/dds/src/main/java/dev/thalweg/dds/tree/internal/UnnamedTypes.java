@@ -53,11 +53,18 @@ public final class UnnamedTypes {
 
     /**
      * Returns the schema of a program with the names of a document. If several of its types stand for one of the
-     * document, that allows the contents of them all.
+     * document, that allows the contents of them all. It also has the document's arrays that allow no elements, because
+     * a rebuilt tree needs these for its removed nodes.
      */
     public static TreeSchema rename(TreeSchema program, TreeSchema document) {
         UnnamedTypes renaming = new UnnamedTypes(program, document);
-        return new TreeSchema(renaming.field(program.root(), document.root()), renaming.nodes);
+        FieldSchema root = renaming.field(program.root(), document.root());
+        document.nodes().forEach((name, node) -> {
+            if (node instanceof NodeSchema.ArrayNode array && array.types().isEmpty()) {
+                renaming.nodes.putIfAbsent(name, node);
+            }
+        });
+        return new TreeSchema(root, renaming.nodes);
     }
 
     private FieldSchema field(FieldSchema field, @Nullable FieldSchema stored) {
