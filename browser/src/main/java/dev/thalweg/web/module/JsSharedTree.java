@@ -46,16 +46,17 @@ final class JsSharedTree extends JsChannel<TreeEvent> {
         if (given.initial != null) {
             tree.initializeOnWrite(given.types.stored(), given.initial);
         }
-        ViewSchema schema = JsClient.truthy(Js.member(options, "upgradeOnWrite")) ? upgrading(given.types)
-                : given.types;
+        // The option "linked" is not API.
+        ViewSchema schema = JsClient.truthy(Js.member(options, "upgradeOnWrite"))
+                ? upgrading(given.types, JsClient.truthy(Js.member(options, "linked"))) : given.types;
         return new JsTreeView(tree, () -> schema);
     }
 
     @SuppressWarnings("ReferenceEquality") // Each configuration has its own object.
-    private ViewSchema upgrading(ViewSchema schema) {
-        if (upgrading == null || upgrading.stored() != schema.stored()) {
+    private ViewSchema upgrading(ViewSchema schema, boolean linked) {
+        if (upgrading == null || upgrading.stored() != schema.stored() || upgrading.linked() != linked) {
             upgrading = new ViewSchema(schema.root(), schema.types(), schema.stored(),
-                    new UpgradeOnWrite(container.container(), tree));
+                    new UpgradeOnWrite(container.container(), tree), linked);
         }
         return upgrading;
     }

@@ -14,22 +14,24 @@ import org.jspecify.annotations.Nullable;
  * @param types   by name
  * @param stored  the form in which new documents have this schema
  * @param upgrade null unless the view upgrades an older schema when it writes
+ * @param linked  whether it is the view of {@code thalweg-document}, whose link fills and checks all fields. It ignores
+ *                unknown fields of the root and unknown optional ones, and accepts optional fields for its required ones
  */
 record ViewSchema(TreeType.Field root, Map<String, TreeType> types, TreeSchema stored,
-        @Nullable UpgradeOnWrite upgrade) {
+        @Nullable UpgradeOnWrite upgrade, boolean linked) {
     /** Collects the types that a root can contain. */
     static ViewSchema of(TreeType.Field root) {
         Map<String, TreeType> types = new LinkedHashMap<>();
         collect(root, types);
         Map<String, NodeSchema> nodes = new LinkedHashMap<>();
         types.forEach((name, type) -> nodes.put(name, type.stored()));
-        return new ViewSchema(root, types, new TreeSchema(root.stored(), nodes), null);
+        return new ViewSchema(root, types, new TreeSchema(root.stored(), nodes), null, false);
     }
 
     /** Makes classes for the schema of a document. */
     static ViewSchema derive(TreeSchema stored) {
         Map<String, TreeType> types = TreeType.derive(stored);
-        return new ViewSchema(TreeType.derive("", stored.root(), types), types, stored, null);
+        return new ViewSchema(TreeType.derive("", stored.root(), types), types, stored, null, false);
     }
 
     private static void collect(TreeType.Field field, Map<String, TreeType> types) {
@@ -85,8 +87,9 @@ record ViewSchema(TreeType.Field root, Map<String, TreeType> types, TreeSchema s
         TreeSchema own = storedIn(document);
         Map<String, NodeSchema> nodes = new LinkedHashMap<>(document.nodes());
         own.nodes().forEach((name, node) -> nodes.put(name,
-                node instanceof NodeSchema.ObjectNode && type(name).allowsUnknownOptionalFields()
-                        ? withOptionalFields(node, document.nodes().get(name)) : node));
+                node instanceof NodeSchema.ObjectNode && (linked || type(name).allowsUnknownOptionalFields())
+                        ? withFields(node, document.nodes().get(name), linked && own.root().types().contains(name))
+                        : node));
         return new TreeSchema(own.root(), nodes);
     }
 
@@ -99,14 +102,20 @@ record ViewSchema(TreeType.Field root, Map<String, TreeType> types, TreeSchema s
         }
     }
 
-    private static NodeSchema withOptionalFields(NodeSchema node, @Nullable NodeSchema other) {
+    private NodeSchema withFields(NodeSchema node, @Nullable NodeSchema other, boolean includingRequired) {
         if (!(node instanceof NodeSchema.ObjectNode object && other instanceof NodeSchema.ObjectNode theirs)) {
             return node;
         }
         Map<String, FieldSchema> fields = new LinkedHashMap<>(object.fields());
         theirs.fields().forEach((key, field) -> {
-            if (field.kind() == FieldSchema.Kind.OPTIONAL) {
-                fields.putIfAbsent(key, field);
+            FieldSchema own = fields.get(key);
+            boolean optional = field.kind() == FieldSchema.Kind.OPTIONAL;
+            if (own == null) {
+                if (optional || includingRequired) {
+                    fields.put(key, field);
+                }
+            } else if (linked && (optional || own.kind() == FieldSchema.Kind.IDENTIFIER)) {
+                fields.put(key, new FieldSchema(field.kind(), own.types()));
             }
         });
         return new NodeSchema.ObjectNode(fields);
