@@ -2,6 +2,7 @@
 
 import type { Problem } from "../forms/options.js";
 import { isTechnical } from "../forms/problems.js";
+import { linkReason } from "./link-reasons.js";
 import type { Messages } from "./messages/index.js";
 
 export type ReasonKey = Extract<keyof Messages, `reason${string}`>;
@@ -66,5 +67,5 @@ export function reasonKeyOf({ reason, code }: Problem): ReasonKey | undefined {
 /** Returns what a user reads about a rejection. */
 export function plainReason(problem: Problem, texts: Messages): string {
     const key = reasonKeyOf(problem);
-    return key ? texts[key] : problem.reason;
+    return key ? texts[key] : linkReason(problem.reason, texts) ?? problem.reason;
 }

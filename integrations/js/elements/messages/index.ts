@@ -3,11 +3,12 @@ import type { EditorMessages } from "./editor.js";
 import * as forms from "./forms.js";
 import * as history from "./history.js";
 import type { InboxMessages } from "./inbox.js";
+import * as links from "./links.js";
 import * as status from "./status.js";
 import * as threads from "./threads.js";
 
-const en = { ...common.en, ...forms.en, ...history.en, ...status.en, ...threads.en };
-const de = { ...common.de, ...forms.de, ...history.de, ...status.de, ...threads.de };
+const en = { ...common.en, ...forms.en, ...history.en, ...links.en, ...status.en, ...threads.en };
+const de = { ...common.de, ...forms.de, ...history.de, ...links.de, ...status.de, ...threads.de };
 
 /** All texts of the elements. */
 export type Messages = typeof en;

@@ -1,8 +1,10 @@
 package dev.thalweg.spring;
 
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.springframework.context.i18n.LocaleContextHolder;
 
 /**
  * Loads and writes the rows of a {@link RowLink} without JPA, for example with {@code JdbcClient} or jOOQ. Both methods run
@@ -60,6 +62,15 @@ public interface Rows<K, R> {
 
         /** Returns the key of the root row. */
         K key();
+
+        /**
+         * Returns the language of the author's page, for the reason of a {@link #rejection}. That is the {@code lang} of a
+         * page with {@code thalweg-document}, or the option {@code language} of {@code backendOptions}. For other clients,
+         * it is the locale of {@code LocaleContextHolder}, which the link does not set for the application's code.
+         */
+        default Locale locale() {
+            return LocaleContextHolder.getLocale();
+        }
 
         /** Reports the key that a new row has received. {@link Rows#write} must call this for each new row. */
         void inserted(String identifier, Object key);

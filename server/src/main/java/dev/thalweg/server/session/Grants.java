@@ -15,6 +15,7 @@ import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.DraftClients;
 import dev.thalweg.protocol.internal.WriteScopes;
+import dev.thalweg.server.auth.internal.LocaleScope;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +34,7 @@ final class Grants {
     static Client client(ConnectRequest request, TokenClaims claims) {
         Client asked = request.client();
         List<String> scopes = new ArrayList<>(claims.scopes());
-        scopes.removeIf(Authorities::isAuthority);
+        scopes.removeIf(scope -> Authorities.isAuthority(scope) || LocaleScope.is(scope));
         boolean limited = !claims.allows(Scopes.WRITE) && WriteScopes.allowAny(scopes);
         if (!asked.summarizer() || limited) {
             scopes.remove(Scopes.SUMMARY_WRITE);

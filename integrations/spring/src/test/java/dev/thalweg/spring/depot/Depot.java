@@ -1,12 +1,15 @@
 package dev.thalweg.spring.depot;
 
 import jakarta.persistence.CascadeType;
+import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToMany;
 import jakarta.persistence.Version;
+import jakarta.validation.constraints.Positive;
+import jakarta.validation.constraints.Size;
 import java.time.Duration;
 import java.util.List;
 
@@ -28,6 +31,19 @@ public final class Depot {
         List<Supply> supplies;
         @OneToMany(mappedBy = "part", cascade = CascadeType.ALL, orphanRemoval = true)
         List<Inspection> inspections;
+    }
+
+    @Entity(name = "Bin")
+    public static class Bin {
+        @Id
+        long id;
+        @Version
+        int version;
+        String code;
+        @Positive
+        public int capacity;
+        @ElementCollection
+        List<@Size(min = 2) String> labels;
     }
 
     @Entity(name = "Supply")

@@ -5,8 +5,11 @@ import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.server.session.internal.BatchCheck.Submission;
+import java.util.Locale;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.authority.AuthorityUtils;
@@ -14,16 +17,18 @@ import org.springframework.security.core.authority.AuthorityUtils;
 /**
  * Who has made an edit.
  *
+ * @param locale        that of the author's page, if it has named one
  * @param isApplication whether it comes from a Java client of the application, for which a listener may be waiting
  */
-record Author(Authentication authentication, boolean isApplication) {
+record Author(Authentication authentication, @Nullable Locale locale, boolean isApplication) {
     static Author of(Submission submission) {
         TokenClaims claims = submission.claims();
         // The service also makes the restores of pages in this process.
         boolean isApplication = claims.scopes().contains(Scopes.MANAGE)
                 || (Credential.isInProcess(claims) && !RestoreClient.is(submission.client()));
         return new Author(UsernamePasswordAuthenticationToken.authenticated(Credential.user(claims), "",
-                AuthorityUtils.createAuthorityList(authorities(claims))), isApplication);
+                AuthorityUtils.createAuthorityList(authorities(claims))), LocaleScope.in(claims.scopes()),
+                isApplication);
     }
 
     private static Set<String> authorities(TokenClaims claims) {

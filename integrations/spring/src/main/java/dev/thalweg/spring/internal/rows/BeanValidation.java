@@ -8,13 +8,16 @@ import jakarta.validation.Validator;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.MessageSource;
+import org.springframework.context.i18n.LocaleContext;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.DirectFieldBindingResult;
@@ -22,7 +25,10 @@ import org.springframework.validation.Errors;
 import org.springframework.validation.SmartValidator;
 import org.springframework.validation.beanvalidation.SpringValidatorAdapter;
 
-/** Turns violated constraints of Bean Validation into rejections. Loaded only if the application has that library. */
+/**
+ * Turns violated constraints of Bean Validation into rejections, in the locale of the {@link Author}. Loaded only if the
+ * application has that library.
+ */
 final class BeanValidation {
     private static final String OF_CONTROLLERS = "mvcValidator";
 
@@ -62,7 +68,8 @@ final class BeanValidation {
     }
 
     /** Checks the constraints on the components of the record. {@link EntityConstraints} has those of an entity. */
-    void check(Difference edit) {
+    void check(Difference edit, @Nullable Locale locale) {
+        Validator validator = this.validator;
         if (validator == null) {
             return;
         }
@@ -73,14 +80,15 @@ final class BeanValidation {
             }
             Object value = component.accessor().getReturnType() == Optional.class ? Optional.ofNullable(cell.value())
                     : cell.value();
-            validator.validateValue(component.accessor().getDeclaringClass(), component.name(), value).stream()
+            Class<?> record = component.accessor().getDeclaringClass();
+            in(locale, () -> validator.validateValue(record, component.name(), value)).stream()
                     .map(ConstraintViolation::getMessage).sorted().findFirst().ifPresent(message -> {
                         throw new Rejected(cell.field(), Rejected.INVALID, message);
                     });
         }
     }
 
-    Optional<Rejected> rejection(Throwable failure, Difference edit) {
+    Optional<Rejected> rejection(Throwable failure, Difference edit, @Nullable Locale locale) {
         List<ConstraintViolation<?>> violations = new ArrayList<>(
                 Failures.cause(failure, ConstraintViolationException.class)
                         .map(ConstraintViolationException::getConstraintViolations).orElse(Set.of()));
@@ -90,20 +98,37 @@ final class BeanValidation {
                     .filter(cell -> ("." + violation.getPropertyPath()).endsWith("." + cell.column().name))
                     .max(Comparator.comparing(cell -> Row.same(cell.value(), violation.getInvalidValue())));
             if (edited.isPresent()) {
-                return Optional.of(new Rejected(edited.get().field(), Rejected.INVALID, message(violation)));
+                return Optional.of(new Rejected(edited.get().field(), Rejected.INVALID, message(violation, locale)));
             }
         }
         return violations.isEmpty() ? Optional.empty() : Optional.of(new Rejected(null, Rejected.INVALID_ROW,
-                violations.stream().map(this::describe).collect(Collectors.joining("; "))));
+                violations.stream().map(each -> describe(each, locale)).collect(Collectors.joining("; "))));
     }
 
-    private String describe(ConstraintViolation<?> violation) {
+    private String describe(ConstraintViolation<?> violation, @Nullable Locale locale) {
         String path = violation.getPropertyPath().toString();
-        return path.isEmpty() ? message(violation) : path + ": " + message(violation);
+        return (path.isEmpty() ? "" : path + ": ") + message(violation, locale);
+    }
+
+    String message(ConstraintViolation<?> violation, @Nullable Locale locale) {
+        return in(locale, () -> message(violation));
+    }
+
+    /* Spring's validators take their locale from this holder. The application's hooks must find it as they have left it. */
+    private static <T> T in(@Nullable Locale locale, Supplier<T> validation) {
+        LocaleContext earlier = LocaleContextHolder.getLocaleContext();
+        if (locale != null) {
+            LocaleContextHolder.setLocale(locale);
+        }
+        try {
+            return validation.get();
+        } finally {
+            LocaleContextHolder.setLocaleContext(earlier);
+        }
     }
 
     /* Hibernate's validator lacks the application's bundles, so the entity is validated again as Spring MVC does it. */
-    String message(ConstraintViolation<?> violation) {
+    private String message(ConstraintViolation<?> violation) {
         Object entity = violation.getRootBean();
         if (validator == null || entity == null) {
             return violation.getMessage();

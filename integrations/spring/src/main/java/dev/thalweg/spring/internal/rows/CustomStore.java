@@ -4,6 +4,7 @@ import dev.thalweg.spring.Rows;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
@@ -42,7 +43,7 @@ record CustomStore<K, R>(Table table, LinkDefinition.Custom<K, R> source) implem
     }
 
     @Override
-    public void write(String tenantId, Merge merge) {
+    public void write(String tenantId, @Nullable Locale locale, Merge merge) {
         Map<String, Row> added = new HashMap<>();
         Object after = table.record(merge.root, row -> {
             if (row.key != null) {
@@ -54,6 +55,6 @@ record CustomStore<K, R>(Table table, LinkDefinition.Custom<K, R> source) implem
             return identifier;
         });
         source.rows().write(source.record().cast(merge.original), source.record().cast(after),
-                new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), added));
+                new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), locale, added));
     }
 }

@@ -15,6 +15,7 @@ import jakarta.validation.metadata.PropertyDescriptor;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -85,11 +86,11 @@ final class EntityConstraints {
     }
 
     /** Checks a changed collection, which Hibernate skips unless it also updates the entity's own row. */
-    void checkSet(Object entity, Difference.Cell set, List<Object> added) {
+    void checkSet(Object entity, Difference.Cell set, List<Object> added, Locale locale) {
         ValidationGroups groups = set.row().key == null ? inserts : updates;
         validator.validateProperty(entity, set.column().name, groups.toArray()).stream()
                 .filter(each -> groups.byHibernate() || !isInCollection(each) || added.contains(each.getInvalidValue()))
-                .map(validation::message).sorted().findFirst().ifPresent(message -> {
+                .map(each -> validation.message(each, locale)).sorted().findFirst().ifPresent(message -> {
                     throw new Rejected(set.field(), Rejected.INVALID, message);
                 });
     }

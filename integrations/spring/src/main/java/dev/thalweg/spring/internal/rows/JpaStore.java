@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -245,8 +246,8 @@ final class JpaStore implements RowStore {
     }
 
     @Override
-    public void write(String tenantId, Merge merge) {
-        Rows.Write<?> write = new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), Map.of());
+    public void write(String tenantId, @Nullable Locale locale, Merge merge) {
+        Rows.Write<?> write = new RowWrite<>(tenantId, RowStore.key(keyType(), merge.root.key()), locale, Map.of());
         Runnable edit = () -> flushing(FlushModeType.COMMIT, () -> apply(merge, write));
         for (LinkDefinition.Hook<?> hook : link.hooks.reversed()) {
             Runnable inner = edit;
@@ -396,7 +397,7 @@ final class JpaStore implements RowStore {
             elements.add(added.getLast());
         });
         if (constraints != null) {
-            constraints.checkSet(entity, cell, added);
+            constraints.checkSet(entity, cell, added, write.locale());
         }
     }
 

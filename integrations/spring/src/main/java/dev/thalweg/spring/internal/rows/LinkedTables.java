@@ -7,6 +7,7 @@ import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -138,14 +139,14 @@ final class LinkedTables {
         Contended contended = new Contended();
         try {
             form.committed(transactions.write(document, author,
-                    () -> write(document, edit, form.normalized(), form.texts(), contended)));
+                    () -> write(document, edit, author.locale(), form.normalized(), form.texts(), contended)));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {
                 throw outdated;
             });
             Optional<Rejected> known = Failures.cause(e, Rejected.class)
-                    .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit))
+                    .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit, author.locale()))
                     .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
             if (known.isEmpty() && Failures.isTransient(e)) {
                 LOG.log(form.deferred() ? Level.WARNING : Level.DEBUG,
@@ -158,10 +159,10 @@ final class LinkedTables {
         }
     }
 
-    private NormalizedValues write(DocumentKey document, Difference edit, NormalizedValues normalized,
-            TextColumns texts, Contended contended) {
+    private NormalizedValues write(DocumentKey document, Difference edit, @Nullable Locale locale,
+            NormalizedValues normalized, TextColumns texts, Contended contended) {
         if (validation != null) {
-            validation.check(edit);
+            validation.check(edit, locale);
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
@@ -172,11 +173,11 @@ final class LinkedTables {
         }
         merge.inserts.forEach(row -> row.wasDeleted = keys.isDeleted(row.id));
         try {
-            store.write(document.tenantId(), merge);
+            store.write(document.tenantId(), locale, merge);
         } catch (RuntimeException e) {
             // Finding the messages runs the application's validators, which may need its tenant and transaction.
             Optional<Rejected> invalid = validation == null || e instanceof Rejected ? Optional.empty()
-                    : validation.rejection(e, edit);
+                    : validation.rejection(e, edit, locale);
             throw invalid.isPresent() ? invalid.get() : e;
         }
         Row written;

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal.rows;
 import java.math.BigInteger;
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,8 +28,8 @@ interface RowStore {
      */
     Merge lock(String tenantId, String key, Contended contended, Function<@Nullable Row, Merge> merge);
 
-    /** Writes the result of {@link #lock}, and sets the keys of its new rows. */
-    void write(String tenantId, Merge merge);
+    /** Writes the result of {@link #lock}, and sets the keys of its new rows. The locale is that of {@link Author}. */
+    void write(String tenantId, @Nullable Locale locale, Merge merge);
 
     /** Reads a root again after a write. It may lack the rows of tables that the write has not changed. */
     default @Nullable Row readBack(String tenantId, Merge merge) {

@@ -1,15 +1,23 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.spring.Rows;
+import java.util.Locale;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the application's code learns about an edit.
  *
- * @param added the new rows, by the identifiers that the application sees
+ * @param pageLocale that of the author's page, if it has named one
+ * @param added      the new rows, by the identifiers that the application sees
  */
-record RowWrite<K>(String tenantId, K key, Map<String, Row> added) implements Rows.Write<K> {
+record RowWrite<K>(String tenantId, K key, @Nullable Locale pageLocale,
+        Map<String, Row> added) implements Rows.Write<K> {
+    @Override
+    public Locale locale() {
+        return pageLocale == null ? Rows.Write.super.locale() : pageLocale;
+    }
+
     @Override
     public void inserted(String identifier, Object rowKey) {
         Row row = added.get(identifier);
