@@ -236,8 +236,9 @@ final class Admission {
     private Decision ask(Submission submission, String user) throws Exception {
         return timed(submission, user, () -> {
             WriteThrough step = context.replicas().writeThroughOf(key);
-            if (step != null && submission.edit() != null) {
-                step.prepare(submission);
+            Decision admitted = step == null || submission.edit() == null ? Decision.ACCEPT : step.admit(submission);
+            if (!(admitted instanceof Decision.Accept)) {
+                return admitted;
             }
             context.replicas().checks().forEach(check -> check.prepare(submission));
             for (BatchCheck check : context.replicas().checks()) {

@@ -1,5 +1,6 @@
 package dev.thalweg.server.session.internal;
 
+import dev.thalweg.container.internal.Decision;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
@@ -15,6 +16,12 @@ public interface WriteThrough extends BatchCheck {
 
     /** Returns whether a document has its source in the other store. */
     boolean applies(DocumentKey document);
+
+    /** Decides on a batch before any check does, and so before it is applied. It takes the place of {@link #prepare}. */
+    default Decision admit(Submission submission) {
+        prepare(submission);
+        return Decision.ACCEPT;
+    }
 
     /** Returns whether a client with some scopes copies content from the source. */
     static boolean isRefresh(List<String> scopes) {
