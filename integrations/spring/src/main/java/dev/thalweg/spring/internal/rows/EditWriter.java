@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
@@ -21,9 +22,12 @@ final class EditWriter {
     private static final class Shown {
         @Nullable
         Row rows;
+        /** Whether its schema needs no rebuild. */
+        boolean fits;
 
-        Shown(@Nullable Row rows) {
+        Shown(@Nullable Row rows, boolean fits) {
             this.rows = rows;
+            this.fits = fits;
         }
     }
 
@@ -39,7 +43,19 @@ final class EditWriter {
 
     /** Called before a batch is applied. */
     void prepare(Replica.Batch batch) {
-        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container(), null, Set.of())));
+        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container(), null, Set.of()),
+                tree.conflicts(replica.container()).isEmpty()));
+    }
+
+    /**
+     * Called before a batch is applied. After a deployment, it lets the rebuild of a tree go first, because rules would
+     * reject even the edits of unchanged fields.
+     */
+    Decision admit(Submission submission, Replica.Batch batch, boolean isRefresh) {
+        Shown shown = batch.replica().companion(Shown.class, replica -> new Shown(
+                tree.read(replica.container(), null, Set.of()), tree.conflicts(replica.container()).isEmpty()));
+        return !isRefresh && (shown.rows == null || !shown.fits) && polls.rebuildSoon(submission.document())
+                ? AFTER_REFRESH : Decision.ACCEPT;
     }
 
     Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
@@ -59,16 +75,24 @@ final class EditWriter {
         Shown shown = batch.replica().companion(Shown.class, replica -> {
             throw new IllegalStateException("the link has started during the checks of this edit");
         });
-        Row after = tree.read(batch.replica().container(), isRefresh ? null : shown.rows, texts);
-        Decision decision = isRefresh ? Decision.ACCEPT : write(submission, changes, shown.rows, after);
+        Container container = batch.replica().container();
+        boolean fits = tree.conflicts(container).isEmpty();
+        if (isRefresh && !fits) {
+            // This record writes all edits. If each release could rebuild the tree, it would alternate during a deployment.
+            return new Decision.Reject(Refresher.OTHER_RECORD);
+        }
+        Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
+        Decision decision = isRefresh ? Decision.ACCEPT : write(submission, container, changes, shown.rows, after);
         if (decision instanceof Decision.Accept) {
             shown.rows = after;
-            polls.shows(submission.document(), after);
+            shown.fits = fits;
+            polls.shows(submission.document(), fits ? after : null);
         }
         return decision;
     }
 
-    private Decision write(Submission submission, List<Change> changes, @Nullable Row before, @Nullable Row after) {
+    private Decision write(Submission submission, Container container, List<Change> changes, @Nullable Row before,
+            @Nullable Row after) {
         try {
             if (before == null || after == null || !tables.hasKey(submission.document())) {
                 throw new Rejected(null, Rejected.UNREADABLE, "This form does not fit its record");
@@ -76,8 +100,10 @@ final class EditWriter {
             for (Change change : changes) {
                 if (change.path().isEmpty() && change.kind() == Change.Kind.SET) {
                     throw new Rejected(null, Rejected.READ_ONLY, "This record cannot be replaced as a whole");
-                } else if (!tables.root.declares(change.path())) {
-                    throw new Rejected(String.join(".", change.path()), Rejected.READ_ONLY,
+                }
+                List<String> unknown = tables.root.undeclared(change.path(), tree.added(container, change));
+                if (unknown != null) {
+                    throw new Rejected(String.join(".", unknown), Rejected.READ_ONLY,
                             "This field has no column in the database");
                 }
             }

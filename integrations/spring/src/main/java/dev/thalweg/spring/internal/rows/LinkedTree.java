@@ -2,6 +2,11 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeNode;
+import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.dds.tree.internal.SchemaConflicts;
+import dev.thalweg.dds.tree.internal.TreeRebuild;
+import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TreeType;
 import dev.thalweg.schema.TypedTree;
@@ -20,6 +25,7 @@ final class LinkedTree {
     final String part;
     final LinkedTexts texts;
     private final TreeType<Object> type;
+    private final TreeSchema schema;
     private final Table table;
 
     @SuppressWarnings("unchecked") // The table creates only records of this type.
@@ -31,6 +37,7 @@ final class LinkedTree {
                 "must be the root of exactly one tree of the document's type, without an initial value");
         part = trees.getFirst().key();
         type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
+        schema = type.schema();
         texts = new LinkedTexts(link, table);
         // A release may have added a text.
         documents = DocumentType.of(link.texts.isEmpty() ? link.type.schema() : link.type.schema().addMissing());
@@ -56,6 +63,18 @@ final class LinkedTree {
         }
     }
 
+    /** Returns the node that an applied change has set or inserted, or null. The change's own values have expired. */
+    @Nullable
+    TreeNode added(Container container, Change change) {
+        boolean adds = change.kind() == Change.Kind.SET || change.kind() == Change.Kind.INSERT;
+        TreeNode node = adds ? in(container).tree().root() : null;
+        for (String key : change.path()) {
+            node = node == null || node.kind() == TreeNode.Kind.LEAF ? null
+                    : node.kind() == TreeNode.Kind.ARRAY ? node.get(Integer.parseInt(key)) : node.get(key);
+        }
+        return node;
+    }
+
     /** Returns the record that a document needs for stored rows, or throws if they are unreadable. */
     Object record(Row stored) {
         return table.record(stored, row -> row.isRoot() ? row.key() : row.id);
@@ -65,13 +84,40 @@ final class LinkedTree {
         in(container).initialize(record);
     }
 
-    /** Makes a document show stored rows. Values keep their spelling, such as 12.5 for 12.50. */
-    void update(Container container, Row stored) {
-        TypedTree<Object> tree = in(container);
+    /** Returns the differences between a document's schema and the record for which its tree must be rebuilt. */
+    List<String> conflicts(Container container) {
+        return SchemaConflicts.of(schema, in(container).tree().schema());
+    }
+
+    /** Returns why the tree of a document must be rebuilt, for the log. It is empty if an upgrade is enough. */
+    List<String> changes(Container container) {
+        List<String> conflicts = conflicts(container);
+        if (!conflicts.isEmpty()) {
+            return conflicts;
+        }
         try {
-            tree.upgradeSchema();
-        } catch (IllegalArgumentException e) {
-            // The schema is that of a later release, or has a component that was removed. It may still allow the rows.
+            Object unused = in(container).root().value();
+            return List.of();
+        } catch (RuntimeException e) {
+            // Its message can have a user's value.
+            return List.of("a value no longer fits its component");
+        }
+    }
+
+    /**
+     * Makes a document show stored rows. Values keep their spelling, such as 12.5 for 12.50.
+     *
+     * @return the {@link #changes} for which it has rebuilt the tree
+     */
+    List<String> update(Container container, Row stored) {
+        TypedTree<Object> tree = in(container);
+        List<String> changes = changes(container);
+        if (changes.isEmpty()) {
+            tree.tree().upgradeSchema(SchemaConflicts.upgrade(schema, tree.tree().schema()));
+        } else if (tree.tree().initialized()) {
+            TreeRebuild.apply(tree.tree(), schema, type.content(record(stored)));
+        } else {
+            tree.initialize(record(stored));
         }
         Map<String, Row> rows = stored.byId();
         tree.root().update(old -> {
@@ -84,5 +130,6 @@ final class LinkedTree {
             });
             return record(stored);
         });
+        return changes;
     }
 }

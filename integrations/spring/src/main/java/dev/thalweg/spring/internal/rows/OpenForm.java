@@ -133,6 +133,11 @@ final class OpenForm {
         return first;
     }
 
+    /** Returns whether its rows are missing or unreadable, or its tokens have just been revoked for another reason. */
+    synchronized boolean isClosed() {
+        return revoked || unreadable;
+    }
+
     /** Notes that valid tokens may exist, because a poll has found the root or a revocation has failed. */
     synchronized void allowRevocation() {
         revoked = false;

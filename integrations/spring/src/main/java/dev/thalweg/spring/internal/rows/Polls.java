@@ -119,6 +119,16 @@ final class Polls {
         }
     }
 
+    /** Starts the refresh of a document whose tree does not fit the record. Returns false if none could rebuild it. */
+    boolean rebuildSoon(DocumentKey document) {
+        OpenForm form = form(document);
+        if (form.isClosed() || !tables.hasKey(document) || !refresher.canRefresh(document)) {
+            return false;
+        }
+        refreshSoon(form);
+        return true;
+    }
+
     void refreshSoon(OpenForm form) {
         if (form.beginRefresh()) {
             threads.refreshes.execute(() -> refresh(form));

@@ -1,12 +1,14 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.RejectedEdits;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.Draft;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Scopes;
@@ -18,11 +20,15 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.internal.StoredLock;
+import dev.thalweg.spring.RowLink;
+import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -40,9 +46,19 @@ final class Refresher {
     /** The root does not exist. */
     record Missing() implements Result {}
 
-    /** The document is locked, is being edited all the time, or does not exist. */
+    /** The document is locked, is being edited all the time, is owned by a release with another record, or does not exist. */
     record Skipped() implements Result {}
 
+    private enum State {
+        MISSING, LOCKED, EDITABLE
+    }
+
+    /** The reason with which the owner of a document rejects a refresh that does not fit its own record. */
+    static final String OTHER_RECORD = "The owner of this document has another version of its record";
+
+    private static final System.Logger LOG = SafeLog.of(RowLink.class);
+    /* Users can add names to a schema. */
+    private static final int MAX_LOGGED = 100;
     private static final JsonObject USER = JsonObject.builder().put("id", "thalweg#database").put("name", "Database")
             .build();
     private static final int MAX_ATTEMPTS = 3;
@@ -51,6 +67,7 @@ final class Refresher {
     private final EmbeddedService service;
     private final LinkedTree tree;
     private final LinkedTables tables;
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables) {
         this.service = service;
@@ -74,19 +91,9 @@ final class Refresher {
         if (!tables.hasKey(document)) {
             return new Missing();
         }
-        DocumentStore.Header header;
-        boolean locked;
-        try {
-            header = service.server().replicas().store().header(document);
-            locked = StoredLock.of(header).locked();
-        } catch (StoreException | ProtocolException e) {
-            throw unavailable(e);
-        }
-        if (header == null && opens) {
-            return create(document, form.texts());
-        }
-        if (header == null || locked) {
-            return opens && load(document) == null ? new Missing() : new Skipped();
+        State state = state(document);
+        if (state != State.EDITABLE) {
+            return !opens ? new Skipped() : state == State.LOCKED ? openLocked(document) : create(document, form.texts());
         }
         try (ThalwegClient client = client(document)) {
             Result result = mergeRepeatedly(client, form);
@@ -97,12 +104,53 @@ final class Refresher {
         }
     }
 
+    /** Returns whether a document exists and is not locked. */
+    boolean canRefresh(DocumentKey document) {
+        return state(document) == State.EDITABLE;
+    }
+
+    private State state(DocumentKey document) {
+        try {
+            DocumentStore.Header header = service.server().replicas().store().header(document);
+            return header == null ? State.MISSING : StoredLock.of(header).locked() ? State.LOCKED : State.EDITABLE;
+        } catch (StoreException | ProtocolException e) {
+            throw unavailable(e);
+        }
+    }
+
+    /* It still gets tokens, because its texts, comments and history can be read. */
+    private Result openLocked(DocumentKey document) {
+        if (load(document) == null) {
+            return new Missing();
+        }
+        try (ThalwegClient client = client(document);
+                Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
+            log(Level.WARNING, document, draft.read(tree::changes),
+                    "is locked, so its form cannot be rebuilt until it is unlocked");
+        } catch (RuntimeException e) {
+            LOG.log(Level.DEBUG, "Cannot compare the locked document " + document + " with its record", e);
+        }
+        return new Skipped();
+    }
+
+    /* All documents of a link usually have the same changes, so only the first one is named. */
+    private void log(Level level, DocumentKey document, List<String> changes, String consequence) {
+        for (String change : changes) {
+            if (logged.size() < MAX_LOGGED && logged.add(change + consequence)) {
+                LOG.log(level, "The record has changed since " + document + " was opened: " + change
+                        + ". This document, like each with that change, " + consequence);
+            }
+        }
+    }
+
     private Result mergeRepeatedly(ThalwegClient client, OpenForm form) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
                 return merge(client, form.document(), form.texts());
             } catch (ServiceException e) {
-                if (e.failure().code() != 409) {
+                if (e.failure().equals(RejectedEdits.failure(OTHER_RECORD))) {
+                    break;
+                } else if (e.failure().code() != 409) {
                     throw e;
                 }
             }
@@ -134,8 +182,9 @@ final class Refresher {
                 return new Missing();
             }
             Set<String> uneditable = new HashSet<>();
+            List<String> changes = new ArrayList<>();
             draft.edit(container -> {
-                tree.update(container, rows);
+                changes.addAll(tree.update(container, rows));
                 uneditable.addAll(tree.texts.update(container, rows, known));
             });
             if (draft.isDirty()) {
@@ -147,6 +196,7 @@ final class Refresher {
                 });
                 waitFor(draft.mergeIfUnchanged());
             }
+            log(Level.INFO, document, changes, "gets a new form from its row");
             return new Current(rows, uneditable);
         }
     }

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.jvm.tree.internal.Leaf;
 import dev.thalweg.jvm.tree.internal.RecordClass;
 import dev.thalweg.jvm.tree.internal.RecordField;
@@ -178,8 +179,26 @@ final class Table {
         return join(path, column.name);
     }
 
-    /** Returns whether the record has a component at a path of stored keys and indexes. */
-    boolean declares(List<String> keys) {
+    /**
+     * Returns a path for which the record has no component, or null if there is none.
+     *
+     * @param keys  the stored keys and indexes of an edited place
+     * @param added its new node, whose values need components as well
+     */
+    @Nullable
+    List<String> undeclared(List<String> keys, @Nullable TreeNode added) {
+        return !declares(keys) ? keys
+                : added == null ? null : leaves(keys, added).filter(leaf -> !declares(leaf)).findFirst().orElse(null);
+    }
+
+    private static Stream<List<String>> leaves(List<String> path, TreeNode node) {
+        return node.kind() == TreeNode.Kind.LEAF ? Stream.of(path) : node.children().stream().flatMap(child -> {
+            String key = Objects.requireNonNullElseGet(child.key(), () -> Integer.toString(child.index()));
+            return leaves(Stream.concat(path.stream(), Stream.of(key)).toList(), child);
+        });
+    }
+
+    private boolean declares(List<String> keys) {
         if (keys.isEmpty()) {
             return true;
         }
