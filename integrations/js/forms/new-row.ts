@@ -40,6 +40,7 @@ export class NewRow {
     readonly #asked = new Map<unknown, { readonly problem: Problem; readonly answer: Answer } | undefined>();
     readonly #confirmed = new Map<Control, string>();
     #stopWaiting: Unsubscribe | undefined;
+    #isFilled = false;
 
     /** @param submit is called for the Enter key */
     constructor(private readonly form: Form, private readonly list: string, readonly element: HTMLElement, private readonly submit: () => void) {
@@ -102,9 +103,15 @@ export class NewRow {
             .map(({ name, controls }) => ({ name, text: textIn(controls), ...originOf(controls) }));
     }
 
+    /** Whether it has values that the user could still add. */
+    get unsaved(): boolean {
+        return this.#isFilled && this.form.allows(this.list);
+    }
+
     #track(): void {
-        const stop = this.#stopWaiting;
-        this.#stopWaiting = all(...this.#entered().map((value) => this.form.page.unsaved.wait(value)));
+        const [stop, entered] = [this.#stopWaiting, this.#entered()];
+        this.#isFilled = entered.length > 0;
+        this.#stopWaiting = all(...entered.map((value) => this.form.page.unsaved.wait(value)));
         stop?.();
     }
 

@@ -34,10 +34,18 @@ export interface UnsavedField {
 
 /** What a request that waits for the edits of a document needs from its forms. */
 export interface Forms {
-    /** How many rejections were about values that the user had corrected already. */
+    /** How many rejections were about values that the user had corrected already, or that a form had repeated. */
     readonly corrections: number;
-    /** Writes the values that the user is typing. Returns false if one cannot be written, or was rejected before the user could see that. */
-    finishTyping(): boolean;
+    /** Whether a form will repeat rejected values when the service has decided on the pending edits. */
+    readonly willRepeat: boolean;
+    /** Counts the values that scripts have set since the last look as unsaved. */
+    noteScriptedValues(): void;
+    /**
+     * Writes the values that the user is typing. Returns false if one cannot be written, or was rejected before the user could see that.
+     *
+     * @param source the element that makes the request
+     */
+    finishTyping(source?: Element): boolean;
     /** Returns the text of the option `describe`. */
     describe(problem: Problem): string | undefined;
 }
