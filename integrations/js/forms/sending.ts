@@ -3,11 +3,14 @@
 import { randomId } from "../internal/hash.js";
 import { button, createDialog } from "./marks.js";
 import type { Problem } from "./options.js";
-import { CANCEL, SEND_ANYWAY, SEND_FAILED, SEND_WAITING, wording } from "./problems.js";
+import { CANCEL, LEAVE_ANYWAY, LEAVE_FAILED, LEAVE_WAITING, SEND_ANYWAY, SEND_FAILED, SEND_WAITING, wording } from "./problems.js";
 
 export interface SendingQuestion {
-    /** @param failed whether a change will not be saved, however long the user waits */
-    show(failed: boolean): void;
+    /**
+     * @param failed whether a change will not be saved, however long the user waits
+     * @param isLink whether the user is following a link
+     */
+    show(failed: boolean, isLink: boolean): void;
     close(): void;
 }
 
@@ -21,12 +24,14 @@ export function askToSend(describe: (problem: Problem) => string | undefined, an
     const message = Object.assign(document.createElement("p"), { id: `thalweg-${randomId()}` });
     const dialog = createDialog("thalweg-unsaved", message);
     message.setAttribute("aria-live", "polite");
+    const anyway = button("", () => answer(true));
     // The first button gets the focus, so a further Enter sends nothing.
-    dialog.append(button(textOf(CANCEL), () => answer(false)), " ", button(textOf(SEND_ANYWAY), () => answer(true)));
+    dialog.append(button(textOf(CANCEL), () => answer(false)), " ", anyway);
     dialog.addEventListener("close", () => answer(false));
     return {
-        show(failed) {
-            message.textContent = textOf(failed ? SEND_FAILED : SEND_WAITING);
+        show(failed, isLink) {
+            message.textContent = textOf(isLink ? failed ? LEAVE_FAILED : LEAVE_WAITING : failed ? SEND_FAILED : SEND_WAITING);
+            anyway.textContent = textOf(isLink ? LEAVE_ANYWAY : SEND_ANYWAY);
             if (!dialog.isConnected) {
                 dialog.open = false;
                 document.body.append(dialog);

@@ -11,3 +11,4 @@ export type { ReturnedValue } from "./typed.js";
 export { unsavedDocumentsStore, type UnsavedDocument } from "./unsaved.js";
 export { sendUnsent, unsentDocuments, type UnsentDocument, type UnsentOptions } from "./unsent.js";
 export { treeStore, valueStore, type ValueSource } from "./values.js";
+export { whenSaved } from "./work.js";

@@ -1,5 +1,6 @@
 // Lets a request wait until the service has the page's edits, because the backend would otherwise act on the earlier values.
 
+import type { Problem } from "../forms/options.js";
 import { askToSend, type SendingQuestion } from "../forms/sending.js";
 import { displaysOf } from "./shown.js";
 import type { Unsubscribe } from "./store.js";
@@ -11,6 +12,18 @@ const PATIENCE_MILLIS = 3000;
 export const isAwaited = ({ container, isDraft, closed }: DocumentWork): boolean =>
     container !== undefined && !isDraft && !closed && container.attachState !== "detached";
 
+/** What waits for the edits. */
+export interface Request {
+    /** A later request with the same key replaces this one, so that a double click sends once. */
+    readonly key: object;
+    /** The element that makes it. */
+    readonly source?: Element | undefined;
+    /** A link acts on no values. So it waits only for edits, and leaves the question about other unsaved work to the browser. */
+    readonly isLink?: boolean;
+}
+
+const isSending = (work: DocumentWork) => work.sending || !work.closed && displaysOf(work.link).forms?.willRepeat === true;
+
 /** One wait, which all requests share that are made before its end. */
 class Wait {
     readonly #ended = new AbortController();
@@ -19,6 +32,8 @@ class Wait {
     readonly #documents = new Map<DocumentWork, number>();
     /** Whether the user has ended it, and sends without the edits. */
     overruled = false;
+    /** Whether all requests are links. */
+    isLink = true;
     #failed = false;
     #question: SendingQuestion | undefined;
 
@@ -37,7 +52,8 @@ class Wait {
     }
 
     /** @param failed whether the user has made a change that cannot be saved */
-    add(key: object, documents: readonly DocumentWork[], failed: boolean): Promise<boolean> {
+    add({ key, isLink = false }: Request, documents: readonly DocumentWork[], failed: boolean): Promise<boolean> {
+        this.isLink &&= isLink;
         documents.forEach((work) => this.#follow(work));
         if (failed) {
             this.#fail();
@@ -72,7 +88,7 @@ class Wait {
         const documents = [...this.#documents];
         if (documents.some(([work, files]) => work.closed && work.link.dirty || work.items("file").length > files)) {
             this.#fail();
-        } else if (!this.#failed && !documents.some(([work]) => work.sending)) {
+        } else if (!this.#failed && !documents.some(([work]) => isSending(work))) {
             this.#end(true);
         }
     }
@@ -84,12 +100,13 @@ class Wait {
 
     #ask(): void {
         if (!this.ended) {
-            const forms = [...this.#documents.keys()].map(({ link }) => displaysOf(link).forms).find(Boolean);
-            this.#question ??= askToSend((problem) => forms?.describe(problem), (send) => {
+            // A document that the page has left stays open for a while, but has no forms any more.
+            const describe = (problem: Problem) => [...this.#documents.keys()].map(({ link }) => displaysOf(link).forms?.describe(problem)).find(Boolean);
+            this.#question ??= askToSend(describe, (send) => {
                 this.overruled ||= send;
                 this.#end(send);
             });
-            this.#question.show(this.#failed);
+            this.#question.show(this.#failed, this.isLink);
         }
     }
 
@@ -107,6 +124,9 @@ let current: Wait | undefined;
 /** Whether a request is waiting, and would be lost with the page. */
 export const isRequestWaiting = (): boolean => current?.ended === false;
 
+/** Whether one of them is more than a link. */
+export const isSubmissionWaiting = (): boolean => isRequestWaiting() && !current!.isLink;
+
 /** Whether the user has ended the latest wait by sending anyway. */
 export const isSentAnyway = (): boolean => current?.overruled === true;
 
@@ -115,14 +135,14 @@ export const isSentAnyway = (): boolean => current?.overruled === true;
  *
  * @param watch adds a listener for changes of their work
  */
-export function waitFor(key: object, all: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
+export function waitFor(request: Request, all: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
     const documents = all.filter(isAwaited);
-    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping() === false).length > 0;
+    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source) === false).length > 0 && !request.isLink;
     if (!isRequestWaiting()) {
-        if (!failed && !documents.some((work) => work.sending)) {
+        if (!failed && !documents.some(isSending)) {
             return undefined;
         }
         current = new Wait(watch);
     }
-    return current!.add(key, documents, failed);
+    return current!.add(request, documents, failed);
 }

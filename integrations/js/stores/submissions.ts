@@ -1,8 +1,14 @@
-// Delays the submissions that leave the page, and then repeats them as they were.
+// Delays the submissions and the clicks on links that leave the page, and then repeats them as they were.
 
 import type { Unsubscribe } from "./store.js";
 
 const OWN_TARGETS = ["", "_self", "_parent", "_top"];
+
+/** Returns whether a form or a link loads its page here. */
+function staysInWindow(element: Element): boolean {
+    const target = element.getAttribute("target") ?? document.querySelector("base[target]")?.getAttribute("target") ?? "";
+    return OWN_TARGETS.includes(target.toLowerCase()) || target === document.defaultView!.name;
+}
 
 /** Returns an empty form that submits as another one does with a button, or undefined if that would not load a new page here. */
 function copyOf(form: HTMLFormElement, submitter: HTMLElement | null): HTMLFormElement | undefined {
@@ -15,9 +21,7 @@ function copyOf(form: HTMLFormElement, submitter: HTMLElement | null): HTMLFormE
     }
     // The address of the page can change before the copy is submitted.
     copy.setAttribute("action", copy.action);
-    const target = copy.getAttribute("target") ?? document.querySelector("base[target]")?.getAttribute("target") ?? "";
-    const isOwn = OWN_TARGETS.includes(target.toLowerCase()) || target === document.defaultView!.name;
-    return isOwn && copy.method !== "dialog" && /^https?:/.test(copy.action) ? copy : undefined;
+    return staysInWindow(copy) && copy.method !== "dialog" && /^https?:/.test(copy.action) ? copy : undefined;
 }
 
 function submit(copy: HTMLFormElement, entries: FormData): void {
@@ -46,11 +50,11 @@ function afterListeners(event: Event, listener: () => void): void {
  * @param wait returns undefined if the browser may submit now, and otherwise whether to submit later
  * @param sending is called before a submission that was held
  */
-export function holdSubmissions(view: Window & typeof globalThis, wait: () => Promise<boolean> | undefined, sending: () => void): Unsubscribe {
+export function holdSubmissions(view: Window & typeof globalThis, wait: (form: HTMLFormElement) => Promise<boolean> | undefined, sending: () => void): Unsubscribe {
     const hold = (event: SubmitEvent) => {
         const form = event.target as HTMLFormElement;
         const copy = !event.defaultPrevented && form.isConnected ? copyOf(form, event.submitter) : undefined;
-        const answer = copy && wait();
+        const answer = copy && wait(form);
         if (answer) {
             // A listener may have removed the button, for example to show a spinner.
             const entries = new view.FormData(form, (event.submitter as HTMLButtonElement | null)?.form === form ? event.submitter : null);
@@ -62,4 +66,38 @@ export function holdSubmissions(view: Window & typeof globalThis, wait: () => Pr
     const capture = (event: SubmitEvent) => event.isTrusted && afterListeners(event, () => hold(event));
     view.addEventListener("submit", capture, true);
     return () => view.removeEventListener("submit", capture, true);
+}
+
+/** Returns a link that does what a click is about to do, or undefined if that would not load a new page here. */
+function copyOfLink(event: MouseEvent): HTMLAnchorElement | undefined {
+    // A control inside a link takes the click.
+    const link = event.composedPath().find((each) => (each as Partial<Element>).matches?.("a[href], area[href], input, label, select, summary")) as HTMLAnchorElement | undefined;
+    const isOrdinary = !event.defaultPrevented && event.button === 0 && !(event.ctrlKey || event.metaKey || event.shiftKey || event.altKey);
+    // The address of a link in SVG is no string.
+    if (!isOrdinary || typeof link?.href !== "string" || link.isContentEditable || link.hasAttribute("download") || !staysInWindow(link)
+        || !/^https?:/.test(link.href) || link.href.startsWith(`${document.URL.split("#")[0]}#`)) {
+        return undefined;
+    }
+    const copy = Object.assign(document.createElement("a"), { href: link.href });
+    for (const name of ["target", "rel", "referrerpolicy", "ping"].filter((each) => link.hasAttribute(each))) {
+        copy.setAttribute(name, link.getAttribute(name)!);
+    }
+    return copy;
+}
+
+/** Holds the clicks on links until the returned function is called. The parameters are those of `holdSubmissions`. */
+export function holdLinks({ document: page }: Window, wait: () => Promise<boolean> | undefined, leaving: () => void): Unsubscribe {
+    const hold = (event: MouseEvent) => {
+        const copy = copyOfLink(event);
+        const answer = copy && wait();
+        if (answer) {
+            event.preventDefault();
+            // The copy is not in the page, so no listener gets a second click.
+            void answer.then((leave) => leave && (leaving(), copy.click()));
+        }
+    };
+    const capture = (event: MouseEvent) => event.isTrusted && afterListeners(event, () => hold(event));
+    // Turbo adds its listener while the window captures the click, and that must come first.
+    page.addEventListener("click", capture, true);
+    return () => page.removeEventListener("click", capture, true);
 }

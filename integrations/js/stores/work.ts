@@ -7,10 +7,11 @@ import type { Container, ReturnedWork } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
 import type { Backlog } from "./backlog.js";
 import { piecesOf, type Piece } from "./pieces.js";
-import { isAwaited, isRequestWaiting, isSentAnyway, waitFor } from "./saving.js";
+import { isAwaited, isRequestWaiting, isSentAnyway, isSubmissionWaiting, waitFor } from "./saving.js";
+import { displaysOf } from "./shown.js";
 import type { LocalFirst, Status } from "./status.js";
 import { all, type Unsubscribe } from "./store.js";
-import { holdSubmissions } from "./submissions.js";
+import { holdLinks, holdSubmissions } from "./submissions.js";
 import { typedValuesOf } from "./typed.js";
 
 export type Link = Container | Session<unknown>;
@@ -353,15 +354,50 @@ export function pageChanged(): void {
     }
 }
 
+const ownWork = () => trackedWork().filter((work) => belongsTo(work));
+
 /**
  * Call it before a request that acts on what the page shows. It writes the values that the user is typing, and waits until the service has
  * the edits of all open containers. If one cannot be saved or takes long, it asks the user whether to send the request anyway.
  *
  * @param key a later call with the same key replaces this one, so that a double click sends once
+ * @param source the element that makes the request
  * @returns undefined if there is nothing to wait for, and otherwise whether to send the request
  */
-export function awaitEdits(key: object): Promise<boolean> | undefined {
-    return waitFor(key, trackedWork().filter((work) => belongsTo(work)), watchPage);
+export function awaitEdits(key: object, source = "nodeType" in key ? key as Element : undefined): Promise<boolean> | undefined {
+    // A search acts on no edit, so it need not wait for the connection.
+    const isSearch = source?.closest("search, form[role~=search]") != null;
+    return waitFor({ key, source }, ownWork().filter((work) => !(isSearch && work.storeWorks && work.link.connectionState !== "connected")), watchPage);
+}
+
+/**
+ * Waits as the submission of a form does. Call it before your own request that acts on what the page shows.
+ *
+ * It writes the values that the user is typing, and waits until the service has the edits of all open documents. If a change cannot be
+ * saved, or takes more than three seconds, a dialog lets the user cancel or send anyway.
+ *
+ * @returns whether to send the request. It never rejects
+ */
+export function whenSaved(): Promise<boolean> {
+    try {
+        return awaitEdits({}) ?? Promise.resolve(true);
+    } catch (error) {
+        // An option of a form has thrown it, so a typed value may be unsaved.
+        console.error(error);
+        return Promise.resolve(false);
+    }
+}
+
+/* Returns whether the browser must ask before the page ends. */
+function isAtRisk(agreed: boolean): boolean {
+    ownWork().forEach(({ link }) => displaysOf(link).forms?.noteScriptedValues());
+    return isRequestWaiting() || ownWork().some((work) => work.atRisk(agreed && isAwaited(work) ? SENT_WITHOUT : []));
+}
+
+/* A link would cancel a submission that is waiting, so the browser asks then. */
+function awaitEditsForLink(key: object): Promise<boolean> | undefined {
+    const helps = () => isRequestWaiting() || ownWork().some((work) => isAwaited(work) && (!work.storeWorks || work.uploading));
+    return !isSubmissionWaiting() && isAtRisk(false) && helps() ? waitFor({ key, isLink: true }, ownWork(), watchPage) : undefined;
 }
 
 function announceEnd(): void {
@@ -379,14 +415,16 @@ function warnBeforeLeaving(): Unsubscribe {
     const view = (globalThis.document as Document | undefined)?.defaultView;
     let agreed = false;
     const warn = (event: Event) => {
-        if (isRequestWaiting() || trackedWork().some((work) => belongsTo(work) && work.atRisk(agreed && isAwaited(work) ? SENT_WITHOUT : []))) {
+        if (isAtRisk(agreed)) {
             event.preventDefault();
         }
         agreed = false;
     };
     view?.addEventListener("beforeunload", warn);
     view?.addEventListener("pagehide", announceEnd);
-    return all(view ? holdSubmissions(view, () => awaitEdits(view), () => (agreed = isSentAnyway())) : undefined, () => {
+    const leaving = () => (agreed = isSentAnyway());
+    const holds = view ? [holdSubmissions(view, (form) => awaitEdits(view, form), leaving), holdLinks(view, () => awaitEditsForLink(view), leaving)] : [];
+    return all(...holds, () => {
         view?.removeEventListener("beforeunload", warn);
         view?.removeEventListener("pagehide", announceEnd);
     });
