@@ -57,6 +57,10 @@ abstract class OrderForms {
     static final String UNDECIDED = "Undecided";
     /** An article for which the rule rejects the count, and names its row by the index. */
     static final String SOLD_OUT = "anvil";
+    /** The reason for a title such as "To Bonn" with another city, or "By CARD" with another payment. */
+    static final String MISMATCH = "The title does not match";
+    /** A title with which the rule rejects an order without lines. */
+    static final String NEEDS_LINES = "Not empty";
     static final String EDITOR = "data-thalweg-editor";
     static final Duration LIMIT = Duration.ofMinutes(10);
 
@@ -89,6 +93,8 @@ abstract class OrderForms {
     private static final Set<String> BUILT = new HashSet<>();
     /** Each budget, date and count that has reached the rule. */
     static final List<Object> SENT = new CopyOnWriteArrayList<>();
+    /** The title and the city of each edit that was rejected with {@link #MISMATCH}. */
+    static final List<String> MISMATCHES = new CopyOnWriteArrayList<>();
     static Path project;
     private static StaticServer pages;
     static EmbeddedService service;
@@ -133,6 +139,16 @@ abstract class OrderForms {
         if (edit.after().order().root().value().title().equals(UNDECIDED)) {
             throw new IllegalStateException("the rule fails on purpose");
         }
+        // Like the hook of a link, these accept some values only together.
+        Order order = edit.after().order().root().value();
+        if (order.title().startsWith("To ") && !order.title().equals("To " + order.address().city())
+                || order.title().startsWith("By ") && !order.title().equals("By " + order.payment())) {
+            MISMATCHES.add(order.title() + "/" + order.address().city());
+            edit.reject("title", "row-invalid-value", MISMATCH);
+        }
+        if (lines.isEmpty() && order.title().equals(NEEDS_LINES)) {
+            edit.reject("At least one line");
+        }
         if (lines.size() > 3) {
             edit.reject("At most three lines");
         }
@@ -156,6 +172,7 @@ abstract class OrderForms {
                     Optional.empty(), new Address("Ulm"), Optional.empty(), Optional.empty()));
         }).join();
         SENT.clear();
+        MISMATCHES.clear();
     }
 
     @AfterEach
