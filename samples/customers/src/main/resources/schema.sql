@@ -46,3 +46,5 @@ create table if not exists picture (
 alter table customer add column if not exists discount int default 0 not null;
 alter table customer add column if not exists notes text;
 alter table customer add column if not exists description text;
+alter table customer add column if not exists contract_start date;
+alter table customer add column if not exists contract_end date;

@@ -53,6 +53,7 @@ class CustomersSampleIT {
             writeNotes(ada, bob, list);
             tickLabels(ada, bob);
             addAContact(ada, bob);
+            editTheContract(ada, bob);
             ada.screenshot(new Page.ScreenshotOptions()
                     .setPath(TestBrowser.output().resolve("screenshots/customers.png")));
             Axe.findsNothingSerious(ada, "form");
@@ -89,6 +90,22 @@ class CustomersSampleIT {
         control(ada, "Charity").uncheck();
         assertThat(bob.locator("output[name=discount]")).hasText("5");
         assertThat(control(bob, "Trade")).isChecked();
+    }
+
+    private static void editTheContract(Page ada, Page bob) {
+        button(ada, "Edit contract…").click();
+        control(ada, "End").fill("2031-01-31");
+        button(ada, "Cancel").click();
+        awaitSaved(ada);
+        button(ada, "Edit contract…").click();
+        control(ada, "Start").fill("2031-05-01");
+        button(ada, "Save").click();
+        assertThat(ada.locator("#contract")).containsText("A contract needs a start, and an end after it");
+        ada.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/contract.png")));
+        control(ada, "End").fill("2031-06-30");
+        button(ada, "Save").click();
+        assertThat(ada.locator("#contract")).isHidden();
+        assertThat(bob.locator("output[name=contractEnd]")).hasText("2031-06-30");
     }
 
     private static void writeNotes(Page ada, Page bob, Page list) {

@@ -3,6 +3,7 @@ package org.example.customers;
 import jakarta.persistence.*;
 import jakarta.validation.constraints.*;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +37,10 @@ public class Customer {
     private BigDecimal balance;
 
     private int discount;
+
+    private LocalDate contractStart;
+
+    private LocalDate contractEnd;
 
     @ManyToMany
     private Set<Label> labels = new HashSet<>();
@@ -80,6 +85,11 @@ public class Customer {
 
     public void setDiscount(int discount) {
         this.discount = discount;
+    }
+
+    /** Returns whether the contract has no dates, or a start and a later end. */
+    public boolean hasValidContract() {
+        return contractStart == null ? contractEnd == null : contractEnd != null && contractEnd.isAfter(contractStart);
     }
 
     public String getDescription() {

@@ -6,6 +6,7 @@ import dev.thalweg.jvm.tree.*;
 import dev.thalweg.schema.*;
 import dev.thalweg.spring.*;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Optional;
 import org.springframework.context.annotation.Bean;
@@ -14,9 +15,10 @@ import org.springframework.context.annotation.Configuration;
 /** Makes the form of a customer collaborative. The components of the records have the names of the entities' attributes. */
 @Configuration
 class SharedForm {
-    /** The last two components are optional, so that documents from before their addition still open. */
+    /** The last four components are optional, so that documents from before their addition still open. */
     record CustomerForm(String name, String city, Optional<String> phone, BigDecimal creditLimit, BigDecimal balance,
-            List<ContactRow> contacts, Optional<List<Long>> labels, Optional<Integer> discount) {}
+            List<ContactRow> contacts, Optional<List<Long>> labels, Optional<Integer> discount,
+            Optional<LocalDate> contractStart, Optional<LocalDate> contractEnd) {}
 
     record ContactRow(@Identifier String id, String name, String email) {}
 
@@ -35,6 +37,9 @@ class SharedForm {
                 .allowReference("labels", Label.class, (label, write) -> true)
                 .around(Customer.class, (customer, edit, write) -> {
                     edit.run();
+                    if (!customer.hasValidContract()) {
+                        throw write.rejection(null, "A contract needs a start, and an end after it");
+                    }
                     service.revised(customer);
                 });
     }
