@@ -237,11 +237,10 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         }
 
         @Override
-        public void prepare(Submission submission) {
+        public Decision admit(Submission submission) {
             RunningLink link = linkOf(submission.document().documentId());
-            if (link != null) {
-                link.writer.prepare(Objects.requireNonNull(submission.edit()));
-            }
+            return link == null ? Decision.ACCEPT : link.writer.admit(submission,
+                    Objects.requireNonNull(submission.edit()), WriteThrough.isRefresh(submission.claims().scopes()));
         }
 
         @Override
