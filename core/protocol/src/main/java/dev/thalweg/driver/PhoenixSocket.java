@@ -10,6 +10,7 @@ import dev.thalweg.json.RawJson;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
+import dev.thalweg.wire.ClientFrames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,10 +70,14 @@ final class PhoenixSocket implements TextSocket {
     private void beat() {
         if (!over) {
             heartbeat = platform.timers().schedule(HEARTBEAT_MILLIS, () -> {
-                push(null, "phoenix", "heartbeat", RawJson.of(JsonObject.EMPTY));
+                pushHeartbeat();
                 beat();
             });
         }
+    }
+
+    private void pushHeartbeat() {
+        push(null, "phoenix", "heartbeat", RawJson.of(JsonObject.EMPTY));
     }
 
     private void end(int code, String reason) {
@@ -154,7 +159,9 @@ final class PhoenixSocket implements TextSocket {
 
     @Override
     public void send(String text) {
-        if (text.startsWith("42")) {
+        if (text.equals(ClientFrames.ping(0))) {
+            pushHeartbeat();
+        } else if (text.startsWith("42")) {
             try {
                 JsonReader reader = new JsonReader(text.substring(2), limits);
                 reader.beginArray();
