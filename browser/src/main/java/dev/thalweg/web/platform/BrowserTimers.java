@@ -2,12 +2,14 @@ package dev.thalweg.web.platform;
 
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.WakeUps;
 import org.teavm.jso.JSBody;
+import org.teavm.jso.JSObject;
 import org.teavm.jso.browser.TimerHandler;
 import org.teavm.jso.browser.Window;
 
 /** The browser's clock and timers. */
-public final class BrowserTimers implements Timers {
+public final class BrowserTimers implements Timers, WakeUps {
     private static final double TOLERANCE = 1_000;
     private double slept;
 
@@ -46,6 +48,41 @@ public final class BrowserTimers implements Timers {
             function next() { if (left-- > 0) Promise.resolve().then(next); else task(); }
             next();""")
     private static native void afterMicrotasks(TimerHandler task);
+
+    @Override
+    public Subscription onWakeUp(WakeUps.Listener listener) {
+        JSObject watch = watch(listener::wokeUp);
+        return () -> abort(watch);
+    }
+
+    /*
+     * No event reports a sleep during which the page stays visible, but it leaves a gap between two runs of a timer. A
+     * hidden page has such gaps anyway, and is checked when it becomes visible. Simulated pages in Node.js must not keep
+     * their process alive.
+     */
+    @JSBody(params = "listener", script = """
+            var control = new AbortController(), page = globalThis.document, last = Date.now();
+            if (page && globalThis.addEventListener) {
+              var wake = function() { if (!page.hidden) listener(); };
+              var timer = setInterval(function() {
+                var before = last;
+                last = Date.now();
+                if (last - before > 10000) wake();
+              }, 1000);
+              if (timer.unref) timer.unref();
+              addEventListener('online', wake);
+              page.addEventListener('visibilitychange', wake);
+              control.signal.onabort = function() {
+                clearInterval(timer);
+                removeEventListener('online', wake);
+                page.removeEventListener('visibilitychange', wake);
+              };
+            }
+            return control;""")
+    private static native JSObject watch(TimerHandler listener);
+
+    @JSBody(params = "control", script = "control.abort();")
+    private static native void abort(JSObject control);
 
     @JSBody(script = "return performance.timeOrigin + performance.now();")
     private static native double awake();

@@ -171,6 +171,9 @@ final class SessionSocket implements TextSocket.Listener {
         }
         boolean first = !joined;
         joined = true;
+        if (first && binary) {
+            unanswered.watchWakeUps();
+        }
         owner.received(message);
         if (first && !over) {
             owner.joined();

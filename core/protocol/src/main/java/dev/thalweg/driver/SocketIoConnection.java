@@ -280,6 +280,7 @@ final class SocketIoConnection implements DeltaConnection {
         connected = value;
         tokens.accepted();
         connectTimeout.cancel();
+        unanswered.watchWakeUps();
         listener.connected(value);
         for (Runnable delivery : early) {
             if (!over) {

@@ -8,6 +8,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.WakeUps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -15,10 +16,11 @@ import java.util.Deque;
 import java.util.List;
 
 /** A platform whose clock, HTTP responses and sockets are controlled by the test. */
-final class ManualMachine implements Timers, Ids, TextSocket.Factory, Http {
+final class ManualMachine implements Timers, WakeUps, Ids, TextSocket.Factory, Http {
     final List<Exchange> requests = new ArrayList<>();
     final List<Line> lines = new ArrayList<>();
     private final List<Alarm> alarms = new ArrayList<>();
+    private final List<WakeUps.Listener> sleepers = new ArrayList<>();
     private double now = 1_000_000;
     private int mostOpen;
 
@@ -40,6 +42,16 @@ final class ManualMachine implements Timers, Ids, TextSocket.Factory, Http {
             now = Math.max(now, next.at);
             next.task.run();
         }
+    }
+
+    void wakeUp() {
+        List.copyOf(sleepers).forEach(WakeUps.Listener::wokeUp);
+    }
+
+    @Override
+    public Subscription onWakeUp(WakeUps.Listener listener) {
+        sleepers.add(listener);
+        return () -> sleepers.remove(listener);
     }
 
     /** The requests without a response. */

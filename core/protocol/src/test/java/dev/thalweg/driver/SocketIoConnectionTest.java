@@ -22,6 +22,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.ServiceConfiguration;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
+import dev.thalweg.wire.ClientFrames;
 import dev.thalweg.wire.ServerFrames;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -90,6 +91,40 @@ class SocketIoConnectionTest {
         machine.pass(15_000);
         assertThat(only().message()).endsWith("has answered neither an edit nor a ping");
         assertThat(only().retryable()).isTrue();
+    }
+
+    @Test
+    void leavesAServiceThatDoesNotAnswerAPingAfterAWakeUp() throws ProtocolException {
+        connect(ConnectionMode.READ, false);
+        Line line = handshake();
+        line.sent.clear();
+        machine.wakeUp();
+        assertThat(line.sent).as("before it has joined").isEmpty();
+
+        line.listener.received(ServerFrames.connectSuccess(connected(ConnectionMode.READ)));
+        machine.wakeUp();
+        line.listener.received("430[]");
+        machine.pass(20_000);
+        assertThat(line.sent).containsExactly("420[\"ping\"]");
+        assertThat(ends).isEmpty();
+
+        machine.wakeUp();
+        machine.pass(5000);
+        // This neither repeats the ping nor extends the wait.
+        machine.wakeUp();
+        machine.pass(1000);
+        assertThat(line.sent).hasSize(2);
+        assertThat(only().retryable()).isTrue();
+
+        machine.wakeUp();
+        assertThat(machine.alarms()).isZero();
+    }
+
+    @Test
+    void sendsAPingToPhoenixAsAHeartbeat() {
+        new PhoenixSocket(machine.platform(), DriverOptions.DEFAULT, "ws://host", new EarlySocket(machine, "unused"))
+                .send(ClientFrames.ping(0));
+        assertThat(machine.lines.getLast().sent).containsExactly("[null,\"1\",\"phoenix\",\"heartbeat\",{}]");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.thalweg.e2e.support;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -11,8 +13,12 @@ import java.util.function.IntSupplier;
 
 /** A proxy for a service that can reset all its connections. New connections work again. */
 public final class ResettingProxy implements AutoCloseable {
+    private static final String UPGRADE = "HTTP/1.1 101";
+
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final Set<Socket> open = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> upgraded = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> silenced = ConcurrentHashMap.newKeySet();
     private final IntSupplier ports;
     private volatile boolean refusing;
 
@@ -41,6 +47,11 @@ public final class ResettingProxy implements AutoCloseable {
             socket.close();
             open.remove(socket);
         }
+    }
+
+    /** Drops all further data of the open WebSockets, without closing them. */
+    public void silence() {
+        silenced.addAll(upgraded);
     }
 
     /** Sets whether new connections are closed at once. */
@@ -77,7 +88,15 @@ public final class ResettingProxy implements AutoCloseable {
 
     private void pump(Socket from, Socket to) {
         try (from; to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] buffer = new byte[16_384];
+            for (int length; (length = from.getInputStream().read(buffer)) >= 0;) {
+                if (new String(buffer, 0, Math.min(length, UPGRADE.length()), US_ASCII).equals(UPGRADE)) {
+                    upgraded.addAll(Set.of(from, to));
+                }
+                if (!silenced.contains(from)) {
+                    to.getOutputStream().write(buffer, 0, length);
+                }
+            }
         } catch (IOException e) {
             /* Reset or closed. */
         }

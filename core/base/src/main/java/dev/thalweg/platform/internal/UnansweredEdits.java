@@ -9,6 +9,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Notices a service that has frozen while an edit waits for it, sooner than the service's own heartbeats would. It costs
  * nothing while no edit waits. A service that only waits for its database answers the ping, and so keeps its clients.
+ *
+ * <p>The same ping finds a connection that has ended while the computer was asleep.
  */
 public final class UnansweredEdits {
     private static final double PING_AFTER_MILLIS = 4000;
@@ -19,11 +21,14 @@ public final class UnansweredEdits {
     private final Runnable ping;
     private final Runnable silent;
     private @Nullable Subscription timer;
+    private @Nullable Subscription wakeUps;
     /* The bytes that can be ahead of a ping, and of its answer. */
     private double outgoing;
     private double incoming;
     private double silentSince;
     private boolean pinged;
+    /* Whether nothing has arrived since a wake-up. */
+    private boolean awoken;
 
     /**
      * @param waiting whether an edit that was sent is still without an answer
@@ -34,6 +39,13 @@ public final class UnansweredEdits {
         this.waiting = waiting;
         this.ping = ping;
         this.silent = silent;
+    }
+
+    /** Also pings after each {@linkplain WakeUps wake-up}. Call it once, when the service is ready for pings. */
+    public void watchWakeUps() {
+        if (timers instanceof WakeUps source) {
+            wakeUps = source.onWakeUp(this::wokeUp);
+        }
     }
 
     /** Records that a message of so many bytes has been sent. */
@@ -55,6 +67,7 @@ public final class UnansweredEdits {
         silentSince = timers.now();
         incoming = announced;
         pinged = false;
+        awoken = false;
         if (!waiting.getAsBoolean()) {
             outgoing = 0;
         }
@@ -62,6 +75,22 @@ public final class UnansweredEdits {
 
     /** Called at the end of the connection. */
     public void cancel() {
+        cancelTimer();
+        if (wakeUps != null) {
+            wakeUps.cancel();
+            wakeUps = null;
+        }
+    }
+
+    private void wokeUp() {
+        awoken = true;
+        if (timer == null || !pinged) {
+            cancelTimer();
+            sendPing();
+        }
+    }
+
+    private void cancelTimer() {
         if (timer != null) {
             timer.cancel();
             timer = null;
@@ -71,16 +100,20 @@ public final class UnansweredEdits {
     private void check() {
         timer = null;
         double left = silentSince + PING_AFTER_MILLIS - timers.now();
-        if (!waiting.getAsBoolean()) {
+        if (!awoken && !waiting.getAsBoolean()) {
             outgoing = 0;
         } else if (pinged) {
             silent.run();
         } else if (left > 0) {
             timer = timers.schedule(left, this::check);
         } else {
-            pinged = true;
-            timer = timers.schedule(ANSWER_MILLIS + Timeouts.transfer(outgoing + incoming), this::check);
-            ping.run();
+            sendPing();
         }
+    }
+
+    private void sendPing() {
+        pinged = true;
+        timer = timers.schedule(ANSWER_MILLIS + Timeouts.transfer(outgoing + incoming), this::check);
+        ping.run();
     }
 }

@@ -1,0 +1,16 @@
+package dev.thalweg.platform.internal;
+
+import dev.thalweg.platform.Subscription;
+
+/** Implemented by the timers of a platform that notices when its connections may have ended without an event. */
+public interface WakeUps {
+    /** Receives the events. */
+    @FunctionalInterface
+    interface Listener {
+        /** Called when the computer has woken from sleep, the user has returned, or a network has become available. */
+        void wokeUp();
+    }
+
+    /** Calls a listener until the result is cancelled. */
+    Subscription onWakeUp(Listener listener);
+}
