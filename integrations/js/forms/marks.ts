@@ -5,6 +5,7 @@ import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { ReturnedValue } from "../stores/typed.js";
 import { addLook } from "./look.js";
+import { overlay } from "../internal/overlay.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 
@@ -106,6 +107,7 @@ export class Note {
     #created = false;
     #answers: readonly Answer[] = [];
     #buttons: Element | undefined;
+    #endOverlay: (() => void) | undefined;
 
     /**
      * @param find returns the page's own element
@@ -129,6 +131,7 @@ export class Note {
             if (!own) {
                 setAttribute(this.#element, "role", this.kind === "error" ? "alert" : "");
                 this.insert(this.#element);
+                this.#endOverlay = this.kind === "editor" ? overlay(this.#element as HTMLElement, this.controls.at(-1)!) : undefined;
             }
         }
         if (this.#element && this.#element.textContent !== text) {
@@ -136,6 +139,7 @@ export class Note {
         }
         if (this.#element && text === "" && this.#created) {
             this.#describe(this.#element.id, false);
+            this.#endOverlay?.();
             this.#element.remove();
         }
         this.#element = text === "" ? undefined : this.#element;
