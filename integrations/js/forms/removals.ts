@@ -1,7 +1,9 @@
 // Lets `thalweg-status` bring back the rows that the user has removed. The document's undo would take back their later edits first.
 
 import { displaysOf, type RemovedRow } from "../stores/shown.js";
+import { watch } from "../stores/values.js";
 import { pageChanged } from "../stores/work.js";
+import type { TreeNode } from "../thalweg-tree.js";
 import type { Container } from "../thalweg.js";
 import { copierOf, identifierOf, isNode } from "./sources.js";
 
@@ -19,15 +21,15 @@ export class Removals {
     constructor(private readonly container: Container, private readonly insert: (index: number, create: () => unknown) => boolean) {}
 
     /** Removes a row, and offers to bring it back. */
-    remove(rows: readonly unknown[] & { removeAt(index: number): void }, index: number): void {
+    remove(rows: TreeNode & readonly unknown[] & { removeAt(index: number): void }, index: number): void {
         const [row, previous] = [rows[index], index > 0 ? rows[index - 1] : undefined];
         const [identity, values, copy] = [identityOf(row), { ...row as object }, copierOf(row)];
         rows.removeAt(index);
         this.#show(identity, values, () => {
-            if (this.#offers.has(identity) && this.insert(rows.indexOf(previous) + 1 || index, copy)) {
+            const position = rows.indexOf(previous) + 1 || Math.min(index, rows.length);
+            if (this.#offers.has(identity) && this.insert(position, copy)) {
                 this.#hide(identity);
-                this.#show(values, values);
-                setTimeout(() => this.#hide(values), RESTORED_MILLIS);
+                this.#confirm(rows, rows[position], values);
             }
         });
         [...this.#offers.keys()].slice(0, -MAX_ROWS).forEach((each) => this.#hide(each));
@@ -42,6 +44,16 @@ export class Removals {
 
     clear(): void {
         this.#offers.forEach((_, key) => this.#hide(key));
+    }
+
+    /* Says that a row is back, unless a rejection or another edit takes it away again. */
+    #confirm(rows: TreeNode & readonly unknown[], row: unknown, values: object): void {
+        const unwatch = watch(rows, () => rows.includes(row) || this.#hide(values), "nodeChanged");
+        this.#show(values, values);
+        setTimeout(() => {
+            unwatch();
+            this.#hide(values);
+        }, RESTORED_MILLIS);
     }
 
     #show(key: unknown, values: object, undo?: () => void): void {
