@@ -1,8 +1,9 @@
 // Converts between what controls show and what is stored.
 
 import type { Format, Problem } from "./options.js";
-import { formProblem, INVALID } from "./problems.js";
+import { FAILED, formProblem, INVALID, REQUIRED } from "./problems.js";
 import type { Entered, Slot } from "./sources.js";
+import { booleanOf, normalDecimal, withoutExponent } from "../internal/spellings.js";
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLOutputElement;
 export type Parsed = { readonly value: unknown } | { readonly problem: Problem };
@@ -74,6 +75,11 @@ function choicesOf(controls: readonly Control[]): (readonly [{ value: string }, 
         (isSelect(control) ? Array.from(control.options, (option) => [option, "selected"] as const) : [[control, "checked"] as const]));
 }
 
+const textsIn = (controls: readonly Control[]) => choicesOf(controls.filter(isChoice)).map(([choice]) => choice.value);
+
+/* Without a schema, a checkbox is for a boolean. */
+const storesItsValue = ({ type }: Slot) => type === "string" || type === "number";
+
 export const chosenIn = (controls: readonly Control[]): string[] =>
     choicesOf(controls).filter(([choice, flag]) => Reflect.get(choice, flag)).map(([choice]) => choice.value);
 
@@ -102,9 +108,9 @@ function parseNumber(text: string, control: Control | undefined, type: string, f
         return format === "integer" ? problem("integer", "formUngrouped", `${whole}${digits}`)
             : problem("number", "formAmbiguous", typed, `${whole}${digits}`, `${whole}${separator}${digits}`);
     }
-    const exponent = isNumeric(control) ? "(e[+-]?[0-9]{1,3})?" : "";
+    const exponent = isNumeric(control) || control && isChoice(control) ? "(e[+-]?[0-9]{1,3})?" : "";
     const pattern = new RegExp(`^[+-]?([0-9]+|[0-9]*[.,][0-9]+)${exponent}$`, "i");
-    const plain = ungrouped(typed).replace(",", ".").replace(/^\+/, "");
+    const plain = withoutExponent(ungrouped(typed).replace(",", ".").replace(/^\+/, ""));
     if (!pattern.test(ungrouped(typed)) || !Number.isFinite(Number(plain))) {
         return format === "integer" ? problem("integer", "formInteger") : problem("number", "formNumber", `1234${separator}5`);
     }
@@ -123,12 +129,70 @@ function parseDate(text: string, format: Format, [pattern, example]: readonly [s
     return { value: format === "instant" ? new Date(text).toJSON() : text };
 }
 
-/** Converts the texts of choices to the type of a list's elements. What the schema does not tell follows from the stored ones. */
-function parseList(elements: readonly unknown[], slot: Slot): Parsed {
+/**
+ * Returns the boolean for a text. One that is no spelling of a boolean is false beside a choice that means true, like `none` beside `true`.
+ *
+ * @param choices undefined for a component, which does not reveal them. Then only letters such as Y and N are refused
+ */
+export function parseBoolean(text: string, choices: readonly string[] | undefined): Parsed {
+    const value = booleanOf(text);
+    if (value !== undefined || (choices ? choices.some(booleanOf) : text.trim().length !== 1)) {
+        return { value: value === true };
+    }
+    if (choices?.length === 0) {
+        return { problem: INVALID };
+    }
+    console.warn(`Thalweg cannot store "${text}" as a boolean. The choices must be true and false, on and off, yes and no, or 1 and 0.`);
+    return { problem: FAILED };
+}
+
+/* Returns what the spellings of one value have in common. Only texts have no other spellings. */
+function meaningOf(text: string, type: string | undefined, format: Format | undefined): unknown {
+    if (type === "boolean") {
+        return booleanOf(text);
+    }
+    if (type === "number" || format === "decimal" || format === "integer") {
+        const parsed = parseNumber(withoutExponent(text.trim()), undefined, "string", "decimal", ".");
+        return "value" in parsed ? normalDecimal(parsed.value as string) : undefined;
+    }
+    return format === "time" || format === "datetime" ? text.replace(/(:\d\d):00$/, "$1") : text;
+}
+
+/** Returns the choice that stands for a stored value. One with the same text wins. */
+function choiceFor(value: unknown, choices: readonly string[], type: string | undefined, format: Format | undefined): string | undefined {
+    const text = String(value);
+    if (choices.includes(text)) {
+        return text;
+    }
+    const meaning = meaningOf(text, type, format);
+    const find = (wanted: unknown) => choices.find((each) => each.trim() !== "" && meaningOf(each, type, format) === wanted);
+    return meaning === undefined ? undefined : find(meaning) ?? (value === false && choices.some(booleanOf) ? find(undefined) : undefined);
+}
+
+/** Returns the type of a list's elements. What the schema does not tell follows from the stored ones. */
+function elementTypeOf(slot: Slot): string | undefined {
     const stored = slot.get();
-    const type = slot.elementType ?? (slot.format === "integer" ? "number" : Array.isArray(stored) ? typeof stored[0] : undefined);
-    const value = elements.map((each) => (typeof each !== "string" ? each
-        : type === "number" ? (each.trim() === "" ? NaN : Number(each)) : type === "boolean" ? each === "true" : each));
+    return slot.elementType ?? (slot.format === "integer" ? "number" : Array.isArray(stored) ? typeof stored[0] : undefined);
+}
+
+/** Returns the elements of a stored list, each with its choice if the page has one. */
+function elementsOf(controls: readonly Control[], slot: Slot): { value: unknown; choice: string | undefined }[] {
+    const [stored, choices, type] = [slot.get(), textsIn(controls), elementTypeOf(slot)];
+    return Array.isArray(stored) ? Array.from(stored, (value: unknown) => ({ value, choice: choiceFor(value, choices, type, slot.format) })) : [];
+}
+
+/** Converts the texts of choices to the type of a list's elements. */
+function parseList(elements: readonly unknown[], slot: Slot, choices?: readonly string[]): Parsed {
+    const type = elementTypeOf(slot);
+    const value: unknown[] = [];
+    for (const each of elements) {
+        const parsed = type === "boolean" && (typeof each === "string" || typeof each === "number") ? parseBoolean(String(each), choices)
+            : { value: type === "number" && typeof each === "string" ? (each.trim() === "" ? NaN : Number(each)) : each };
+        if ("problem" in parsed) {
+            return parsed;
+        }
+        value.push(parsed.value);
+    }
     return value.some((each) => typeof each === "number" && !Number.isFinite(each)) ? { problem: INVALID } : { value };
 }
 
@@ -152,20 +216,30 @@ export function setError(control: Control, message: string): void {
     control.setCustomValidity(message);
 }
 
-/** Returns the value that the controls of a field have, or why it cannot be stored. */
-export function parse(controls: readonly Control[], control: Control, slot: Slot): Parsed {
+/**
+ * Returns the value that the controls of a field have, or why it cannot be stored.
+ *
+ * @param careful whether a `required` select must not be emptied
+ */
+export function parse(controls: readonly Control[], control: Control, slot: Slot, careful = false): Parsed {
     if (isList(controls, slot)) {
-        const choices = choicesOf(controls);
-        const stored = Array.isArray(slot.get()) ? Array.from(slot.get() as unknown[]) : [];
         const chosen = chosenIn(controls);
         // A value for which the page has no choice stays.
-        const kept = stored.filter((each) => chosen.includes(String(each)) || !choices.some(([choice]) => choice.value === String(each)));
-        return parseList([...kept, ...chosen.filter((each) => !kept.map(String).includes(each))], slot);
+        const kept = elementsOf(controls, slot).filter(({ choice }) => choice === undefined || chosen.includes(choice));
+        const added = chosen.filter((each) => !kept.some(({ choice }) => choice === each));
+        return parseList([...kept.map(({ value }) => value), ...added], slot, textsIn(controls));
     }
+    const { value, checked } = control as HTMLInputElement;
     if (control.type === "checkbox") {
-        return { value: (control as HTMLInputElement).checked };
+        return storesItsValue(slot) ? parseText(checked ? value : "", control, slot) : { value: checked };
     }
-    return (isChoice(control) ? undefined : violation(control)) ?? parseText(control.value, control, slot);
+    if (!isChoice(control)) {
+        return violation(control) ?? parseText(value, control, slot);
+    }
+    if (careful && isSelect(control) && control.required && value === "" && textOf(control, slot) !== "") {
+        return { problem: REQUIRED };
+    }
+    return value.trim() !== "" && kindOf(control, slot).type === "boolean" ? parseBoolean(value, textsIn(controls)) : parseText(value, control, slot);
 }
 
 /** Returns a time in the user's zone, as `datetime-local` has it. */
@@ -191,7 +265,9 @@ export function parseValue(value: unknown, control: Control | undefined, slot: S
     }
     if (typeof value === "number") {
         const type = slot.type ?? (slot.format === "decimal" || typeof slot.get() === "string" ? "string" : "number");
-        return type === "number" && slot.format !== "integer" && Number.isFinite(value) ? { value } : parseNumber(String(value), undefined, type, slot.format, ".");
+        return type === "boolean" ? parseBoolean(String(value), [])
+            : type === "number" && slot.format !== "integer" && Number.isFinite(value) ? { value }
+                : parseNumber(withoutExponent(String(value)), undefined, type, slot.format, ".");
     }
     if (typeof value !== "string" && value != null) {
         return { value };
@@ -207,10 +283,10 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
     const { type, format } = kindOf(control, slot);
     const free = type === "string" && format === undefined;
     if ((free ? text : text.trim()) === "") {
-        return slot.empty ?? (free ? { value: "" } : problem("required", "formRequired"));
+        return slot.empty ?? (free ? { value: "" } : { problem: REQUIRED });
     }
     if (type === "boolean") {
-        return { value: text === "true" };
+        return parseBoolean(text, control && []);
     }
     const date = DATES.get(format);
     return type === "number" || format === "decimal" || format === "integer" ? parseNumber(text, control, type, format, separator)
@@ -243,7 +319,8 @@ export function textOf(control: Control | undefined, slot: Slot): string {
         return localText(time);
     }
     // Date inputs refuse more than milliseconds.
-    return control && isDate(control) || DATES.has(format) ? text.replace(/(\.\d{3})\d+$/, "$1") : type === "number" || format === "decimal" ? text.replace(".", separatorOf(control)) : text;
+    return control && isDate(control) || DATES.has(format) ? text.replace(/(\.\d{3})\d+$/, "$1")
+        : type === "number" || format === "decimal" ? withoutExponent(text).replace(".", separatorOf(control)) : text;
 }
 
 /** Makes the controls of a field show the stored value. A select without options gets the values of an enum. */
@@ -258,13 +335,17 @@ export function show(controls: readonly Control[], slot: Slot): void {
         }
     }
     if (isList(controls, slot)) {
-        showChosen(controls, Array.isArray(value) ? value.map(String) : []);
+        showChosen(controls, elementsOf(controls, slot).flatMap(({ choice }) => choice ?? []));
         return;
     }
+    const first = controls.find(isChoice);
+    const { type, format } = kindOf(first, slot);
+    const isPlain = value !== undefined && typeof value !== "object" && format !== "instant";
+    const choice = first && isPlain ? choiceFor(value, textsIn(controls), type, format) : undefined;
     for (const control of controls) {
-        const text = textOf(control, slot);
+        const text = (isChoice(control) ? choice : undefined) ?? textOf(control, slot);
         if (control.type === "checkbox" || control.type === "radio") {
-            (control as HTMLInputElement).checked = control.type === "radio" ? control.value === text : value === true;
+            (control as HTMLInputElement).checked = control.type === "radio" || storesItsValue(slot) ? control.value === text : value === true;
         } else if (control.value !== text || control.validity.badInput || isSelect(control) && control.selectedIndex < 0) {
             control.value = text;
         }

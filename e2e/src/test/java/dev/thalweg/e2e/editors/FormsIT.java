@@ -512,7 +512,8 @@ class FormsIT extends OrderForms {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned", "selection"})
+    @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned", "selection",
+            "spellings"})
     void statesAndReturnedWorkInNode(String name) throws IOException {
         ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }
