@@ -3,9 +3,9 @@
 import { acceptClick } from "../internal/clicks.js";
 import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
+import { overlay } from "../internal/overlay.js";
 import type { ReturnedValue } from "../stores/typed.js";
 import { addLook } from "./look.js";
-import { overlay } from "../internal/overlay.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 

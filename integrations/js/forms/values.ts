@@ -1,9 +1,9 @@
 // Converts between what controls show and what is stored.
 
+import { booleanOf, normalDecimal, withoutExponent } from "../internal/spellings.js";
 import type { Format, Problem } from "./options.js";
 import { FAILED, formProblem, INVALID, REQUIRED } from "./problems.js";
 import type { Entered, Slot } from "./sources.js";
-import { booleanOf, normalDecimal, withoutExponent } from "../internal/spellings.js";
 
 export type Control = HTMLInputElement | HTMLTextAreaElement | HTMLSelectElement | HTMLOutputElement;
 export type Parsed = { readonly value: unknown } | { readonly problem: Problem };
@@ -239,8 +239,12 @@ export function parse(controls: readonly Control[], control: Control, slot: Slot
     if (careful && isSelect(control) && control.required && value === "" && textOf(control, slot) !== "") {
         return { problem: REQUIRED };
     }
-    return value.trim() !== "" && kindOf(control, slot).type === "boolean" ? parseBoolean(value, textsIn(controls)) : parseText(value, control, slot);
+    return parseChoice(value, controls, control, slot);
 }
+
+/** Returns what is stored for one of the choices of some controls, or with an empty text for none. */
+export const parseChoice = (text: string, controls: readonly Control[], control: Control, slot: Slot): Parsed =>
+    (text.trim() !== "" && kindOf(control, slot).type === "boolean" ? parseBoolean(text, textsIn(controls)) : parseText(text, control, slot));
 
 /** Returns a time in the user's zone, as `datetime-local` has it. */
 const localText = (time: Date) => new Date(time.getTime() - time.getTimezoneOffset() * 60_000).toJSON().slice(0, 19).replace(/:00$/, "");
