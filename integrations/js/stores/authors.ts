@@ -14,6 +14,12 @@ export interface Author {
 /* The authors of the documents that are shown, and else the last one. */
 const viewers = new Set<{ readonly author: Author }>();
 let last: Author | undefined;
+/* The work for whose document the backend has named another user than its author: logins.ts. */
+const ofOtherUsers = new WeakSet<Author>();
+
+export const isOfOtherUser = (work: Author): boolean => ofOtherUsers.has(work);
+
+export const setOfOtherUser = (work: Author, isOther: boolean): void => void ofOtherUsers[isOther ? "add" : "delete"](work);
 
 function isSame(work: Author, viewer: Author): boolean {
     const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
@@ -26,8 +32,8 @@ function isSame(work: Author, viewer: Author): boolean {
 
 /** Returns whether some work belongs to the user of a document, by default of any that the page shows or has shown last. */
 export function belongsTo(work: Author, viewer?: Author): boolean {
-    const present = viewer ? [viewer] : viewers.size > 0 ? Array.from(viewers, ({ author }) => author) : [last ?? work];
-    return present.some((each) => each === work || isSame(work, each));
+    const present = viewer ? [viewer] : viewers.size > 0 ? Array.from(viewers, ({ author }) => author) : [last ?? {}];
+    return present.some((each) => each === work || !isOfOtherUser(work) && isSame(work, each));
 }
 
 /** Counts an author as the user of the page until the returned function is called. */

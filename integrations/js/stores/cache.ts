@@ -1,3 +1,5 @@
+import { isOfOtherUser } from "./authors.js";
+import { canCheckAuthor, checkLeftWork } from "./logins.js";
 import type { Unsubscribe } from "./store.js";
 import { CLEARED, closingOf, page, pageChanged, type DocumentWork } from "./work.js";
 
@@ -15,6 +17,8 @@ export interface Opener<T> {
      * @param wanted whether a component has asked for the document
      */
     open(replace: (next: T) => void, wanted: boolean): Promise<T>;
+    /** Returns whether the present user may continue with a document that was left open for its work. Without it, anybody may. */
+    mayTakeOver?(work: DocumentWork): Promise<boolean>;
     work(value: T): DocumentWork;
 }
 
@@ -38,17 +42,19 @@ export const wantedDocuments = (): Wanted[] => [...wanted];
 export const isTemporary = (error: unknown): boolean => (error as { retryable?: unknown } | undefined)?.retryable === true;
 
 /** What an entry needs of its cache. */
-interface Owner {
+interface Owner<T> {
     /** @param work that of a closed document whose edits wait in its store for the next login */
     remove(work?: DocumentWork): void;
     connected(): void;
+    /** Returns the entries of the same document that were set aside, the latest first. */
+    earlier(): Entry<T>[];
 }
 
 /** A document that is shared by all components that use it. It is closed after the last one, when its work is saved or dismissed. */
 class Entry<T> implements Wanted {
     state: State<T>;
     readonly #opener: Opener<T>;
-    readonly #owner: Owner;
+    readonly #owner: Owner<T>;
     readonly #components = new Set<() => void>();
     #timer: ReturnType<typeof setTimeout> | undefined;
     #reported = false;
@@ -60,8 +66,10 @@ class Entry<T> implements Wanted {
     #busy = false;
     /* Ends the showing of the document, or the wait for the next attempt to open it. */
     #endUse: Unsubscribe | undefined;
+    /* The entry that has taken the document over, and gets its replacements. */
+    #successor: Entry<T> | undefined;
 
-    constructor(opener: Opener<T>, owner: Owner, left: boolean) {
+    constructor(opener: Opener<T>, owner: Owner<T>, left: boolean) {
         this.#opener = opener;
         this.#owner = owner;
         this.#left = left;
@@ -77,13 +85,43 @@ class Entry<T> implements Wanted {
         return this.#left && this.work?.closed === true;
     }
 
+    /** Whether it is open only because of its work, and another user may have logged in since. */
+    get needsCheck(): boolean {
+        const work = this.#left && this.#opener.mayTakeOver ? this.work : undefined;
+        return work !== undefined && (canCheckAuthor(work) || isOfOtherUser(work));
+    }
+
     async #open(after?: Promise<unknown>): Promise<void> {
         this.#opening = true;
-        const open = () => this.#opener.open((value) => this.#settle({ value }), !this.#left);
-        this.#settle(await (after ? after.then(open, open) : open()).then((value) => ({ value }), (error: unknown) => ({ error })));
+        const anew = () => this.#opener.open((value) => this.#settle({ value }), !this.#left);
+        const open = () => (this.#left || this.#owner.earlier().length === 0 ? anew() : this.#takeOver().then((value) => value ?? anew()));
+        const state = await (after ? after.then(open, open) : open()).then((value) => ({ value }), (error: unknown) => ({ error }));
+        this.#settle(state);
+        if (!("error" in state && isTemporary(state.error))) {
+            checkLeftWork(this.work);
+        }
+    }
+
+    /* Returns the document that the present user has left open, if there is one. Those of others stay open for their work. */
+    async #takeOver(): Promise<T | undefined> {
+        for (const other of this.#owner.earlier()) {
+            const isAuthor = !other.ended && await this.#opener.mayTakeOver?.(other.work!);
+            if (other.ended) {
+                await other.close();
+            } else if (isAuthor && this.#owner.earlier().includes(other) && "value" in other.state) {
+                clearTimeout(other.#timer);
+                other.#successor = this;
+                other.#owner.remove();
+                return other.state.value;
+            }
+        }
+        return undefined;
     }
 
     #settle(state: State<T>): void {
+        if (this.#successor) {
+            return this.#successor.#settle(state);
+        }
         if ("opening" in this.state) {
             awaited.delete(this.state.opening);
         }
@@ -219,14 +257,21 @@ class Entry<T> implements Wanted {
     }
 }
 
-/** The open documents of one user, by key. */
+/** The open documents of one client, by key. */
 export class Cache<T> {
     readonly #entries = new Map<string, Entry<T>>();
+    /* The left documents that were wanted again, with their keys. Each waits here for its author, or until its work is saved. */
+    readonly #setAside = new Map<Entry<T>, string>();
     /* The left documents whose edits wait in their store, because the login has expired. */
     readonly #signedOut = new Map<string, { readonly opener: Opener<T>; readonly work: DocumentWork }>();
 
     state(key: string): State<T> | undefined {
-        return this.#entries.get(key)?.state;
+        return this.#usable(key)?.state;
+    }
+
+    #usable(key: string): Entry<T> | undefined {
+        const entry = this.#entries.get(key);
+        return entry?.needsCheck ? undefined : entry;
     }
 
     /** @param left whether no component is going to use it */
@@ -235,13 +280,17 @@ export class Cache<T> {
             void this.#entries.get(key)!.close();
         }
         let entry = this.#entries.get(key);
-        if (!entry) {
+        if (!entry || !left && entry.needsCheck) {
+            if (entry) {
+                this.#setAside.set(entry, key);
+            }
             const remove = (work?: DocumentWork) => {
-                if (this.#entries.get(key) === entry && this.#entries.delete(key) && work) {
+                if ((this.#setAside.delete(entry!) || this.#entries.get(key) === entry && this.#entries.delete(key)) && work) {
                     this.#signedOut.set(key, { opener, work });
                 }
             };
-            this.#entries.set(key, entry = new Entry(opener, { remove, connected: () => this.#resume(key) }, left));
+            const earlier = () => [...this.#setAside.keys()].filter((each) => this.#setAside.get(each) === key).toReversed();
+            this.#entries.set(key, entry = new Entry(opener, { remove, earlier, connected: () => this.#resume(key) }, left));
         }
         return entry;
     }
@@ -265,9 +314,9 @@ export class Cache<T> {
 
     /** Keeps a document open until the returned function is called. */
     retain(key: string, render: () => void): () => void {
-        const entry = this.#entries.get(key);
+        const entry = this.#usable(key);
         if (!entry) {
-            // It was closed while the component was hidden. Rendering opens it again.
+            // It was closed or left while the component was hidden. Rendering opens it again.
             render();
         }
         return entry?.retain(render) ?? (() => {});

@@ -1,6 +1,7 @@
 import type { Edit, Session, TextDocument, TextOptions } from "../thalweg-local.js";
 import type { Container, ContainerSchema, OpenOptions, ThalwegClient } from "../thalweg.js";
 import { Cache, type Opener } from "./cache.js";
+import { checkAuthor, recordingLogin } from "./logins.js";
 import { stopSenders } from "./senders.js";
 import { recordReplacement } from "./status.js";
 import { storeOf, type Store } from "./store.js";
@@ -63,6 +64,7 @@ export function documentRequest<S extends ContainerSchema>(
             await stopSenders(client, id);
             return follow(await client.open(id, schema, options));
         },
+        mayTakeOver: checkAuthor,
         work: workOf,
     } };
 }
@@ -70,11 +72,14 @@ export function documentRequest<S extends ContainerSchema>(
 export function textRequest(name: string, options: Omit<TextOptions, "signal">): Request<OpenText> {
     return { cache: cacheOf(texts, options.tokenProvider), key: JSON.stringify([name, options.url, options.tenant, options.store]), opener: {
         async open() {
-            const opened = await (await import("../thalweg-local.js")).openText(name, options);
+            const [tokenProvider, record] = recordingLogin(options.tokenProvider);
+            const opened = await (await import("../thalweg-local.js")).openText(name, { ...options, tokenProvider });
+            record(workOf(opened));
             recordClosing(opened.session);
             Object.assign(workOf(opened), { id: name, tokenProvider: options.tokenProvider, hasStore: options.store !== undefined }).adopt();
             return opened;
         },
+        mayTakeOver: checkAuthor,
         work: workOf,
     } };
 }

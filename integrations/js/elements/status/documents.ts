@@ -3,6 +3,7 @@
 import { belongsTo } from "../../stores/authors.js";
 import type { WaitingDocument } from "../../stores/backlog.js";
 import { wantedDocuments, type Wanted } from "../../stores/cache.js";
+import { checkLeftWork } from "../../stores/logins.js";
 import { statusStore, type Status } from "../../stores/status.js";
 import { all, type Store, type Unsubscribe } from "../../stores/store.js";
 import { page, pageChanged, trackedWork, watchPage, type DocumentWork } from "../../stores/work.js";
@@ -17,6 +18,9 @@ export interface Covered {
 }
 
 export type Waiting = WaitingDocument & { readonly retry: () => void };
+
+/* Without an answer, the backend is probably unreachable, and then nobody else has logged in. */
+const CHECK_MILLIS = 2_000;
 
 const active = new Set<Documents>();
 let keys = 0;
@@ -33,6 +37,8 @@ export class Documents {
     checking = false;
     readonly #followed = new Map<DocumentWork, { readonly store: Store<Status>; readonly key: number; readonly stop: Unsubscribe }>();
     #own: DocumentWork | undefined;
+    /* The left work whose author is being checked. Undefined until the element has been in the page. */
+    #unchecked: Set<DocumentWork> | undefined;
 
     constructor(private readonly changed: () => void) {}
 
@@ -41,12 +47,30 @@ export class Documents {
         this.#own = own;
         page.hasStatus = true;
         active.add(this);
+        this.#unchecked ??= this.#check(own);
         pageChanged();
         return all(watchPage(this.changed), own?.show(), () => {
             active.delete(this);
             this.#follow([]);
             pageChanged();
         });
+    }
+
+    /* A page gets a new status after a login, also if it opens no document. */
+    #check(own: DocumentWork | undefined): Set<DocumentWork> {
+        const checks = checkLeftWork(own);
+        const unchecked = new Set(checks.keys());
+        checks.forEach((check, work) => {
+            const end = () => unchecked.delete(work) && this.changed();
+            void check.then(end);
+            setTimeout(end, CHECK_MILLIS);
+        });
+        return unchecked;
+    }
+
+    /** Returns whether some work may be that of the previous user, so that its words must not be shown yet. */
+    isUnchecked({ work }: Covered): boolean {
+        return this.#unchecked?.has(work) === true && !work.shown;
     }
 
     /** Finds the documents, and reads their statuses. */

@@ -37,6 +37,12 @@ class ReactIT {
     }
 
     @Test
+    void theNextUserOfAClientGetsNoDocumentOfThePreviousOne() throws Exception {
+        ProcessCommand.of("node", "--preserve-symlinks", "next-user.mjs", browser.server().address(""))
+                .folder(Samples.install(PROJECT)).limit(LIMIT).run();
+    }
+
+    @Test
     void stringsThatAPageOnlyShowsStaySmall() throws Exception {
         ProcessCommand.of("node", "--preserve-symlinks", "read-strings.test.mjs").folder(Samples.install(PROJECT))
                 .limit(LIMIT).run();
