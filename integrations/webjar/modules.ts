@@ -6,7 +6,7 @@ import { isProgram, type Sources } from "./sources.js";
 
 const [BACKEND, COMMENTS, EDITOR, ELEMENTS, FORMS, INBOX, SUGGESTIONS] =
     ["backend", "comments", "editor", "elements", "forms", "inbox", "suggestions"].map((name) => `${name}/index.js`);
-/** What `thalweg-document` runs. It is no subpath. */
+/** What `thalweg-document` runs. It is no subpath of the package. */
 const DOCUMENT = "document/element.js";
 
 /** Lets Chromium compile all functions of a file while it arrives, instead of each at its first call. */

@@ -8,7 +8,7 @@ const IMPORT = /^(?:(?:import|export) [^;"]* from|import) "([^"]+)"/gm;
 export const isProgram = (file: string) => !file.includes("/");
 
 export class Sources {
-    /** The file of each name that pages can import. Browsers do not need the servers for Cloudflare and Deno. */
+    /** The file of each name that pages can import. Browsers do not need the servers for Cloudflare and Deno, and document.js defines the tag. */
     readonly subpaths: ReadonlyMap<string, string>;
     /** With their source maps and WebAssembly. */
     readonly programs: readonly string[];
@@ -16,7 +16,7 @@ export class Sources {
 
     constructor(readonly folder: string) {
         const subpaths = Object.entries<{ default: string }>(JSON.parse(this.read("package.json").toString()).exports);
-        this.subpaths = new Map(subpaths.filter(([name]) => !/json|css|cloudflare|deno/.test(name))
+        this.subpaths = new Map(subpaths.filter(([name]) => !/json|css|cloudflare|deno|document/.test(name))
             .map(([name, { default: file }]) => [`thalweg${name.slice(1)}`, posix.normalize(file)]));
         this.programs = readdirSync(folder).filter((file) => /\.(js|js\.map|wasm)$/.test(file) && !file.startsWith("hub."));
     }

@@ -1,6 +1,7 @@
 // Connects pages to the routes of their backend, such as those of the Spring Boot starter.
 
 import { setMultiTenant } from "../internal/hooks.js";
+import { giveBackend, JSON_HEADERS } from "../internal/starter.js";
 import type { TokenProvider } from "../thalweg.js";
 
 export interface BackendRequestOptions {
@@ -28,7 +29,7 @@ export interface BackendOptions {
 
 const TIMEOUT_MILLIS = 20_000;
 /** A page that knows the last answer does not wait longer for a new one. */
-const PATIENCE_MILLIS = 2_000;
+const KNOWN_MILLIS = 2_000;
 /** An older page does not use preloaded responses, because the user or their access may have changed. */
 const PRELOAD_MILLIS = 30_000;
 
@@ -44,7 +45,8 @@ interface Early {
 
 /** An error in the form that clients expect of token providers. */
 class BackendError extends Error {
-    constructor(message: string, readonly status: number, readonly retryable: boolean) {
+    /** @param userId that of a refused user, if the backend has named it */
+    constructor(message: string, readonly status: number, readonly retryable: boolean, readonly userId?: unknown) {
         super(message);
     }
 }
@@ -82,7 +84,7 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
     let service: Service;
     try {
         const early = { url: plain, fits: (body: Body) => !tenant || body.tenant === tenant };
-        const answer = parse(await get(url, options, known ? PATIENCE_MILLIS : TIMEOUT_MILLIS, early));
+        const answer = parse(await get(url, options, known ? KNOWN_MILLIS : TIMEOUT_MILLIS, early));
         if (!answer) throw new BackendError(`${url} did not respond with a url and a tenant`, 0, true);
         if (tenant && answer.tenant !== tenant) {
             throw new BackendError(`the backend serves the tenant ${answer.tenant}, not ${tenant}`, 403, false);
@@ -125,6 +127,32 @@ export function backendTokens(base = "/thalweg", options: BackendRequestOptions 
     };
 }
 
+/**
+ * Tells the elements how to reach the Spring Boot starter: `thalweg-document`, `thalweg-inbox`, and the uploads of `thalweg-editor`. Call it
+ * once, before they are in the page.
+ *
+ * ```js
+ * setBackend("https://api.example.org/thalweg", {
+ *     fetch: async (url, init) => fetch(url, { ...init, headers: { ...init.headers, Authorization: `Bearer ${await accessToken()}` } }),
+ * });
+ * ```
+ *
+ * `fetch` is called for each request to the origin of `base`, and never for another one. If nobody is logged in, send the request without a
+ * token: an error that `fetch` throws counts as a lost connection. The starter gives its CSRF token only to its own origin, so with cookies
+ * from another one, `fetch` must add that token to each `POST`.
+ *
+ * @param base the URL below which the backend has its routes, with the context path
+ */
+export function setBackend(base: string, options: BackendRequestOptions = {}): void {
+    if (typeof base !== "string" || options.fetch !== undefined && typeof options.fetch !== "function") {
+        throw new TypeError(`setBackend takes a URL and { fetch } with a function, was given ${String(base)} and { fetch: ${String(options.fetch)} }`);
+    }
+    // A server that renders the page has no elements, and may have no absolute URL.
+    if (globalThis.document) {
+        giveBackend({ url: route(base, "").slice(0, -1), fetch: options.fetch });
+    }
+}
+
 /** Returns the tenant that a token names, unless it is no JWT. */
 function tenantOf(token: string): unknown {
     try {
@@ -153,8 +181,7 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
         const ready = options.fetch ? undefined : await preloaded(url, signal) ?? await preloaded(early.url, signal);
         if (ready && early.fits(ready)) return ready;
         response = await send(url, {
-            // With these, Spring Security shows no password dialog, and does not return to this URL after a login.
-            headers: { Accept: "application/json", "X-Requested-With": "XMLHttpRequest" },
+            headers: { ...JSON_HEADERS },
             redirect: "manual",
             // After Back, browsers would use the token of the previous user.
             cache: "no-store",
@@ -181,7 +208,7 @@ async function get(url: string, options: BackendRequestOptions, timeout: number,
     const challenged = /\binsufficient_scope\b/.test(response.headers.get("WWW-Authenticate") ?? "");
     const refused = status === 403 && (challenged || (body !== undefined && body.timestamp === undefined));
     const message = typeof body?.message === "string" && body.message ? body.message : `${url} responded with ${status}`;
-    throw new BackendError(message, status, !refused);
+    throw new BackendError(message, status, !refused, body?.userId);
 }
 
 /** Returns the successful response that a link of the page has requested. A browser gives it to one request without options. */

@@ -11,7 +11,6 @@ import { detailsOf } from "./opening.js";
 
 /** What stays with a container while elements come and go. */
 interface Shared {
-    readonly value: FormValue;
     /** By the names of texts; the empty one stands for fields and rows. */
     readonly comments: Map<string, Comments>;
     readonly suggestions: Map<string, Suggestions>;
@@ -21,28 +20,29 @@ const shared = new WeakMap<Container, Shared>();
 
 function sharedOf(container: Container): Shared {
     if (!shared.has(container)) {
-        const { link, configuration } = detailsOf(container);
-        const tree = container.initialObjects[link.tree] as unknown as { viewWith(configuration: unknown): { root: FormValue } };
-        shared.set(container, { value: tree.viewWith(configuration).root, comments: new Map(), suggestions: new Map() });
+        shared.set(container, { comments: new Map(), suggestions: new Map() });
     }
     return shared.get(container)!;
 }
 
 const once = <T>(made: Map<string, T>, key: string, make: () => T): T => made.get(key) ?? made.set(key, make()).get(key)!;
 
+/* It has these members once it is defined. */
+type Editor = Element & { readonly dom?: Node; readonly text?: string };
+
+/* The attribute sets the property. React and Vue set only the property. */
+const textOf = (editor: Editor) => editor.text ?? "";
+
 /* Reconnecting makes an element render anew. */
 const restart = (element: Element) => element.parentNode!.insertBefore(element, element.nextSibling);
 
 export class Bindings {
-    readonly value: FormValue;
     readonly #forms = new Map<Element, { readonly end: () => void; readonly comments: Comments | undefined }>();
     readonly #elements = new Set<Element>();
     readonly #warned = new Set<string>();
 
     /** @param modules those that have been loaded */
-    constructor(private readonly host: Element, readonly container: Container, private readonly modules: Partial<Modules>) {
-        this.value = sharedOf(container).value;
-    }
+    constructor(private readonly host: Element, readonly container: Container, readonly value: FormValue, private readonly modules: Partial<Modules>) {}
 
     /** Binds the descendants that the element has now. */
     update(): void {
@@ -117,12 +117,13 @@ export class Bindings {
             this.#elements.add(Object.assign(element, properties));
             element.toggleAttribute(LIVE, true);
         };
-        const textOf = (editor: Element) => editor.getAttribute("text") ?? "";
-        const editors = own<Element & { readonly dom: Node }>(host, "thalweg-editor").filter((editor) => link.html.includes(textOf(editor))
-            || this.#warn(`thalweg-editor is not bound: its text must be one of the link's HTML columns (${link.html.join(", ")}), was "${textOf(editor)}"`));
+        const editors = own<Editor>(host, "thalweg-editor")
+            .filter((editor) => editor.dom !== undefined || this.#warn("thalweg-editor is not bound until the page imports thalweg/editor"))
+            .filter((editor) => link.html.includes(textOf(editor))
+                || this.#warn(`thalweg-editor is not bound: its text must be one of the link's HTML columns (${link.html.join(", ")}), was "${textOf(editor)}"`));
         for (const editor of editors) {
             // A swap has replaced the children of a running editor.
-            if (!editor.contains(editor.dom)) {
+            if (!editor.contains(editor.dom!)) {
                 restart(editor);
             }
             give(editor, { container, comments: this.#comments(textOf(editor)), suggestions: this.#suggestions(textOf(editor)) });

@@ -1,30 +1,40 @@
 // Follows a thalweg-document while it is in the page: its document, its descendants, and the modules that these need.
 
-import { page } from "../stores/work.js";
+import { outdatedForms } from "../stores/outdated.js";
+import type { Unsubscribe } from "../stores/store.js";
+import { page, pageChanged } from "../stores/work.js";
+import type { Container } from "../thalweg.js";
 import { Bindings } from "./bindings.js";
 import { block, ELEMENTS, FORMS, LIVE, own } from "./controls.js";
-import type { Shown } from "./loader.js";
+import type { Bound } from "./definition.js";
 import type { Modules } from "./modules.js";
 import { followLibraries } from "./navigation.js";
-import { detailsOf, storeOf, type Source } from "./opening.js";
-import type { Link } from "./requests.js";
+import { detailsOf, openingOf, type DocumentRequest } from "./opening.js";
+import type { RowLink } from "./requests.js";
+
+export { whenSaved } from "../stores/work.js";
 
 /** The time from an element's arrival in the page, or a change of its attributes, until the next. */
-export interface Visit extends Source {
+export interface Visit extends DocumentRequest {
     readonly signal: AbortSignal;
     /** Tells the user that editing is impossible. */
     readonly fail: (error: unknown) => void;
     /** Sets the element's properties. */
-    readonly show: (shown: Shown | undefined) => void;
+    readonly show: (bound: Bound | undefined) => void;
 }
 
 const RELEVANT = `${ELEMENTS}, form, input, textarea, select`;
 /* The status is loaded after the first key is possible, unless the service keeps the page waiting for this long. */
-const PATIENCE_MILLIS = 1_000;
+const STATUS_DELAY_MILLIS = 1_000;
+
+/* Those of the elements in the page. */
+const updates = new Set<() => void>();
 
 followLibraries();
+// A bundled page imports the editor itself, perhaps later.
+void customElements.whenDefined("thalweg-editor").then(() => updates.forEach((update) => update()));
 
-function filesFor(host: Element, link: Link | undefined): (keyof Modules)[] {
+function filesFor(host: Element, link: RowLink | undefined): (keyof Modules)[] {
     const has = (selector: string) => own(host, selector).length > 0;
     const editors = has("thalweg-editor");
     const files = {
@@ -50,10 +60,11 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
     const { signal } = visit;
     const modules: Partial<Modules> = {};
     const requested = new Set<keyof Modules>();
-    let link: Link | undefined;
+    let link: RowLink | undefined;
     let bindings: Bindings | undefined;
     let patience: ReturnType<typeof setTimeout> | undefined;
     let failed = false;
+    let watched: { readonly container: Container; readonly stop: Unsubscribe } | undefined;
 
     const fail = (error: unknown) => {
         failed = true;
@@ -71,9 +82,19 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         return file in modules;
     };
     const release = () => {
-        bindings?.end();
+        const ended = bindings;
         bindings = undefined;
-        visit.show(undefined);
+        if (ended) {
+            ended.end();
+            visit.show(undefined);
+            host.dispatchEvent(new Event("thalweg-close", { bubbles: true }));
+        }
+    };
+    const watch = (container: Container | undefined) => {
+        if (container !== watched?.container) {
+            watched?.stop();
+            watched = container && { container, stop: detailsOf(container).record.watch(() => queueMicrotask(update)) };
+        }
     };
 
     function bind(): void {
@@ -82,24 +103,31 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         if (!document.querySelector("thalweg-status")) {
             host.prepend(document.createElement("thalweg-status"));
         }
-        if (container !== bindings?.container) {
+        watch(container);
+        const value = container && detailsOf(container).record.value();
+        const isOutdated = container !== undefined && value === undefined;
+        if (container && isOutdated !== outdatedForms.has(container)) {
+            outdatedForms[isOutdated ? "add" : "delete"](container);
+            pageChanged();
+        }
+        if (container !== bindings?.container || value !== bindings?.value) {
             release();
         }
-        block(host, error !== undefined);
+        block(host, error !== undefined || isOutdated);
         const ready = filesFor(host, link).map(need).every(Boolean);
-        if (ready && container) {
+        // A listener may have removed the element.
+        if (ready && container && value && !signal.aborted) {
             if (!bindings) {
-                visit.show(bindings = new Bindings(host, container, modules));
+                visit.show(bindings = new Bindings(host, container, value, modules));
                 host.dispatchEvent(new Event("thalweg-open", { bubbles: true }));
             }
-            // A listener may have removed the element.
             bindings?.update();
         }
-        if (bindings || error !== undefined) {
+        if (bindings || error !== undefined || isOutdated) {
             // Editors start in a microtask, and go first.
             setTimeout(() => need("elements/index.js"));
         } else if (ready) {
-            patience ??= setTimeout(() => need("elements/index.js"), PATIENCE_MILLIS);
+            patience ??= setTimeout(() => need("elements/index.js"), STATUS_DELAY_MILLIS);
         }
     }
 
@@ -115,14 +143,17 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         }
     }
 
-    // Without a document, a status in the layout is then empty instead of "Connecting".
+    // Like the hooks, the element opens documents itself. Without one, a status in the layout is then empty instead of "Connecting".
     page.hasHooks = true;
-    const store = await storeOf(visit);
+    const store = await openingOf(visit);
     if (!signal.aborted) {
         const observer = new MutationObserver((records) => records.some(matters) && update());
         observer.observe(host, { childList: true, subtree: true, attributeFilter: [LIVE] });
         const unsubscribe = store.subscribe(update);
+        updates.add(update);
         signal.addEventListener("abort", () => {
+            updates.delete(update);
+            watch(undefined);
             clearTimeout(patience);
             observer.disconnect();
             release();

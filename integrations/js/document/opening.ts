@@ -1,14 +1,19 @@
 // Opens the documents of thalweg-document. The cache repeats a failed opening, and closes a left document once its work is saved.
 
+import { isOfOtherUser, setOfOtherUser } from "../stores/authors.js";
 import { Cache, isTemporary } from "../stores/cache.js";
 import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
+import { checkLeftWork, userIdOf } from "../stores/logins.js";
+import { watchMisfits } from "../stores/outdated.js";
 import { workOf } from "../stores/work.js";
 import type { Container, ThalwegClient, TokenProvider } from "../thalweg.js";
+import { declare } from "./description.js";
 import type { Load } from "./modules.js";
-import type { Link, Responses } from "./requests.js";
+import { recordView, type RecordView } from "./record.js";
+import type { Responses, RowLink } from "./requests.js";
 
-/** What the loader knows of an element's document. */
-export interface Source {
+/** What an element knows of its document before any module has arrived. */
+export interface DocumentRequest {
     readonly name: string;
     readonly tenant: string | undefined;
     /** The responses to the requests that were made when the element was connected. */
@@ -20,8 +25,8 @@ export interface Source {
 
 export interface Opened {
     readonly client: ThalwegClient;
-    readonly link: Link;
-    readonly configuration: unknown;
+    readonly link: RowLink;
+    readonly record: RecordView;
     readonly user: unknown;
 }
 
@@ -40,14 +45,9 @@ let cache = new Cache<Container>();
 
 export const detailsOf = (container: Container): Opened => opened.get(container)!;
 
-/* Ids are only compared, so they need not be decoded as UTF-8. */
-function userOf(token: string): unknown {
-    return (JSON.parse(atob(token.split(".")[1]!.replaceAll("-", "+").replaceAll("_", "/"))) as { user?: { id?: unknown } }).user?.id;
-}
-
 /* With Turbo and htmx, a page outlives a login. The status shows the work of a client's documents together, so each user has their own. */
 function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Responses): Connection {
-    const key = JSON.stringify([options.url, options.tenant, userOf(token), link.full]);
+    const key = JSON.stringify([options.url, options.tenant, userIdOf(token), link.full]);
     let connection = connections.get(key);
     if (!connection) {
         const tokens = new Map<string, string>();
@@ -61,13 +61,14 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
     return connection;
 }
 
-async function open({ name, load }: Source, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
+async function open({ name, load }: DocumentRequest, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
     const { link, token } = responses;
     const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
-    const { schema, configurations } = responses.declare(module);
+    const { schema, configurations } = typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
     const { client, tokens } = connectionOf(module.ThalwegClient, responses);
     const note = (container: Container) => {
-        opened.set(container, { client, link, configuration: configurations[link.tree], user: userOf(token) });
+        opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
+        watchMisfits(container);
         return container;
     };
     tokens.set(name, token);
@@ -78,11 +79,24 @@ async function open({ name, load }: Source, responses: Responses, replace: (next
     }
 }
 
+/* Offline, a user gets back the document that they have left. */
+function mayTakeOver(container: Container, responses: Promise<Responses>): Promise<boolean> {
+    const work = workOf(container);
+    return responses.then(({ token }) => {
+        const isAuthor = userIdOf(token) === detailsOf(container).user;
+        if (isAuthor) {
+            setOfOtherUser(work, false);
+            checkLeftWork(work);
+        }
+        return isAuthor;
+    }, (error: unknown) => isTemporary(error) && !isOfOtherUser(work));
+}
+
 /** Returns the store of a document. It takes over a container that is still open, unless that is another user's. */
-export async function storeOf(source: Source): Promise<OpeningStore<Container>> {
+export async function openingOf(source: DocumentRequest): Promise<OpeningStore<Container>> {
     const key = JSON.stringify([source.tenant, source.name]);
     const state = cache.state(key);
-    if (state && "value" in state && !await source.first.then(({ token }) => userOf(token) === detailsOf(state.value).user, isTemporary)) {
+    if (state && "value" in state && !await mayTakeOver(state.value, source.first)) {
         // Its documents stay open until their work is saved.
         cache = new Cache();
     }

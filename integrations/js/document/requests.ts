@@ -1,11 +1,12 @@
 // Asks the starter for all that opening a document needs. The requests run at the same time, while the modules arrive.
 
 import { backendOptions, backendTokens, type BackendOptions } from "../backend/index.js";
-import type { ContainerSchema } from "../thalweg.js";
+import { givenBackend, JSON_HEADERS, send, starterPath } from "../internal/starter.js";
+import type { Declared, Description } from "./description.js";
 import type { Client } from "./modules.js";
 
 /** What a `RowLink` has declared: LinkModule.java. */
-export interface Link {
+export interface RowLink {
     /** The part with the record, and the names of its components. */
     readonly tree: string;
     readonly fields: readonly string[];
@@ -17,19 +18,27 @@ export interface Link {
     readonly full: boolean;
 }
 
+type Declare = (client: Client) => Declared;
+
 export interface Responses {
     readonly options: BackendOptions;
     readonly token: string;
-    readonly link: Link;
-    readonly declare: (client: Client) => { readonly schema: ContainerSchema; readonly configurations: Readonly<Record<string, unknown>> };
+    readonly link: RowLink;
+    readonly schema: Declare | Description;
 }
 
-const SETUP_ERRORS = [400, 404];
-let imports = 0;
+type Linked = Pick<Responses, "link" | "schema">;
 
-/* An import does not tell why it has failed. */
-async function failureOf(url: string, cause: unknown): Promise<Error> {
-    const response = await fetch(url, { headers: { Accept: "application/json" }, redirect: "manual", cache: "no-store" }).catch(() => undefined);
+/** Imports the module of the route `schema`, which an application may have replaced. */
+export type ImportSchema = (url: string) => Promise<{ readonly link: RowLink; readonly default: Declare }>;
+
+const SETUP_ERRORS = [400, 404];
+const TIMEOUT_MILLIS = 20_000;
+
+const get = (url: string, headers: Record<string, string>) =>
+    send(url, { headers, redirect: "manual", cache: "no-store", signal: AbortSignal.timeout(TIMEOUT_MILLIS) }).catch(() => undefined);
+
+async function failureOf(url: string, response: Response | undefined, cause: unknown): Promise<Error> {
     if (!response || !response.ok && !SETUP_ERRORS.includes(response.status)) {
         return Object.assign(new Error(`cannot load ${url}`, { cause }), { retryable: true });
     }
@@ -40,18 +49,40 @@ async function failureOf(url: string, cause: unknown): Promise<Error> {
     return Object.assign(error, { retryable: response.ok });
 }
 
+/* These two return a function, so that a failure is examined only if the user has got a token. */
+
+function imported(url: string, importSchema: ImportSchema): () => Promise<Linked> {
+    const module = importSchema(url);
+    module.catch(() => {});
+    return () => module.then(({ link, default: schema }) => ({ link, schema }), async (error: unknown) => {
+        // An import does not tell why it has failed.
+        throw await failureOf(url, await get(url, { Accept: "application/json" }), error);
+    });
+}
+
+function fetched(url: string): () => Promise<Linked> {
+    const pending = get(url, JSON_HEADERS);
+    return async () => {
+        const response = await pending;
+        const body = response?.ok ? await response.json().catch(() => undefined) as Linked | undefined : undefined;
+        if (!body?.link) {
+            throw await failureOf(url, response, "the response is not the JSON of a link. Is the backend's Thalweg older than the page's?");
+        }
+        return body;
+    };
+}
+
 /** Rejects like `backendOptions`, with `status` and `retryable`. */
-export async function request(backend: string, name: string, tenant: string | undefined): Promise<Responses> {
+export async function request(name: string, tenant: string | undefined, importSchema: ImportSchema | undefined): Promise<Responses> {
+    const backend = starterPath();
+    const fetch = givenBackend()?.fetch;
     const url = `${backend}/schema?${new URLSearchParams({ document: name, ...tenant && { tenant } })}`;
-    const token = Promise.resolve(backendTokens(backend).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false }));
-    const options = backendOptions(backend, { tenant });
-    // Browsers remember a module by its address, also if it has failed, and the backend may have a new release.
-    const module = import(`${url}#${imports++}`) as Promise<{ link: Link; default: Responses["declare"] }>;
-    [options, module].forEach((each) => each.catch(() => {}));
+    const token = Promise.resolve(backendTokens(backend, fetch && { fetch }).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false }));
+    const options = backendOptions(backend, { tenant, ...fetch && { fetch } });
+    const linked = importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`);
+    options.catch(() => {});
     // The token's refusal is the one that explains most.
     const granted = { token: await token, options: await options };
-    const { link, default: declare } = await module.catch(async (error: unknown) => {
-        throw await failureOf(url, error);
-    });
-    return { ...granted, link, declare };
+    const { link, schema } = await linked();
+    return { ...granted, link, schema };
 }

@@ -1,7 +1,7 @@
 // Posts a picture to the address in the attribute `upload`.
 
 import type { EditorMessages } from "../elements/messages/editor.js";
-import { csrfParameters } from "../internal/starter.js";
+import { csrfParameters, FROM_SCRIPT, isOfBackend, isOfPage, send } from "../internal/starter.js";
 
 /** Its message is for the user. */
 export class Refusal extends Error {}
@@ -14,23 +14,22 @@ function reasonFor({ type, status }: Response, texts: EditorMessages): string | 
 
 /** Returns the URL of the stored picture. Errors other than a {@link Refusal} are for developers. */
 export async function post(address: string, file: File, texts: EditorMessages): Promise<string> {
-    if (new URL(address, document.baseURI).origin !== origin) {
-        throw new TypeError(`the attribute upload must be a URL of ${origin}, was ${address}`);
+    const isOwn = isOfPage(address);
+    if (!isOwn && !isOfBackend(address)) {
+        throw new TypeError(`the attribute upload must be a URL of ${origin}, or of the origin that setBackend has got, was ${address}`);
     }
     const body = new FormData();
-    Object.entries(await csrfParameters()).forEach(([name, value]) => body.append(name, value));
+    Object.entries(isOwn ? await csrfParameters() : {}).forEach(([name, value]) => body.append(name, value));
     body.append("file", file);
-    // With the header, Spring Security shows no password dialog, and does not return to this URL after a login.
-    const headers = { "X-Requested-With": "XMLHttpRequest" };
-    const response = await fetch(address, { method: "POST", body, headers, mode: "same-origin", redirect: "manual" });
+    const response = await send(address, { method: "POST", body, headers: FROM_SCRIPT, mode: isOwn ? "same-origin" : "cors", redirect: "manual" });
     const [reason, location] = [reasonFor(response, texts), response.headers.get("Location")];
     if (reason !== undefined) {
         throw new Refusal(reason);
     }
     if (!response.ok || !location) {
-        throw new Error(`${address} must respond with the status 201 and a Location, but its status was ${response.status}`);
+        throw new Error(`${address} must respond with the status 201 and a Location${isOwn ? "" : " that CORS exposes"}, but its status was ${response.status}`);
     }
     // The text outlives the name of the host.
-    const url = new URL(location, response.url);
+    const url = new URL(location, response.url || new URL(address, document.baseURI));
     return url.origin === origin && !url.pathname.startsWith("//") ? url.pathname + url.search : url.href;
 }

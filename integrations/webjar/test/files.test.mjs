@@ -13,7 +13,7 @@ const WEBJAR = resolve(import.meta.dirname, "../target/classes/META-INF/resource
 const filesOf = (folder) => readdirSync(folder, { recursive: true }).filter((file) => /\.|LICENSE|NOTICE/.test(file)).sort();
 const MODULES = join(WEBJAR, readdirSync(WEBJAR).find((name) => /^[\da-f]{16}$/.test(name)));
 const SUBPATHS = Object.entries(JSON.parse(readFileSync(join(PACKAGE, "package.json"), "utf8")).exports)
-    .filter(([name]) => !/json|css|cloudflare|deno/.test(name)).map(([, { default: file }]) => file.slice(2));
+    .filter(([name]) => !/json|css|cloudflare|deno|document/.test(name)).map(([, { default: file }]) => file.slice(2));
 
 /** Returns what a module exports, and the libraries that it needs, directly or not. */
 function interfaceOf(folder, file) {

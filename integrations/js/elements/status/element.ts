@@ -1,5 +1,6 @@
 import { INTERNAL } from "../../comments/shared.js";
 import { isTemporary } from "../../stores/cache.js";
+import { outdatedForms } from "../../stores/outdated.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { page, workOf } from "../../stores/work.js";
@@ -119,14 +120,15 @@ export class StatusElement extends BaseElement implements StatusProperties {
     protected render(): void {
         const { texts } = this;
         const { main, others, opening, waiting } = this.#documents;
-        const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...others].flatMap((each) =>
+        const checked = others.filter((each) => !this.#documents.isUnchecked(each));
+        const notices: Notice[] = [...opening ? openingNotice(opening, texts) : [], ...[...main ? [main] : [], ...checked].flatMap((each) =>
             noticesOf(each, each === main, texts, this.describe).map((notice) =>
                 ({ ...notice, key: `${each.key} ${notice.key}`, document: each === main ? undefined : this.#nameOf(each.work) })))];
         const [state, text] = this.#stateOf(texts, notices.some(({ dismiss, saved }) => dismiss && !saved));
         // Without a connection, the state explains why they wait.
         notices.push(...waiting.filter(({ due }) => !due && state !== "offline").map((each) => ({ ...waitingNotice(each, texts), document: this.#nameOf(each) })));
         const limit = main?.work.container ? limitOf(main.work.container, texts) : "";
-        const names = [...new Set([...others.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting].flatMap((each) => this.#nameOf(each) ?? []))];
+        const names = [...new Set([...checked.map(({ work }) => work).filter(({ unsaved }) => unsaved), ...waiting].flatMap((each) => this.#nameOf(each) ?? []))];
         const elsewhere = this.#elsewhere.check(names.length > 0);
         setText(this.#text, text);
         setText(this.#limit, limit);
@@ -187,9 +189,13 @@ export class StatusElement extends BaseElement implements StatusProperties {
         if (unsaved || !idle) {
             return ["saving", uploading ? texts.statusUploading : texts.statusSaving];
         }
+        if (main && outdatedForms.has(main.work.link)) {
+            return ["closed", texts.statusReload];
+        }
         if (failed) {
             return ["failed", texts.statusIncomplete];
         }
-        return connectionState === "connected" && !this.#documents.checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
+        const checking = this.#documents.checking || others.some((each) => this.#documents.isUnchecked(each));
+        return connectionState === "connected" && !checking ? ["saved", texts.statusSaved] : ["connecting", texts.statusConnecting];
     }
 }

@@ -7,6 +7,7 @@ import type { Covered, Waiting } from "./documents.js";
 import { removalNotices } from "./forms.js";
 import type { Notice } from "./notices.js";
 import { closedNotice, closingText, problemsOf, quotaNotice } from "./problems.js";
+import { releaseNotices } from "./releases.js";
 import type { StatusProperties } from "./types.js";
 import { wordsOf } from "./words.js";
 
@@ -20,6 +21,7 @@ export function noticesOf({ work, status }: Covered, isMain: boolean, texts: Mes
     return [
         // Edits that the store keeps are sent after the next login.
         closed && !isMain ? { ...closed, reload: false, ...!closed.kept && { dismiss: () => work.dismissEdits() } } : closed || quotaNotice(status, texts),
+        ...container && (!work.closed || work.has("replaced")) ? releaseNotices(container, isMain && !work.closed, texts) : [],
         ...container && hasProblems ? problemsOf(container).notices(status, texts, describe) : [],
         ...container && !work.closed ? removalNotices(container, texts) : [],
         files.length > 0 && { key: "images", title: texts.noticeNotUploaded, text: texts.noticeAddAgain, words: files, dismiss: () => work.dismiss("file") },

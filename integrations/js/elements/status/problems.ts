@@ -5,7 +5,7 @@ import type { Problem } from "../../forms/options.js";
 import { displaysOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
-import { workOf } from "../../stores/work.js";
+import { pageChanged, workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason, reasonKeyOf } from "../reasons.js";
@@ -17,6 +17,10 @@ import { wordsOf, type Work } from "./words.js";
 
 /* The service accepts most deferred edits at the next attempt. */
 const REPORTED_ATTEMPTS = 3;
+/* Pages may be deployed before their backend. After this time, the backend may as well have been rolled back. */
+const DEPLOYMENT_MILLIS = 60_000;
+/* The beginning of Reasons.laterRelease. */
+const LATER_RELEASE = "The edit was made with release ";
 
 /* These outlast an element, and work also outlasts a container. */
 const inControls = new WeakMap<ReturnedWork, { readonly marks: readonly (Shown | undefined)[]; readonly rest: Work }>();
@@ -86,6 +90,9 @@ class Problems {
     #blocked: Work | undefined;
     #uploadDismissed = false;
     #suspended = false;
+    /* It runs while the edits wait for a later release of the backend. */
+    #releaseTimer: ReturnType<typeof setTimeout> | undefined;
+    #isReleaseOverdue = false;
 
     constructor(private readonly container: Container) {}
 
@@ -110,11 +117,12 @@ class Problems {
     }
 
     /** Records the rejections that have arrived, and deletes the returned work that is obsolete. Call it before `notices`. */
-    update({ full, readOnly, dirty, connectionState }: Status): void {
+    update({ full, readOnly, dirty, connectionState, deferred }: Status): void {
         const { container } = this;
         const displays = displaysOf(container);
         this.#uploadDismissed &&= full !== undefined;
         this.#suspended &&= connectionState === "disconnected" || connectionState === "connecting";
+        this.#watchRelease(deferred?.reason.startsWith(LATER_RELEASE) === true);
         // A draft is read-only while it is being merged.
         this.#blocked = readOnly && dirty && connectionState !== "closed" && !("merge" in container)
             ? this.#blocked ?? { document: container, edits: container.unsentEdits } : undefined;
@@ -130,6 +138,18 @@ class Problems {
                 // The user has corrected or discarded it in its control. It would otherwise return after each reload.
                 work.dismiss();
             }
+        }
+    }
+
+    #watchRelease(waits: boolean): void {
+        if (waits) {
+            this.#releaseTimer ??= setTimeout(() => {
+                this.#isReleaseOverdue = true;
+                pageChanged();
+            }, DEPLOYMENT_MILLIS);
+        } else {
+            clearTimeout(this.#releaseTimer);
+            [this.#releaseTimer, this.#isReleaseOverdue] = [undefined, false];
         }
     }
 
@@ -187,11 +207,11 @@ class Problems {
                 discard: locked || hasStore(container) ? () => container.discardPending() : undefined,
             };
         }
-        return deferred !== undefined && !full?.waiting && deferred.attempts >= REPORTED_ATTEMPTS && {
+        return deferred !== undefined && !full?.waiting && (deferred.attempts >= REPORTED_ATTEMPTS || this.#isReleaseOverdue) && {
             key: "deferred",
             title: texts.noticeWaiting,
-            text: `${texts.reasonBusy} ${texts.noticeRetrying}`,
-            words: [],
+            text: this.#isReleaseOverdue ? texts.reasonEarlierRelease : `${texts.reasonBusy} ${texts.noticeRetrying}`,
+            words: this.#isReleaseOverdue ? unsavedWords(container, texts).flat() : [],
             discard: deferred.discard,
         };
     }

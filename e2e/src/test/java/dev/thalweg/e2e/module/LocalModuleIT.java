@@ -82,7 +82,7 @@ class LocalModuleIT {
         JsonObject description = JsonCasts.object(
                 JsonValue.parse(Files.readString(MODULE.resolveSibling("package.json"))), "package.json");
         assertThat(description.array("sideEffects").strings()).containsExactly("./thalweg-local.js",
-                "./editor/index.js", "./elements/index.js", "./elements/elements.css", "./inbox/index.js",
-                "./peers/index.js", "./testing/index.js");
+                "./document/index.js", "./editor/index.js", "./elements/index.js", "./elements/elements.css",
+                "./inbox/index.js", "./peers/index.js", "./testing/index.js");
     }
 }

@@ -145,5 +145,36 @@ class TypeScriptSchemaIT {
         TypeScriptSchema.of(TYPE).asJavaScript().write(folder.resolve("schema.js"));
         TypeScriptSchema.of(TYPE).asJavaScript().withFormats().write(folder.resolve("formats.js"));
         assertThat(ProcessCommand.of("node", "program.js").folder(folder).run().lines()).isEqualTo(lines);
+
+        // So does what thalweg-document declares from JSON.
+        Files.writeString(folder.resolve("described.js"), """
+                import assert from "node:assert/strict";
+                import * as client from "thalweg/full";
+                import { declare } from "./node_modules/thalweg/document/description.js";
+                import * as generated from "./formats.js";
+
+                const service = client.ThalwegClient.inMemory();
+                const read = async ({ schema, configurations }, id) => {
+                    const { initialObjects } = await service.client("Ada").open(id, schema);
+                    const { added, archive, repairs, title } = initialObjects;
+                    const [group] = added.viewWith(configurations.added).root.items;
+                    group.title = "Hull";
+                    archive.viewWith(configurations.archive).initialize([]);
+                    const repair = %s;
+                    const leak = (litres) => ({ ...repair, damages: { hull: { type: "Leak", litres } } });
+                    const values = [repair, { ...repair, status: "CLOSED" }, { ...repair, due: 1 }, leak(2), leak(2.5)];
+                    const kinds = values.map((value) => (repairs.structure.set("1", value), repairs.get("1").kind));
+                    title.structure.set(1);
+                    return { structures: Object.entries(initialObjects).map(([key, each]) => [key, (each.structure ?? each).constructor]),
+                        schemas: [added.storedSchema, archive.storedSchema], content: added.toJson(), usual: group.items[0].usual,
+                        formats: group.items[0].constructor.formats, kinds, title: title.get().kind };
+                };
+                const described = await read(declare(%s, client), "described");
+                assert.deepEqual(described, await read(generated, "generated"));
+                console.log(described.usual, described.formats.earlier.join(), described.kinds.join(), described.title);
+                service.close();
+                """.formatted(repair.toJson(), TypeScriptSchema.of(TYPE).asJson().value().toJson()));
+        assertThat(ProcessCommand.of("node", "described.js").folder(folder).run().strip())
+                .isEqualTo("DONE OPEN,DONE decoded,notDecoded,notDecoded,decoded,notDecoded notDecoded");
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal;
 
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.DocumentTokens.Refusal;
 import dev.thalweg.spring.internal.rows.LinkDefinition;
@@ -25,6 +26,7 @@ final class SchemaRoute implements PageFeature {
     private final DocumentTokens tokens;
     /* By prefix. A type that JavaScript cannot have must not keep an application without such pages from starting. */
     private final Map<String, byte[]> modules = new ConcurrentHashMap<>();
+    private final Map<String, JsonObject> descriptions = new ConcurrentHashMap<>();
 
     SchemaRoute(List<RowLink> links, DocumentTokens tokens) {
         this.links = links.stream().map(RowLink::definition).toList();
@@ -46,7 +48,14 @@ final class SchemaRoute implements PageFeature {
         }
         LinkDefinition link = links.stream().filter(each -> id.startsWith(each.prefix)).findFirst()
                 .orElseThrow(() -> new Refusal(404, "The id '" + id + "' does not begin with the prefix of a RowLink"));
-        return ServerResponse.ok().cacheControl(CacheControl.noStore()).contentType(JAVASCRIPT).body(
-                modules.computeIfAbsent(link.prefix, prefix -> LinkModule.of(link).getBytes(StandardCharsets.UTF_8)));
+        String format = request.param("format").orElse("");
+        return switch (format) {
+            case "" -> ServerResponse.ok().cacheControl(CacheControl.noStore()).contentType(JAVASCRIPT)
+                    .body(modules.computeIfAbsent(link.prefix,
+                            prefix -> LinkModule.of(link).getBytes(StandardCharsets.UTF_8)));
+            case "json" ->
+                    PageRoutes.json(200, descriptions.computeIfAbsent(link.prefix, prefix -> LinkModule.json(link)));
+            default -> throw new Refusal(400, "The parameter format must be json or missing, was '" + format + "'");
+        };
     }
 }
