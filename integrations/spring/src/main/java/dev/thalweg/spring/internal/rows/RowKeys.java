@@ -6,9 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.dao.ConcurrencyFailureException;
-import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DuplicateKeyException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 import org.springframework.transaction.support.TransactionOperations;
 
@@ -40,31 +38,14 @@ final class RowKeys {
         this.document = document;
     }
 
-    /** Creates the table if it is missing. Each statement gets a transaction, because a failure may end that. */
+    /** Creates the table if it is missing. */
     static void createTable(JdbcClient sql, TransactionOperations transactions, Database.Product product) {
-        // A user without the right to create tables cannot run "create table if not exists" either.
-        if (hasTable(sql, transactions)) {
-            return;
-        }
         String statement = CREATE + (product == Database.Product.MARIADB ? MARIADB_OPTIONS : "");
-        try {
-            var unused = transactions.execute(status -> sql.sql(statement).update());
-        } catch (DataAccessException e) {
-            // Another instance may have been faster.
-            if (!hasTable(sql, transactions)) {
-                throw new IllegalStateException("its table is missing. Create it with: " + statement, e);
-            }
-        }
-    }
-
-    private static boolean hasTable(JdbcClient sql, TransactionOperations transactions) {
-        try {
-            var unused = transactions.execute(
-                    status -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows());
-            return true;
-        } catch (BadSqlGrammarException e) {
-            return false;
-        }
+        OwnTables.create(
+                () -> transactions.execute(
+                        status -> sql.sql("select row_key from thalweg_row_keys where 1 = 0").query().listOfRows()),
+                () -> transactions.execute(status -> sql.sql(statement).update()),
+                cause -> new IllegalStateException("its table is missing. Create it with: " + statement, cause));
     }
 
     /** Reads the entries of some documents of one tenant. */
