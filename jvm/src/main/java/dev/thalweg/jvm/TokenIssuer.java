@@ -4,6 +4,7 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
+import dev.thalweg.jvm.internal.LoginId;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.CompactToken;
@@ -63,9 +64,18 @@ public final class TokenIssuer {
      * @throws IllegalArgumentException if the user has no id, or the scopes do not permit reading
      */
     public String sign(String documentId, JsonObject user, List<String> scopes) {
+        return sign(claims(documentId, user, scopes), key);
+    }
+
+    /** Returns a token that can be revoked with the other ones of its login. Not API. */
+    public String sign(String documentId, JsonObject user, List<String> scopes, LoginId login) {
+        return CompactToken.sign(login.addTo(claims(documentId, user, scopes).toJson()), key);
+    }
+
+    private TokenClaims claims(String documentId, JsonObject user, List<String> scopes) {
         requireAccess(user, scopes);
         double now = (double) clock.instant().getEpochSecond();
-        return sign(new TokenClaims(documentId, tenantId, scopes, user, now, now + lifetimeSeconds), key);
+        return new TokenClaims(documentId, tenantId, scopes, user, now, now + lifetimeSeconds);
     }
 
     /**

@@ -329,7 +329,8 @@ public final class ThalwegServer implements AutoCloseable {
         revoke(Authority.everybody(tenantId, documentId));
     }
 
-    private void revoke(Revocation.Target target) throws ServerException {
+    /** Invalidates some tokens, such as those of one login. Not API. */
+    public void revoke(Revocation.Target target) throws ServerException {
         String whose = target.user().isEmpty() ? "the document " + target.document() : target.user();
         try {
             authority.revoke(target);

@@ -13,7 +13,7 @@ public interface Authority {
     Revocations revocations();
 
     /**
-     * Stores a revocation, and returns when its second has passed.
+     * Stores a revocation, and returns when its second has passed. That of a session need not wait.
      *
      * @throws IOException if it may not have been stored
      */

@@ -80,7 +80,7 @@ public final class Revocations {
         for (Target target : List.of(new Target(user, "", "", ""), new Target(user, tenant, "", ""),
                 new Target(user, tenant, document, ""), Target.everybody(tenant, document),
                 new Target(user, tenant, shared, ""), Target.everybody(tenant, shared),
-                new Target(user, "", "", credential.session()))) {
+                new Target(user, "", "", credential.session()), new Target(user, tenant, "", credential.session()))) {
             for (Revocation revocation : latest.getOrDefault(target, List.of())) {
                 long from = revocation.invalidates(credential);
                 long millis = Math.max(0, from - now);

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.LoginId;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.StreamExtent;
 import java.io.IOException;
@@ -69,6 +71,31 @@ class JournalAuthorityTest {
         JournalAuthority later = node();
         later.read();
         assertThat(rejects(later, "ada")).isTrue();
+    }
+
+    @Test
+    void theRevocationOfASessionSparesTheOthersAndIsRemovedAfterItsTokens() throws Exception {
+        JournalAuthority one = node();
+        one.revoke(Authority.target("acme", "bob", null));
+        for (String session : List.of("first", "second", "third")) {
+            time.addAndGet(Duration.ofHours(session.equals("second") ? 40 : 20).toMillis());
+            one.revoke(new Revocation.Target("ada", "acme", "", session));
+            assertThat(rejectsSession(one, session)).isTrue();
+        }
+
+        JournalAuthority later = node();
+        later.read();
+        for (JournalAuthority node : List.of(one, later)) {
+            assertThat(List.of("first", "second", "third", "other", ""))
+                    .filteredOn(session -> rejectsSession(node, session)).containsExactly("second", "third");
+            assertThat(rejects(node, "bob")).isTrue();
+        }
+    }
+
+    private static boolean rejectsSession(Authority node, String session) {
+        TokenClaims claims = new TokenClaims("plan", "acme", Scopes.ALL, JsonObject.of("id", JsonValue.of("ada")), 0, 1);
+        return node.revocations()
+                .denied(Credential.ofToken(claims, new LoginId(session).addTo(claims.toJson()), new byte[1])) != null;
     }
 
     @Test
