@@ -31,6 +31,10 @@ import org.springframework.security.core.Authentication;
  * <ul>
  * <li><b>Limits.</b> A user sees up to 20 entries, out of their latest 1,000 unread notifications in up to 100
  * documents. Notifications are deleted after 90 days.
+ * <li><b>Exceptions.</b> If the authorizer or the function for pages throws, the entries of that document are left out
+ * until it succeeds. They stay unread, and their reminder is tried again every five minutes.
+ * <li><b>Connections.</b> The inbox's statements and its calls of these two functions together use at most a third of
+ * the pool's connections. A bell waits four seconds for them, and then keeps its count and asks again later.
  * <li><b>Earlier comments.</b> At the first start, and after an import, those of the last seven days become unread
  * notifications. Only those of the last day cause reminders.
  * <li><b>Erasures and restores.</b> The count can include a comment that is gone, until the user opens the list.
@@ -53,7 +57,8 @@ public final class Inbox {
      *
      * @param part  the key of the comments in the documents
      * @param pages returns the page of a document, for a user who may read it. If there is none, the user's
-     *              notifications about the document are deleted. It is called for up to 20 documents with each count
+     *              notifications about the document are deleted, so handle each kind of document that has comments.
+     *              It is called for up to 20 documents with each count
      */
     public static Inbox of(String part, BiFunction<String, String, Optional<Page>> pages) {
         return new Inbox(new InboxDefinition(Objects.requireNonNull(part, "part"),
@@ -74,12 +79,17 @@ public final class Inbox {
     /**
      * Returns a copy that passes on what stays unread, for example to send a mail. When a notification has been unread
      * for the delay, one instance of the application gets one call with all the user's unread notifications that were
-     * in no earlier reminder.
+     * in no earlier reminder. Beyond 20 entries, further calls follow every five minutes.
+     *
+     * <p>For a reminder, the authorizer and the function for pages have the user's {@code SecurityContext}, and an open
+     * entity manager unless {@code spring.jpa.open-in-view} is false.
      *
      * @param logins returns the login of a user id, for the {@link DocumentAuthorizer}. Return none for a disabled
      *               account. The user then gets no reminder, and neither after a {@code UsernameNotFoundException}
      * @param send   is called again after five minutes if it throws, if it has not returned by then, or if the process
-     *               has stopped during the call. So catch permanent errors, such as an invalid address
+     *               has stopped during the call. So catch permanent errors, such as an invalid address. Calls
+     *               overlap if one takes more than ten seconds. At most two for a user and 64 in all are open at once,
+     *               so give your mail client a timeout
      * @throws IllegalArgumentException if the delay is negative or longer than 30 days
      */
     public Inbox remind(Duration delay, BiFunction<String, String, Optional<Authentication>> logins,
@@ -192,7 +202,10 @@ public final class Inbox {
             return notification.title();
         }
 
-        /** Returns the URL of the {@link Page}, with the parameter {@code thalweg-thread} if that selects something. */
+        /**
+         * Returns the URL of the {@link Page}, with the parameter {@code thalweg-thread} if that selects something, and
+         * then {@code thalweg-internal} for an internal note.
+         */
         public String url() {
             return notification.url();
         }

@@ -8,6 +8,7 @@ import java.time.InstantSource;
 import javax.sql.DataSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.util.ClassUtils;
@@ -20,7 +21,7 @@ public final class InboxBeans {
 
     @Bean
     RunningInbox thalwegInbox(Inbox inbox, ObjectProvider<DataSource> sources, DocumentTokens tokens, Service service,
-            ObjectProvider<ThalwegTenants> tenants, ThalwegProperties properties) {
+            ObjectProvider<ThalwegTenants> tenants, ThalwegProperties properties, ApplicationContext context) {
         DataSource source = sources.getIfUnique();
         if (source == null || !isPresent(WebBeans.MVC) || !isPresent("org.springframework.jdbc.core.JdbcTemplate")) {
             throw new SetupException("The Inbox bean needs Spring MVC, Spring JDBC and one DataSource.",
@@ -29,7 +30,8 @@ public final class InboxBeans {
         ThalwegTenants all = tenants.getIfAvailable();
         return new RunningInbox(inbox.definition(), source,
                 new RunningInbox.Starter(tokens, properties.tenant(), properties.user(),
-                        id -> all == null ? service.client() : all.get(id).client(), ServiceLifecycle.PHASE + 1),
+                        id -> all == null ? service.client() : all.get(id).client(), ServiceLifecycle.PHASE + 1,
+                        EntityManagers.openInView(context)),
                 InstantSource.system());
     }
 

@@ -1,13 +1,14 @@
 package dev.thalweg.spring.internal.inbox;
 
 import dev.thalweg.spring.internal.SetupException;
-import dev.thalweg.spring.internal.rows.RequestConnections;
+import dev.thalweg.spring.internal.rows.ConnectionLimits;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import javax.sql.DataSource;
 import org.springframework.dao.DataAccessException;
@@ -39,6 +40,7 @@ final class InboxDatabase implements AutoCloseable {
     /** By default, MariaDB ignores the case of ids and spaces at their end. */
     static final String MARIADB_OPTIONS = " character set utf8mb4 collate utf8mb4_nopad_bin";
 
+    final InboxPermits permits;
     private final JdbcTemplate jdbc;
     private final JdbcClient sql;
     private final TransactionTemplate transactions;
@@ -46,21 +48,38 @@ final class InboxDatabase implements AutoCloseable {
             Thread.ofPlatform().name("thalweg-inbox-sql").daemon().inheritInheritableThreadLocals(false).factory());
 
     InboxDatabase(DataSource source) {
+        permits = new InboxPermits(ConnectionLimits.sizeOf(source));
         jdbc = new JdbcTemplate(source);
         sql = JdbcClient.create(jdbc);
         // A pool may not commit by itself.
         transactions = new TransactionTemplate(new DataSourceTransactionManager(source));
     }
 
-    <T> T run(Function<JdbcClient, T> work) {
-        // Otherwise requests can hold all connections for the authorizer while each waits for a second one.
-        RequestConnections.release();
+    <T> T run(InboxPermits.Caller caller, Function<JdbcClient, T> work) {
+        caller.acquire();
+        CompletableFuture<T> result;
         try {
-            return Objects.requireNonNull(CompletableFuture
-                    .supplyAsync(() -> transactions.execute(status -> work.apply(sql)), threads).join());
+            result = CompletableFuture.supplyAsync(() -> {
+                try {
+                    return Objects.requireNonNull(transactions.execute(status -> work.apply(sql)));
+                } finally {
+                    // Not earlier, because a statement keeps its connection after its request has given up.
+                    caller.release();
+                }
+            }, threads);
+        } catch (RejectedExecutionException closed) {
+            caller.release();
+            throw closed;
+        }
+        try {
+            return caller.join(result);
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
+    }
+
+    private <T> T run(Function<JdbcClient, T> work) {
+        return run(permits.background(), work);
     }
 
     /* A user without the right to create tables cannot run "create table if not exists" either. */

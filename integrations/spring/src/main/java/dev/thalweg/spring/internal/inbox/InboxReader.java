@@ -4,8 +4,9 @@ import dev.thalweg.jvm.comments.Comment;
 import dev.thalweg.jvm.comments.CommentThread;
 import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.spring.Inbox;
-import dev.thalweg.spring.internal.DocumentTokens;
 import dev.thalweg.spring.internal.DocumentTokens.Refusal;
+import dev.thalweg.spring.internal.inbox.DocumentChecks.Hidden;
+import dev.thalweg.spring.internal.inbox.DocumentChecks.Readable;
 import dev.thalweg.spring.internal.inbox.InboxTable.Row;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
 import dev.thalweg.spring.internal.inbox.InboxTable.User;
@@ -14,22 +15,20 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.Authentication;
 
 /** What one user may see of their rows now. It serves one request or reminder. */
 final class InboxReader {
     /** How many entries a list has at most. */
     static final int MAX_ENTRIES = 20;
 
-    private static final int MAX_SOURCES = 100;
     private static final int MAX_EXCERPT = 200;
 
     /** The rows of one entry, unread ones and then the latest first. The user may read their document. */
@@ -47,20 +46,15 @@ final class InboxReader {
     }
 
     final User user;
-    private final InboxDefinition inbox;
     private final InboxTable table;
-    private final DocumentTokens tokens;
-    private final Authentication login;
+    private final DocumentChecks checks;
     private final ThreadReader documents;
-    private final Map<Source, Boolean> access = new HashMap<>();
-    private final Map<String, Optional<Inbox.Page>> pages = new HashMap<>();
+    /* The rows whose page or comment is gone. */
+    private final Set<Row> obsolete = new HashSet<>();
 
-    InboxReader(InboxDefinition inbox, InboxTable table, DocumentTokens tokens, Authentication login, User user,
-            ThreadReader documents) {
-        this.inbox = inbox;
+    InboxReader(InboxTable table, DocumentChecks checks, User user, ThreadReader documents) {
         this.table = table;
-        this.tokens = tokens;
-        this.login = login;
+        this.checks = checks;
         this.user = user;
         this.documents = documents;
     }
@@ -68,38 +62,30 @@ final class InboxReader {
     /** Returns the first groups of some rows that the user may read. Rows reach a user only through this method. */
     List<Group> groups(List<Row> rows, int limit) throws Refusal {
         List<Group> groups = new ArrayList<>();
-        List<Row> gone = new ArrayList<>();
         for (List<Row> group : rows.stream()
                 .collect(Collectors.groupingBy(Key::of, LinkedHashMap::new, Collectors.toList())).values()) {
-            Source source = group.getFirst().subject().source();
-            if (groups.size() < limit && permits(source)) {
-                pages.computeIfAbsent(source.documentId(), id -> inbox.pages().apply(user.tenantId(), id))
-                        .ifPresentOrElse(page -> groups.add(new Group(page, group)), () -> gone.addAll(group));
+            if (groups.size() < limit
+                    && checks.check(group.getFirst().subject().source()) instanceof Readable(Inbox.Page page)) {
+                groups.add(new Group(page, group));
             }
         }
-        table.delete(user, gone);
+        obsolete.addAll(hidden(rows, Hidden.WITHOUT_PAGE));
         return groups;
     }
 
-    /* A user with a token for a document could read all this there. */
-    private boolean permits(Source source) throws Refusal {
-        if (!access.containsKey(source) && access.size() < MAX_SOURCES) {
-            try {
-                var unused = tokens.decide(login, user.tenantId(), source.storedId());
-                access.put(source, true);
-            } catch (Refusal refusal) {
-                if (refusal.failure().code() != 403) {
-                    throw refusal;
-                }
-                access.put(source, false);
-            }
-        }
-        return access.getOrDefault(source, false);
+    /** Returns those of some rows that {@link #groups} has left out for a reason. */
+    List<Row> hidden(List<Row> rows, Hidden reason) {
+        return rows.stream().filter(row -> checks.known(row.subject().source()) == reason).toList();
+    }
+
+    /** Deletes the rows for which {@link #groups} has found no page, or {@link #entries} no comment. */
+    void deleteObsolete() {
+        table.deleteRows(user, obsolete);
+        obsolete.clear();
     }
 
     /**
-     * Returns the entries of some groups with the present words of their comments, and deletes the rows whose subject
-     * is gone.
+     * Returns the entries of some groups with the present words of their comments, except those whose comments are gone.
      *
      * @param patience after which no further document is read, and the remaining entries have no words
      */
@@ -107,16 +93,14 @@ final class InboxReader {
         Map<Subject, ThreadContent> threads = documents.read(groups.stream().map(Group::subject)
                 .filter(subject -> !subject.threadId().isEmpty()).toList(), patience);
         List<Notification> entries = new ArrayList<>();
-        List<Row> gone = new ArrayList<>();
         for (Group group : groups) {
             ThreadContent thread = threads.get(group.subject());
             List<Row> rows = new ArrayList<>();
-            group.rows().forEach(row -> (thread == null || comment(row, thread) != null ? rows : gone).add(row));
+            group.rows().forEach(row -> (thread == null || comment(row, thread) != null ? rows : obsolete).add(row));
             if (!rows.isEmpty()) {
                 entries.add(entry(group.page(), rows, thread));
             }
         }
-        table.delete(user, gone);
         return entries;
     }
 
@@ -146,14 +130,15 @@ final class InboxReader {
         Subject subject = row.subject();
         return new Notification(rows.stream().filter(Row::unread).map(Row::eventId).toList(), row.reason().key(),
                 subject.source().documentId(), subject.source().internal(), page.title(),
-                selecting(page.url(), subject.threadId().isEmpty() ? subject.commentId() : subject.threadId()), name,
-                comment == null ? "" : excerpt(comment.body()), time);
+                selecting(page.url(), subject), name, comment == null ? "" : excerpt(comment.body()), time);
     }
 
-    private static String selecting(String url, String id) {
+    private static String selecting(String url, Subject subject) {
+        String id = subject.threadId().isEmpty() ? subject.commentId() : subject.threadId();
         String address = url.split("#", 2)[0];
         return id.isEmpty() ? url : address + (address.contains("?") ? "&" : "?") + "thalweg-thread="
-                + URLEncoder.encode(id, StandardCharsets.UTF_8) + url.substring(address.length());
+                + URLEncoder.encode(id, StandardCharsets.UTF_8)
+                + (subject.source().internal() ? "&thalweg-internal=true" : "") + url.substring(address.length());
     }
 
     private static String excerpt(String body) {

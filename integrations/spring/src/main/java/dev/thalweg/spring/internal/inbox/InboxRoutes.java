@@ -13,26 +13,40 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
+import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpMethod;
-import org.springframework.security.core.Authentication;
+import org.springframework.transaction.TransactionException;
 import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /** The routes for the element {@code thalweg-inbox}, which {@code specifications/inbox.md} describes. */
-record InboxRoutes(InboxTable table, RunningInbox.Readers readers) {
+record InboxRoutes(InboxTable background, RunningInbox.Readers readers, FailureLog failures) {
     private static final int MAX_DOCUMENTS = 20;
     private static final Duration PATIENCE = Duration.ofSeconds(1);
     private static final Pattern EVENT_ID = Pattern.compile("[0-9a-f-]{36}");
 
-    List<Route> list() {
-        return List.of(new Route(HttpMethod.GET, "/inbox", this::state),
-                new Route(HttpMethod.POST, "/inbox/read", this::markRead));
+    private interface Handler {
+        ServerResponse handle(ServerRequest request, InboxTable table, InboxReader reader) throws Refusal;
     }
 
-    private ServerResponse state(ServerRequest request, Authentication login, @Nullable String tenantId)
-            throws Refusal {
-        InboxReader reader = readers.of(login, tenantId);
+    List<Route> list() {
+        return List.of(route(HttpMethod.GET, "/inbox", InboxRoutes::state),
+                route(HttpMethod.POST, "/inbox/read", InboxRoutes::markRead));
+    }
+
+    private Route route(HttpMethod method, String path, Handler handler) {
+        return new Route(method, path, (request, login, tenantId) -> {
+            try {
+                InboxTable table = background.forRequest();
+                return handler.handle(request, table, readers.of(table, login, tenantId));
+            } catch (InboxPermits.Busy | DataAccessException | TransactionException e) {
+                failures.log("The inbox responds with 503", e);
+                throw new Refusal(503, "The notifications are unavailable at present");
+            }
+        });
+    }
+
+    private static ServerResponse state(ServerRequest request, InboxTable table, InboxReader reader) throws Refusal {
         List<String> documents = request.params().getOrDefault("document", List.of());
         if (documents.size() > MAX_DOCUMENTS) {
             throw new Refusal(400,
@@ -54,19 +68,23 @@ record InboxRoutes(InboxTable table, RunningInbox.Readers readers) {
             String contextPath = request.servletRequest().getContextPath();
             state.put("entries", array(reader.entries(reader.groups(all, InboxReader.MAX_ENTRIES), PATIENCE).stream()
                     .map(entry -> entry(entry, contextPath))));
-            // The list has deleted the rows whose comments are gone.
+            // Before the count, which would include the rows whose comments are gone.
+            reader.deleteObsolete();
             unread = reader.groups(table.latest(reader.user, true), InboxReader.MAX_ENTRIES);
         }
+        reader.deleteObsolete();
         return PageRoutes.json(200, state.put("unread", unread.size()).build());
     }
 
-    private ServerResponse markRead(ServerRequest request, Authentication login, @Nullable String tenantId)
-            throws Refusal {
-        InboxTable.User user = readers.of(login, tenantId).user;
+    private static ServerResponse markRead(ServerRequest request, InboxTable table, InboxReader reader) throws Refusal {
+        InboxTable.User user = reader.user;
         String upTo = request.param("upTo").orElse(null);
         List<String> ids = List.of(request.param("ids").orElse("").split(",", -1));
         if (upTo != null && upTo.matches("[0-9]{1,18}")) {
-            table.markReadUpTo(user, Long.parseLong(upTo));
+            // The user has not seen the rows of a document whose check fails.
+            List<Row> rows = table.latest(user, true);
+            var unused = reader.groups(rows, InboxTable.WINDOW);
+            table.markReadUpTo(user, Long.parseLong(upTo), reader.hidden(rows, DocumentChecks.Hidden.FAILED));
         } else if (upTo == null && ids.size() <= InboxTable.WINDOW
                 && ids.stream().allMatch(EVENT_ID.asMatchPredicate())) {
             table.markRead(user, ids);

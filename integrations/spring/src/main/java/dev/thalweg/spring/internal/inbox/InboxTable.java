@@ -9,23 +9,36 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.springframework.dao.DuplicateKeyException;
 import org.springframework.jdbc.core.simple.JdbcClient;
 
-/** The statements on {@code thalweg_inbox}, which {@code specifications/inbox.md} describes. Thread-safe. */
-record InboxTable(InboxDatabase database) {
+/** The statements on {@code thalweg_inbox}, which {@code specifications/inbox.md} describes. */
+record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     /** How many rows a query returns at most. */
     static final int WINDOW = 1000;
 
     private static final int MAX_ID = 256;
     private static final int MAX_THREAD_ID = 1000;
     private static final String OF_USER = " where tenant_id = :tenant and user_id = :user";
+    private static final String REMINDED = "update thalweg_inbox set claimed = false, remind_at = null" + OF_USER
+            + " and claimed = true and remind_at = :until";
     /* A later release may write other reasons while this one still runs. */
     private static final String SELECT = "select event_id, document_id, internal, thread_id, comment_id, reason,"
             + " received, unread from thalweg_inbox" + OF_USER + Arrays.stream(Reason.values()).map(Reason::key)
                     .collect(Collectors.joining("', '", " and reason in ('", "')"));
+
+    /** Creates a thread-safe one, whose statements wait as long as it takes. */
+    InboxTable(InboxDatabase database) {
+        this(database, database.permits.background());
+    }
+
+    /** Returns one for a single request, whose statements can throw {@link InboxPermits.Busy}. */
+    InboxTable forRequest() {
+        return new InboxTable(database, database.permits.request());
+    }
 
     record User(String tenantId, String id) {}
 
@@ -61,7 +74,7 @@ record InboxTable(InboxDatabase database) {
             return;
         }
         try {
-            int unused = database.run(sql -> of(sql, user, """
+            int unused = database.run(caller, sql -> of(sql, user, """
                     insert into thalweg_inbox (tenant_id, user_id, event_id, document_id, internal, thread_id,
                       comment_id, reason, received, unread, remind_at, claimed)
                     values (:tenant, :user, :event, :document, :internal, :thread, :comment, :reason, :received, true,
@@ -75,47 +88,47 @@ record InboxTable(InboxDatabase database) {
 
     /** Deletes the rows of all users about a comment. */
     void deleteComment(String tenantId, Subject comment) {
-        delete(tenantId, comment, "comment_id = :comment", Map.of());
+        deleteWhere(tenantId, comment, "comment_id = :comment", Map.of());
     }
 
     void deleteThread(String tenantId, Subject thread) {
-        delete(tenantId, thread, "true", Map.of());
+        deleteWhere(tenantId, thread, "true", Map.of());
     }
 
     /** Deletes the rows with a subject and a reason, except those of some users. */
-    void delete(String tenantId, Subject subject, Reason reason, Collection<String> except) {
+    void deleteReason(String tenantId, Subject subject, Reason reason, Collection<String> except) {
         List<String> users = except.stream().filter(InboxTable::isStorable).toList();
-        delete(tenantId, subject,
+        deleteWhere(tenantId, subject,
                 "comment_id = :comment and reason = :reason" + (users.isEmpty() ? "" : " and user_id not in (:users)"),
                 Map.of("reason", reason.key(), "users", users));
     }
 
-    private void delete(String tenantId, Subject subject, String condition, Map<String, ?> values) {
+    private void deleteWhere(String tenantId, Subject subject, String condition, Map<String, ?> values) {
         if (subject.fits()) {
-            int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where tenant_id = :tenant"
+            int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where tenant_id = :tenant"
                     + " and document_id = :document and internal = :internal and thread_id = :thread and " + condition)
                     .param("tenant", tenantId).params(parameters(subject)).params(values).update());
         }
     }
 
     /** Deletes the rows of all users about a document. A shared one takes its internal one along. */
-    void delete(String tenantId, Source source) {
+    void deleteDocument(String tenantId, Source source) {
         if (isStorable(source.documentId())) {
-            int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
+            int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
                     + (source.internal() ? " and internal = true" : "")).params(tenantId, source.documentId())
                     .update());
         }
     }
 
-    void delete(User user, List<Row> rows) {
+    void deleteRows(User user, Collection<Row> rows) {
         if (!rows.isEmpty()) {
             update(user, "delete from thalweg_inbox" + OF_USER + " and event_id in (:ids)",
-                    Map.of("ids", rows.stream().map(Row::eventId).toList()));
+                    Map.of("ids", ids(rows)));
         }
     }
 
     void deleteBefore(long time) {
-        int unused = database.run(sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
+        int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
     }
 
     List<Row> latest(User user, boolean unread) {
@@ -131,8 +144,9 @@ record InboxTable(InboxDatabase database) {
         markRead(user, "event_id in (:ids)", Map.of("ids", eventIds));
     }
 
-    void markReadUpTo(User user, long received) {
-        markRead(user, "received <= :received", Map.of("received", received));
+    void markReadUpTo(User user, long received, List<Row> except) {
+        markRead(user, "received <= :received" + (except.isEmpty() ? "" : " and event_id not in (:ids)"),
+                Map.of("received", received, "ids", ids(except)));
     }
 
     private void markRead(User user, String condition, Map<String, ?> values) {
@@ -142,19 +156,25 @@ record InboxTable(InboxDatabase database) {
 
     /** Returns the users who have a row whose reminder is due, or whose claim has expired. */
     List<User> due(long now) {
-        return database.run(sql -> sql.sql("select distinct tenant_id, user_id from thalweg_inbox where remind_at <= ?")
+        return database.run(caller, sql -> sql.sql("select distinct tenant_id, user_id from thalweg_inbox where remind_at <= ?")
                 .param(now).query((row, index) -> new User(row.getString(1), row.getString(2))).list());
     }
 
-    /** Claims all rows of a user that wait for a reminder, if one is due. Only one of several instances succeeds. */
+    /**
+     * Claims the rows of a user that are due. Only one of several instances succeeds. A row that is due for the first time
+     * takes those along that are not yet due. A repeated one does not, since it can be repeated for months.
+     */
     boolean claim(User user, long now, long until) {
-        String claim = "update thalweg_inbox set claimed = true, remind_at = :until" + OF_USER;
-        return database.run(sql -> {
-            if (of(sql, user, claim + " and remind_at <= :now").param("now", now).param("until", until).update() == 0) {
-                return false;
+        String claim = "update thalweg_inbox set claimed = true, remind_at = :until" + OF_USER + " and ";
+        return database.run(caller, sql -> {
+            Predicate<String> claims = condition -> of(sql, user, claim + condition).param("now", now)
+                    .param("until", until).update() > 0;
+            boolean first = claims.test("claimed = false and remind_at <= :now");
+            boolean repeated = claims.test("claimed = true and remind_at <= :now");
+            if (first) {
+                boolean unused = claims.test("claimed = false and remind_at is not null");
             }
-            of(sql, user, claim + " and remind_at is not null and claimed = false").param("until", until).update();
-            return true;
+            return first || repeated;
         });
     }
 
@@ -162,20 +182,31 @@ record InboxTable(InboxDatabase database) {
         return select(user, "unread = true and claimed = true and remind_at = :until", Map.of("until", until));
     }
 
+    /** Ends a claim for all its rows. */
     void reminded(User user, long until) {
-        update(user, "update thalweg_inbox set claimed = false, remind_at = null" + OF_USER
-                + " and claimed = true and remind_at = :until", Map.of("until", until));
+        update(user, REMINDED, Map.of("until", until));
+    }
+
+    /** Ends a claim for some of its rows. */
+    void reminded(User user, long until, List<Row> rows) {
+        if (!rows.isEmpty()) {
+            update(user, REMINDED + " and event_id in (:ids)", Map.of("until", until, "ids", ids(rows)));
+        }
+    }
+
+    private static List<String> ids(Collection<Row> rows) {
+        return rows.stream().map(Row::eventId).toList();
     }
 
     /* The latest first. */
     private List<Row> select(User user, String condition, Map<String, ?> values) {
-        return database.run(sql -> of(sql, user,
+        return database.run(caller, sql -> of(sql, user,
                 SELECT + " and " + condition + " order by received desc limit " + WINDOW).params(values)
                 .query((row, index) -> row(row)).list());
     }
 
     private void update(User user, String statement, Map<String, ?> values) {
-        int unused = database.run(sql -> of(sql, user, statement).params(values).update());
+        int unused = database.run(caller, sql -> of(sql, user, statement).params(values).update());
     }
 
     private static JdbcClient.StatementSpec of(JdbcClient sql, User user, String statement) {

@@ -2,39 +2,37 @@ package dev.thalweg.spring.internal.inbox;
 
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.spring.Inbox;
-import dev.thalweg.spring.internal.DocumentTokens.Refusal;
-import dev.thalweg.spring.internal.inbox.InboxDefinition.Reminders;
 import dev.thalweg.spring.internal.inbox.InboxTable.User;
 import java.time.Duration;
 import java.time.InstantSource;
-import java.util.List;
+import java.util.Collections;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.context.SecurityContextHolder;
-import org.springframework.security.core.context.SecurityContextImpl;
-import org.springframework.security.core.userdetails.UsernameNotFoundException;
 
-/** Sends reminders and deletes old rows, on one thread in each instance of the application. */
+/** Starts reminders and deletes old rows, on one thread in each instance of the application. */
 final class InboxTasks {
     private static final System.Logger LOG = SafeLog.of(Inbox.class);
     private static final Duration RETENTION = Duration.ofDays(90);
     private static final Duration CLAIM = Duration.ofMinutes(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
-    private static final long STOP_SECONDS = 10;
+    /* How long the next reminder, and a shutdown, wait for one that is being sent. */
+    private static final Duration SENDING = Duration.ofSeconds(10);
+    private static final int MAX_OPEN = 64;
+    private static final int MAX_OPEN_OF_USER = 2;
 
-    private final @Nullable Reminders reminders;
+    private final @Nullable ReminderSender sender;
     private final InboxTable table;
-    private final RunningInbox.Readers readers;
     private final InstantSource clock;
+    /* The reminders that are being sent. A mail client without a timeout can hang forever, and ignores interrupts. */
+    private final Map<Thread, User> open = new ConcurrentHashMap<>();
     private volatile @Nullable ScheduledExecutorService timer;
 
-    InboxTasks(@Nullable Reminders reminders, InboxTable table, RunningInbox.Readers readers, InstantSource clock) {
-        this.reminders = reminders;
+    InboxTasks(@Nullable ReminderSender sender, InboxTable table, InstantSource clock) {
+        this.sender = sender;
         this.table = table;
-        this.readers = readers;
         this.clock = clock;
     }
 
@@ -44,11 +42,10 @@ final class InboxTasks {
         timer = started;
         var unused = started.scheduleWithFixedDelay(() -> attempt("delete old notifications", this::expire), 1,
                 Duration.ofDays(1).toMinutes(), TimeUnit.MINUTES);
-        if (reminders != null) {
-            long millis = Math.clamp(reminders.delay().toMillis() / 4, 1000, 60_000);
+        if (sender != null) {
+            long millis = Math.clamp(sender.settings().delay().toMillis() / 4, 1000, 60_000);
             var unusedReminders = started.scheduleWithFixedDelay(() -> attempt("find due reminders", this::remind),
-                    millis,
-                    millis, TimeUnit.MILLISECONDS);
+                    millis, millis, TimeUnit.MILLISECONDS);
         }
     }
 
@@ -57,12 +54,14 @@ final class InboxTasks {
         ScheduledExecutorService stopping = timer;
         timer = null;
         if (stopping != null) {
+            long end = System.nanoTime() + SENDING.toNanos();
             stopping.shutdown();
             try {
-                boolean unused = stopping.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS);
+                boolean unused = stopping.awaitTermination(SENDING.toNanos(), TimeUnit.NANOSECONDS);
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
+            open.keySet().forEach(thread -> join(thread, Duration.ofNanos(end - System.nanoTime())));
         }
     }
 
@@ -76,54 +75,41 @@ final class InboxTasks {
 
     void remind() {
         for (User user : table.due(clock.millis())) {
-            attempt("remind the user " + SafeLog.value(user.id()), () -> {
-                long now = clock.millis();
-                long until = now + CLAIM.toMillis();
-                if (reminders != null && isRunning() && table.claim(user, now, until)
-                        && remind(reminders, user, until)) {
-                    table.reminded(user, until);
-                }
-            });
+            attempt(reminding(user), () -> remind(user));
         }
     }
 
-    /* Returns false if it must be tried again when the claim has expired. */
-    private boolean remind(Reminders settings, User user, long until) {
-        Authentication login = login(settings, user);
-        List<Notification> entries;
-        try {
-            entries = login == null ? List.of() : entries(login, user, until);
-        } catch (Refusal refusal) {
-            // A suspended tenant can come back.
-            return !refusal.failure().retryable();
+    private void remind(User user) {
+        long now = clock.millis();
+        long until = now + CLAIM.toMillis();
+        if (sender == null || !isRunning() || open.size() >= MAX_OPEN
+                || Collections.frequency(open.values(), user) >= MAX_OPEN_OF_USER || !table.claim(user, now, until)) {
+            return;
         }
-        if (!entries.isEmpty()) {
-            settings.send()
-                    .accept(new Inbox.Reminder(user.tenantId(), user.id(), entries.toArray(Notification[]::new)));
-        }
-        return true;
-    }
-
-    private static @Nullable Authentication login(Reminders settings, User user) {
-        try {
-            return settings.logins().apply(user.tenantId(), user.id()).orElse(null);
-        } catch (UsernameNotFoundException unknown) {
-            // A comment can mention any id.
-            return null;
+        Thread thread = Thread.ofPlatform().name("thalweg-inbox-reminder").daemon().unstarted(() -> {
+            attempt(reminding(user), () -> sender.send(user, until));
+            open.remove(Thread.currentThread());
+        });
+        open.put(thread, user);
+        thread.start();
+        if (!join(thread, SENDING)) {
+            LOG.log(System.Logger.Level.WARNING, "The reminder of the user {0} takes more than {1} seconds. Reminders"
+                    + " stop while {2} such calls are open, so give your mail client a timeout", user.id(),
+                    SENDING.toSeconds(), MAX_OPEN);
         }
     }
 
-    private List<Notification> entries(Authentication login, User user, long until) throws Refusal {
-        // The authorizer and the pages may look for the user there, as they can during a request.
-        SecurityContextHolder.setContext(new SecurityContextImpl(login));
+    private static boolean join(Thread thread, Duration limit) {
         try {
-            InboxReader reader = readers.of(login, user.tenantId());
-            // A lookup that ignores the case can find another user, whose rights must not count for this id.
-            return !reader.user.equals(user) ? List.of()
-                    : reader.entries(reader.groups(table.claimed(user, until), InboxReader.MAX_ENTRIES), PATIENCE);
-        } finally {
-            SecurityContextHolder.clearContext();
+            return thread.getState() != Thread.State.NEW && thread.join(limit);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            return false;
         }
+    }
+
+    private static String reminding(User user) {
+        return "remind the user " + SafeLog.value(user.id());
     }
 
     /* The timer would end a task that throws. */

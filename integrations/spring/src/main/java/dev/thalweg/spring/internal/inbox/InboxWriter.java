@@ -47,9 +47,9 @@ final class InboxWriter {
                 .onSuggestion(event -> add(event, Reason.SUGGESTION, subject(event, "", event.suggestionId()),
                         watchers(event), event.author().id()))
                 .onDecision(this::decided).onEdited(this::edited).onDeleted(this::deleted)
-                .onReopened(event -> table.delete(event.tenantId(), subject(event, event.thread().id(), ""),
+                .onReopened(event -> table.deleteReason(event.tenantId(), subject(event, event.thread().id(), ""),
                         Reason.RESOLVED, List.of()))
-                .projection((tenantId, documentId) -> table.delete(tenantId, Source.of(documentId)));
+                .projection((tenantId, documentId) -> table.deleteDocument(tenantId, Source.of(documentId)));
     }
 
     private void commented(ReviewEvent.Commented event) {
@@ -78,12 +78,12 @@ final class InboxWriter {
     }
 
     private void decided(ReviewEvent.Decided event) {
-        table.delete(event.tenantId(), subject(event, "", event.suggestionId()), Reason.SUGGESTION, List.of());
+        table.deleteReason(event.tenantId(), subject(event, "", event.suggestionId()), Reason.SUGGESTION, List.of());
         add(event, Reason.DECISION, subject(event, "", ""), List.of(event.author().id()), "");
     }
 
     private void edited(ReviewEvent.Edited event) {
-        table.delete(event.tenantId(), subject(event, event.thread().id(), event.comment().id()), Reason.MENTION,
+        table.deleteReason(event.tenantId(), subject(event, event.thread().id(), event.comment().id()), Reason.MENTION,
                 event.mentions().stream().map(Author::id).toList());
     }
 

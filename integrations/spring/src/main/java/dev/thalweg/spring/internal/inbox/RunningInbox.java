@@ -14,6 +14,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -29,9 +30,10 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
      * @param backend  the id of the application's own user
      * @param clients  returns the backend's client for the id of a tenant
      * @param phase    of the lifecycle in which reminders run
+     * @param openInView gives its thread the entity manager that a request would have, and returns how to close that
      */
     public record Starter(DocumentTokens tokens, String tenantId, String backend,
-            Function<String, ThalwegClient> clients, int phase) {}
+            Function<String, ThalwegClient> clients, int phase, Supplier<Runnable> openInView) {}
 
     final InboxTable table;
     final InboxTasks tasks;
@@ -39,6 +41,7 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
     private final Starter starter;
     private final InboxWriter writer;
     private final DocumentType<Comments> type;
+    private final DocumentChecks.Application application;
 
     /** Connects the parts, and starts none. */
     public RunningInbox(InboxDefinition inbox, DataSource source, Starter starter, InstantSource clock) {
@@ -47,7 +50,11 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
         table = new InboxTable(new InboxDatabase(source));
         writer = new InboxWriter(inbox, table, starter.backend(), clock);
         type = ThreadReader.type(inbox.part());
-        tasks = new InboxTasks(inbox.reminders(), table, this::reader, clock);
+        application = new DocumentChecks.Application(starter.tokens(), inbox.pages(), new FailureLog());
+        InboxDefinition.Reminders reminders = inbox.reminders();
+        tasks = new InboxTasks(
+                reminders == null ? null : new ReminderSender(reminders, table, this::reader, starter.openInView()),
+                table, clock);
     }
 
     /* By now, the application's own migrations have run. */
@@ -68,24 +75,31 @@ public final class RunningInbox implements PageFeature, SmartInitializingSinglet
 
     @Override
     public List<Route> routes() {
-        return new InboxRoutes(table, this::reader).list();
+        return new InboxRoutes(table, this::reader, new FailureLog()).list();
     }
 
     /** Admits users to their inboxes. */
     interface Readers {
-        /** @param tenantId null for that of the user */
-        InboxReader of(Authentication login, @Nullable String tenantId) throws Refusal;
+        /**
+         * @param table    its caller also waits for the application's functions
+         * @param tenantId null for that of the user
+         */
+        InboxReader of(InboxTable table, Authentication login, @Nullable String tenantId) throws Refusal;
     }
 
-    private InboxReader reader(Authentication login, @Nullable String requested) throws Refusal {
+    private InboxReader reader(InboxTable rows, Authentication login, @Nullable String requested) throws Refusal {
+        User user = rows.caller().call(() -> user(login, requested));
+        return new InboxReader(rows, new DocumentChecks(application, rows.caller(), login, user.tenantId()), user,
+                new ThreadReader(() -> starter.clients().apply(user.tenantId()), type));
+    }
+
+    private User user(Authentication login, @Nullable String requested) throws Refusal {
         DocumentTokens tokens = starter.tokens();
         String selected = tokens.tenant(login, requested);
         if (!(tokens.user(login, selected).get("id") instanceof JsonString id) || !InboxTable.isStorable(id.value())) {
             throw new Refusal(403, "DocumentAuthorizer.user must return an id of 1 to 256 characters");
         }
-        String tenantId = Objects.requireNonNullElse(selected, starter.tenantId());
-        return new InboxReader(inbox, table, tokens, login, new User(tenantId, id.value()),
-                new ThreadReader(() -> starter.clients().apply(tenantId), type));
+        return new User(Objects.requireNonNullElse(selected, starter.tenantId()), id.value());
     }
 
     @Override

@@ -141,6 +141,7 @@ abstract class InboxContract {
                 .isEqualTo(office.state("eva", "entries=true&document=" + id));
         assertThat(office.state("cem", "entries=true&document=" + id)).isEqualTo(before);
         assertThat(office.list("dan")).containsExactly("* mention internal Ada @bo @cem @dan Our lowest price");
+        assertThat(office.entries("dan").getFirst().string("url")).endsWith("&thalweg-internal=true#top");
         office.remindNow();
         assertThat(settings.reminded()).containsExactlyInAnyOrder("cem[@bo @cem Shared]",
                 "dan[@bo @cem @dan Our lowest price]");
@@ -227,6 +228,7 @@ abstract class InboxContract {
         };
         office.remindNow();
 
+        until(() -> settings.reminders.size() >= 2);
         assertThat(settings.reminded()).containsExactlyInAnyOrder("bo[@bo First]", "bo[@bo Second]");
     }
 

@@ -44,6 +44,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetailsService;
@@ -82,6 +83,7 @@ final class Office implements AutoCloseable {
         /** The entries are like {@code bo plan} and {@code bo beside plan}, with tenants like {@code north bo plan}. */
         final Set<String> refused = ConcurrentHashMap.newKeySet();
         final Set<String> withoutPage = ConcurrentHashMap.newKeySet();
+        final Set<String> failingPages = ConcurrentHashMap.newKeySet();
         final Map<String, List<String>> watchers = new ConcurrentHashMap<>();
         final List<Inbox.Reminder> reminders = new CopyOnWriteArrayList<>();
         final AtomicInteger questions = new AtomicInteger();
@@ -91,6 +93,14 @@ final class Office implements AutoCloseable {
         DocumentAuthorizer authorizer(String prefix) {
             return DocumentAuthorizer.of((user, id) -> role(prefix + user.getName() + " " + id))
                     .withInternal((user, id) -> role(prefix + user.getName() + " beside " + id));
+        }
+
+        Optional<Inbox.Page> page(String tenant, String id) {
+            if (failingPages.contains(id)) {
+                throw new AccessDeniedException("the page function of the test fails");
+            }
+            return withoutPage.contains(id) ? Optional.empty()
+                    : Optional.of(new Inbox.Page("Title of " + id, "/plans/" + id + "?tenant=" + tenant + "#top"));
         }
 
         private Optional<DocumentRole> role(String question) {
@@ -120,8 +130,7 @@ final class Office implements AutoCloseable {
 
         @Bean
         Inbox inbox(Settings settings, UserDetailsService users) {
-            return Inbox.of("comments", (tenant, id) -> settings.withoutPage.contains(id) ? Optional.empty()
-                    : Optional.of(new Inbox.Page("Title of " + id, "/plans/" + id + "?tenant=" + tenant + "#top")))
+            return Inbox.of("comments", settings::page)
                     .watchers((tenant, id) -> settings.watchers.getOrDefault(id, List.of()))
                     .remind(settings.delay, (tenant, id) -> Optional.of(UsernamePasswordAuthenticationToken
                             .authenticated(users.loadUserByUsername(id), "", List.of())), reminder -> {
