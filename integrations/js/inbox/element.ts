@@ -16,9 +16,17 @@ import type { InboxProperties } from "./types.js";
 const BELL = "M8 1.8a4 4 0 0 0-4 4V9l-1.5 2.7h11L12 9V5.8a4 4 0 0 0-4-4zM6.5 13.6a1.7 1.7 0 0 0 3 0";
 const CHANNEL = "thalweg-inbox";
 const POLL_MILLIS = 60_000;
+/* Up to three times as long, so that the bells of all users do not return together. */
+const RETRY_MILLIS = 5000;
 /* In pixels, between the list and the bell or the edges of the window. */
 const GAP = 8;
 const NOTHING: State = { unread: 0, upTo: 0, marks: [] };
+
+/* A list that is not full has all that the user could see. What the backend has left out of it stays unread. */
+function allOf({ unread, upTo, entries = [] }: State): Read {
+    const ids = entries.flatMap((entry) => entry.ids).join();
+    return unread < MAX_COUNT && ids ? { ids } : { upTo: String(upTo) };
+}
 
 export class InboxElement extends BaseElement implements InboxProperties {
     static override readonly properties = ["path", "tenant"];
@@ -30,7 +38,7 @@ export class InboxElement extends BaseElement implements InboxProperties {
     readonly #badge = h("span", "badge", { "aria-hidden": "true" });
     readonly #bell = h("button", "bell", { "type": "button", "aria-haspopup": "dialog" }, icon(BELL), this.#badge);
     readonly #title = h("span", "name");
-    readonly #markAll = button("", () => this.#state.unread > 0 && void this.#markRead({ upTo: String(this.#state.upTo) }, true), "quiet");
+    readonly #markAll = button("", () => this.#state.unread > 0 && void this.#markRead(allOf(this.#state), true), "quiet");
     readonly #notice = h("div", "inbox-notice", { role: "status" });
     readonly #list = h("div", "entries");
     readonly #panel = h("div", "inbox-panel", { popover: "auto", role: "dialog", tabindex: "-1" }, h("div", "inbox-bar", {}, this.#title, this.#markAll), this.#notice, this.#list);
@@ -50,6 +58,7 @@ export class InboxElement extends BaseElement implements InboxProperties {
     #csrf: Record<string, string> = {};
     /* Only the response to the latest request counts. */
     #requests = 0;
+    #retry: ReturnType<typeof setTimeout> | undefined;
 
     constructor() {
         super();
@@ -74,6 +83,7 @@ export class InboxElement extends BaseElement implements InboxProperties {
         this.#address = undefined;
         return all(this.#marks.watch(), watchActivity(() => this.#poll()), () => {
             clearInterval(timer);
+            clearTimeout(this.#retry);
             tabs.close();
             end.abort();
             // Removing a popover closes it without an event.
@@ -193,6 +203,11 @@ export class InboxElement extends BaseElement implements InboxProperties {
         if (request === this.#requests) {
             const state = result === "failed" ? this.#state : result === "signedOut" ? NOTHING : result;
             this.#csrf = csrf;
+            clearTimeout(this.#retry);
+            // Only once, because the backend may be overloaded. An open list has a button for it.
+            if (result === "failed" && this.#problem !== "failed") {
+                this.#retry = setTimeout(() => this.#isOpen || this.#poll(), RETRY_MILLIS * (1 + 2 * Math.random()));
+            }
             this.#set({ ...state, entries: this.#isOpen && result !== "failed" ? state.entries : undefined }, typeof result === "string" ? result : undefined);
             if (result !== "failed") {
                 this.#marks.set(state.marks);

@@ -26,7 +26,7 @@ import { watchSurroundings } from "./numbers.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
-import { isGone, itemWithId } from "./requested.js";
+import { isGone, itemWithId, whyGone } from "./requested.js";
 import { linkListeners, reportCards, threadIn } from "./shown.js";
 import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
@@ -427,7 +427,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const isWanted = selected !== this.#applied && selected && !target;
         if (isWanted && selected !== this.#missing && isGone(selected, this.#places)) {
             this.#missing = selected;
-            this.#notice = this.#places.suggestions.length > 0 ? texts.threadOrSuggestionGone : texts.threadDeleted;
+            this.#notice = whyGone(selected, this.#places, texts);
             this.#afterRender ??= () => this.#toolbar.feedback.scrollIntoView?.({ block: "nearest" });
         } else if (this.#missing !== undefined && (!isWanted || selected !== this.#missing)) {
             [this.#missing, this.#notice] = [undefined, ""];

@@ -99,7 +99,8 @@ export interface ThreadsProperties extends CommonProperties {
      * The id of the selected thread or suggestion. The element shows all its comments and scrolls to it as soon as it has arrived, even
      * if it is resolved, and once more if its editor starts later. If the connected document lacks it, the element says that it was
      * deleted, unless it has a `target`. Also an attribute. The event `thalweg-select` reports the user's choice. At first, it is
-     * the parameter `thalweg-thread` of the page's URL.
+     * the parameter `thalweg-thread` of the page's URL. With `thalweg-internal` there, an element without internal threads says that it
+     * does not show them.
      */
     selected?: string | undefined;
 }

@@ -161,6 +161,43 @@ class InboxIT {
     }
 
     @Test
+    void aBellKeepsItsCountAfterA503AndAsksAgainBeforeItsNextPoll() {
+        browser.expect("status of 503 ");
+        Page ada = logIn(address, "ada");
+        createRequest(ada, "Tripod");
+        comment(ada, "Title", "@grace First");
+        Page grace = logIn(address, "grace");
+        awaitEntries(grace, "First");
+        grace.clock().install();
+        grace.reload();
+        assertThat(bell(grace)).hasAccessibleName("Notifications, 1 unread");
+        grace.clock().pauseAt(System.currentTimeMillis() + 30_000);
+        comment(ada, "Needed by", "@grace Second");
+        awaitEntries(grace, "Second");
+
+        grace.route(ROUTE, route -> route.fulfill(new Route.FulfillOptions().setStatus(503)));
+        grace.evaluate("document.dispatchEvent(new Event('visibilitychange'))");
+        assertThat(grace.locator(".thalweg-inbox-notice")).hasText("The notifications are unavailable at present.");
+        assertThat(bell(grace)).hasAccessibleName("Notifications, 1 unread");
+        grace.unroute(ROUTE);
+        grace.clock().runFor(15_000);
+        assertThat(bell(grace)).hasAccessibleName("Notifications, 2 unread");
+    }
+
+    @Test
+    void aLinkToAnInternalNoteDoesNotSayThatItWasDeleted() {
+        Page ada = logIn(address, "ada");
+        createRequest(ada, "Tripod");
+        assertThat(ada.locator("#connection")).hasText("Saved");
+        String link = ada.url() + "?thalweg-thread=elsewhere";
+
+        ada.navigate(link + "&thalweg-internal=true");
+        assertThat(ada.locator("thalweg-threads")).containsText("an internal note, which this page does not show");
+        ada.navigate(link);
+        assertThat(ada.locator("thalweg-threads")).containsText("This thread was deleted");
+    }
+
+    @Test
     void theListFitsAPhoneInGermanAndInDarkMode() throws IOException {
         Page ada = logIn(address, "ada");
         bell(ada).click();
