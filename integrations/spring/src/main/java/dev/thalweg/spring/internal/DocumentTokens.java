@@ -5,6 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.jvm.internal.LoginId;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Authorities;
@@ -70,6 +71,15 @@ public final class DocumentTokens {
         List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes, boolean endsRequest);
     }
 
+    /** Knows the logins whose tokens are revoked at their logout. */
+    interface Logins {
+        Logins NONE = grant -> null;
+
+        /** Returns the login of this thread's request, or null if it has no session. */
+        @Nullable
+        LoginId of(Grant grant) throws Refusal;
+    }
+
     /** Returns whether a user has logged in. */
     static boolean loggedIn(@Nullable Authentication user) {
         return TRUST.isAuthenticated(user);
@@ -111,9 +121,17 @@ public final class DocumentTokens {
      * @throws Refusal if the user gets none
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
+        return issue(user, tenantId, documentId, Logins.NONE);
+    }
+
+    /** Returns such a token, which ends with the login of this thread's request. */
+    String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, Logins logins)
+            throws Refusal {
         try {
             Grant grant = grant(user, tenantId, documentId, true);
-            String token = grant.signer().sign(documentId, grant.user(), grant.scopes());
+            LoginId login = logins.of(grant);
+            String token = login == null ? grant.signer().sign(documentId, grant.user(), grant.scopes())
+                    : grant.signer().sign(documentId, grant.user(), grant.scopes(), login);
             issued.increment();
             return token;
         } catch (Refusal refusal) {

@@ -22,7 +22,7 @@ import org.springframework.web.servlet.function.ServerRequest;
 import org.springframework.web.servlet.function.ServerResponse;
 
 /**
- * Tells pages the address of the service, and gives them tokens. Both routes use GET and change nothing, so they need no
+ * Tells pages the address of the service, and gives them tokens. Both routes use GET and change no data, so they need no
  * CSRF token; other origins can read the responses only if the application's CORS rules permit it. It also serves the
  * {@link FeatureRoutes}.
  */
@@ -32,13 +32,16 @@ public final class PageRoutes {
 
     private final ThalwegProperties properties;
     private final DocumentTokens tokens;
+    private final DocumentTokens.Logins logins;
     private final String address;
     private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, String address, boolean hasSecurityFilters) {
+    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, DocumentTokens.Logins logins, String address,
+            boolean hasSecurityFilters) {
         this.properties = properties;
         this.tokens = tokens;
+        this.logins = logins;
         this.address = address;
         this.hasSecurityFilters = hasSecurityFilters;
     }
@@ -64,7 +67,7 @@ public final class PageRoutes {
 
     private ServerResponse token(ServerRequest request) {
         try {
-            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""));
+            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""), logins);
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
             return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()

@@ -20,7 +20,8 @@ import org.springframework.boot.convert.DurationUnit;
 record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") String key, @DefaultValue("") String url,
         @DefaultValue("") String publicUrl, @DefaultValue("/thalweg") String path, @DefaultValue("backend") String user,
         @DefaultValue("10m") @DurationUnit(ChronoUnit.SECONDS) Duration tokenLifetime,
-        @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded, @DefaultValue Mcp mcp) {
+        boolean revokeAtLogout, @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded,
+        @DefaultValue Mcp mcp) {
 
     static final int MAX_ID = 256;
     private static final int MIN_KEY = 32;
@@ -99,6 +100,10 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
             if (key.isEmpty()) {
                 throw new SetupException("thalweg.key is not set.", "Set it to the key of the tenant " + tenant
                         + ", for example with the environment variable THALWEG_KEY.");
+            }
+            if (revokeAtLogout) {
+                throw new SetupException("thalweg.revoke-at-logout is set, but thalweg.url selects a remote service.",
+                        "Use the embedded service, or remove the property and shorten thalweg.token-lifetime.");
             }
         }
         if (!publicUrl.isEmpty() && !PATH.matcher(publicUrl.replaceFirst("/$", "")).matches()) {

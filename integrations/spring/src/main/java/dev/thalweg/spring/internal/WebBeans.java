@@ -6,6 +6,7 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -42,6 +43,13 @@ public final class WebBeans {
         }
     }
 
+    static final class OnRevokeAtLogout implements Condition {
+        @Override
+        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+            return Binder.get(context.getEnvironment()).bind("thalweg.revoke-at-logout", Boolean.class).orElse(false);
+        }
+    }
+
     /* Filters are created with the web server. The service, and the beans that it needs, must not be that early. */
     @Bean
     @Conditional(OnSharedPort.class)
@@ -67,9 +75,28 @@ public final class WebBeans {
 
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
-            FeatureRoutes features, ConfigurableApplicationContext context) {
+            FeatureRoutes features, ObjectProvider<DocumentTokens.Logins> logins,
+            ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
-        return new PageRoutes(properties, tokens, service.address(), hasSecurityFilters).routes(features);
+        return new PageRoutes(properties, tokens, logins.getIfAvailable(() -> DocumentTokens.Logins.NONE),
+                service.address(), hasSecurityFilters).routes(features);
+    }
+
+    @Bean
+    StaleCookieFilter thalwegStaleCookies(ThalwegProperties properties) {
+        return new StaleCookieFilter(properties.path());
+    }
+
+    @Bean
+    @Conditional(OnRevokeAtLogout.class)
+    SessionLogins thalwegLogins(ThalwegProperties properties, ObjectProvider<LoginRevoker> revoker) {
+        return new SessionLogins(properties.tenant(), login -> revoker.getObject().add(login));
+    }
+
+    @Bean
+    @Conditional(OnRevokeAtLogout.class)
+    LoginRevoker thalwegLoginRevoker(ThalwegProperties properties, Service service) {
+        return new LoginRevoker(((LocalService) service).embedded().server()::revoke, properties.tokenLifetime());
     }
 
     @Bean

@@ -1,0 +1,100 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.auth.internal.Revocation.Target;
+import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.springframework.context.SmartLifecycle;
+
+/** Revokes the tokens of ended logins in the background, so that a logout neither waits for that nor fails. Thread-safe. */
+final class LoginRevoker implements SmartLifecycle, AutoCloseable {
+    private static final System.Logger LOG = SafeLog.of(LoginRevoker.class);
+    /*
+     * Pages then ask for new tokens. By that time, the browser has deleted the cookie with which remember-me would log in
+     * again on any instance, and its other tabs have sent what the user typed last.
+     */
+    private static final Duration DELAY = Duration.ofSeconds(1);
+
+    /** Stores a revocation. */
+    interface Store {
+        void revoke(Target login) throws ServerException;
+    }
+
+    private final Store store;
+    private final Duration tokenLifetime;
+    private final Set<Target> pending = ConcurrentHashMap.newKeySet();
+    private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
+            Thread.ofPlatform().name("thalweg-logouts").daemon().inheritInheritableThreadLocals(false).factory(),
+            new ThreadPoolExecutor.DiscardPolicy());
+    private volatile boolean running;
+
+    LoginRevoker(Store store, Duration tokenLifetime) {
+        this.store = store;
+        this.tokenLifetime = tokenLifetime;
+        timer.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    /** Revokes the tokens of a login soon, and tries again until they have expired. */
+    void add(Target login) {
+        if (pending.add(login)) {
+            schedule(login, System.nanoTime() + tokenLifetime.toNanos(), System.Logger.Level.WARNING);
+        }
+    }
+
+    private void schedule(Target login, long expiry, System.Logger.Level level) {
+        var unused = timer.schedule(() -> {
+            if (System.nanoTime() - expiry > 0) {
+                pending.remove(login);
+            } else if (pending.contains(login) && !revoke(login, level)) {
+                schedule(login, expiry, System.Logger.Level.DEBUG);
+            }
+        }, DELAY.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
+    private boolean revoke(Target login, System.Logger.Level level) {
+        try {
+            store.revoke(login);
+            pending.remove(login);
+            return true;
+        } catch (ServerException | RuntimeException e) {
+            LOG.log(level, "The pages of " + SafeLog.value(login.user()) + " still have access after a logout", e);
+            return false;
+        }
+    }
+
+    @Override
+    public void start() {
+        running = true;
+    }
+
+    /* Other instances, and this one after its restart, would accept the tokens. One failure ends it, since each can be slow. */
+    @Override
+    public void stop() {
+        running = false;
+        for (Target login : pending) {
+            if (!revoke(login, System.Logger.Level.WARNING)) {
+                return;
+            }
+        }
+    }
+
+    @Override
+    public boolean isRunning() {
+        return running;
+    }
+
+    @Override
+    public int getPhase() {
+        return ServiceLifecycle.PHASE + 1;
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+    }
+}

@@ -1,0 +1,169 @@
+package dev.thalweg.spring.internal;
+
+import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.server.auth.internal.Credential;
+import dev.thalweg.server.auth.internal.Revocation;
+import dev.thalweg.spring.internal.DocumentTokens.Grant;
+import dev.thalweg.spring.internal.DocumentTokens.Refusal;
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import jakarta.servlet.http.HttpSession;
+import java.io.IOException;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.security.authentication.event.LogoutSuccessEvent;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/** Gives the tokens of each session a login id, and reports the ids that a request has ended. */
+/*
+ * A session has an attribute "thalweg.login.ID" for each tenant and user who has received a token in it. The id is part
+ * of the name, so that concurrent requests on several instances each add theirs, and none is overwritten. An id has
+ * ended if a request has seen its attribute, and the session lacks it afterwards. That covers every way in which a
+ * request can end its session, and needs no session events, which Spring Session publishes only for some stores.
+ */
+final class SessionLogins extends OncePerRequestFilter
+        implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
+    private static final String PREFIX = "thalweg.login.";
+
+    private final String tenantId;
+    private final Consumer<Revocation.Target> ended;
+    private final ThreadLocal<@Nullable WatchedRequest> current = new ThreadLocal<>();
+
+    /** @param tenantId that of an application without a resolver */
+    SessionLogins(String tenantId, Consumer<Revocation.Target> ended) {
+        this.tenantId = tenantId;
+        this.ended = ended;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        WatchedRequest watched = new WatchedRequest(request);
+        current.set(watched);
+        try {
+            chain.doFilter(watched, response);
+        } finally {
+            current.remove();
+            if (!watched.seen.isEmpty()) {
+                Map<String, String> gone = new HashMap<>(watched.seen);
+                gone.keySet().removeAll(loginsIn(request.getSession(false)).keySet());
+                gone.forEach(this::report);
+            }
+        }
+    }
+
+    @Override
+    public @Nullable LoginId of(Grant grant) throws Refusal {
+        WatchedRequest request = current.get();
+        HttpSession session = request == null ? null : request.getSession(false);
+        if (request == null || !request.hadSession) {
+            return null;
+        }
+        // As text, which every store of sessions can serialize.
+        String owner = JsonObject.builder().put("tenant", Objects.requireNonNullElse(grant.tenantId(), tenantId))
+                .put("user", Credential.user(grant.user())).build().toJson();
+        // Also one that a logout has removed while the authorizer ran: the token must end with it.
+        String id = request.seen.entrySet().stream().filter(login -> login.getValue().equals(owner))
+                .map(Map.Entry::getKey).findAny().orElseGet(() -> add(session, owner));
+        if (id == null) {
+            throw new Refusal(401, "You are not logged in");
+        }
+        return new LoginId(id);
+    }
+
+    /* Returns null if the session has ended. */
+    private static @Nullable String add(@Nullable HttpSession session, String owner) {
+        if (session == null) {
+            return null;
+        }
+        try {
+            String id = UUID.randomUUID().toString();
+            session.setAttribute(PREFIX + id, owner);
+            return id;
+        } catch (IllegalStateException invalidated) {
+            return null;
+        }
+    }
+
+    /* An application can keep the session at a logout. */
+    @Override
+    public void onApplicationEvent(LogoutSuccessEvent event) {
+        WatchedRequest request = current.get();
+        HttpSession session = request == null ? null : request.getSession(false);
+        if (session != null) {
+            loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));
+        }
+    }
+
+    private void report(String id, String owner) {
+        try {
+            JsonObject json = JsonCasts.object(JsonValue.parse(owner), "login");
+            ended.accept(new Revocation.Target(json.string("user"), json.string("tenant"), "", id));
+        } catch (ProtocolException e) {
+            logger.warn("A session attribute that begins with " + PREFIX + " was not written by Thalweg");
+        }
+    }
+
+    /* Returns the owners by the ids. */
+    private static Map<String, String> loginsIn(@Nullable HttpSession session) {
+        if (session == null) {
+            return Map.of();
+        }
+        try {
+            Map<String, String> logins = new HashMap<>();
+            for (String name : Collections.list(session.getAttributeNames())) {
+                if (name.startsWith(PREFIX) && session.getAttribute(name) instanceof String owner) {
+                    logins.put(name.substring(PREFIX.length()), owner);
+                }
+            }
+            return logins;
+        } catch (IllegalStateException invalidated) {
+            return Map.of();
+        }
+    }
+
+    @Override
+    public int getOrder() {
+        return StaleCookieFilter.ORDER;
+    }
+
+    /* It reads the session only when other code does, so that no further request loads it or keeps it alive. */
+    private static final class WatchedRequest extends HttpServletRequestWrapper {
+        final Map<String, String> seen = new ConcurrentHashMap<>();
+        volatile boolean hadSession;
+
+        WatchedRequest(HttpServletRequest request) {
+            super(request);
+        }
+
+        @Override
+        public @Nullable HttpSession getSession() {
+            return getSession(true);
+        }
+
+        @Override
+        public @Nullable HttpSession getSession(boolean create) {
+            HttpSession session = super.getSession(create);
+            if (session != null) {
+                hadSession = true;
+                seen.putAll(loginsIn(session));
+            }
+            return session;
+        }
+    }
+}

@@ -1,0 +1,99 @@
+package dev.thalweg.spring.internal;
+
+import jakarta.servlet.FilterChain;
+import jakarta.servlet.RequestDispatcher;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.Cookie;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletRequestWrapper;
+import jakarta.servlet.http.HttpServletResponse;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
+import org.springframework.security.authentication.event.LogoutSuccessEvent;
+import org.springframework.web.filter.OncePerRequestFilter;
+
+/**
+ * Hides the cookies of a browser that has just logged out from its requests below {@code thalweg.path}.
+ *
+ * <p>If an application revokes tokens during a logout, pages ask for new ones before the browser has received the response
+ * that deletes its cookies. Remember-me would then log the user in again, with a new session.
+ */
+final class StaleCookieFilter extends OncePerRequestFilter implements ApplicationListener<LogoutSuccessEvent>, Ordered {
+    /** After Spring Session's filter and before Spring Security's. As a listener, it precedes those of the application. */
+    static final int ORDER = HIGHEST_PRECEDENCE + 60;
+
+    private final String path;
+    private final ThreadLocal<@Nullable HttpServletRequest> current = new ThreadLocal<>();
+    /* The cookies of the last minute's logouts, by the ids of their sessions. */
+    private final Map<String, Set<String>> stale = new ConcurrentHashMap<>();
+
+    StaleCookieFilter(String path) {
+        this.path = path;
+    }
+
+    @Override
+    protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
+            throws IOException, ServletException {
+        String uri = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String failed ? failed
+                : request.getRequestURI();
+        current.set(request);
+        try {
+            chain.doFilter(uri.startsWith(request.getContextPath() + path + "/") ? new WithoutStaleCookies(request)
+                    : request, response);
+        } finally {
+            current.remove();
+        }
+    }
+
+    @Override
+    public void onApplicationEvent(LogoutSuccessEvent event) {
+        HttpServletRequest request = current.get();
+        String session = request == null ? null : request.getRequestedSessionId();
+        if (request != null && session != null && request.getCookies() != null) {
+            Set<String> cookies = Stream.of(request.getCookies()).map(StaleCookieFilter::text)
+                    .collect(Collectors.toSet());
+            stale.put(session, cookies);
+            CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(() -> stale.remove(session, cookies));
+        }
+    }
+
+    private static String text(Cookie cookie) {
+        return cookie.getName() + "=" + cookie.getValue();
+    }
+
+    /* Spring Security's filters run again for the error page of a 401. */
+    @Override
+    protected boolean shouldNotFilterErrorDispatch() {
+        return false;
+    }
+
+    @Override
+    public int getOrder() {
+        return ORDER;
+    }
+
+    private final class WithoutStaleCookies extends HttpServletRequestWrapper {
+        WithoutStaleCookies(HttpServletRequest request) {
+            super(request);
+        }
+
+        /* Those that a later login has set have other values. */
+        @Override
+        public Cookie @Nullable [] getCookies() {
+            Cookie[] cookies = super.getCookies();
+            String session = cookies == null || stale.isEmpty() ? null : getRequestedSessionId();
+            Set<String> hidden = session == null ? null : stale.get(session);
+            return hidden == null ? cookies
+                    : Stream.of(cookies).filter(cookie -> !hidden.contains(text(cookie))).toArray(Cookie[]::new);
+        }
+    }
+}

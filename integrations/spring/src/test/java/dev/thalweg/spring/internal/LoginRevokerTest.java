@@ -1,0 +1,28 @@
+package dev.thalweg.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.server.auth.internal.Revocation.Target;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+@Tag("slow")
+class LoginRevokerTest {
+    @Test
+    void aRevocationIsRepeatedUntilItIsStored() {
+        AtomicInteger attempts = new AtomicInteger();
+        LoginRevoker.Store store = login -> {
+            if (attempts.incrementAndGet() == 1) {
+                throw new IllegalStateException("the storage of the test is full");
+            }
+        };
+        try (LoginRevoker revoker = new LoginRevoker(store, Duration.ofMinutes(10))) {
+            revoker.add(new Target("ada", "acme", "", "laptop"));
+
+            await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(attempts).hasValue(2));
+        }
+    }
+}

@@ -1,0 +1,315 @@
+package dev.thalweg.spring.internal;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
+import jakarta.servlet.ServletException;
+import jakarta.servlet.http.HttpServletRequest;
+import java.io.IOException;
+import java.net.HttpCookie;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+import org.springframework.security.authentication.event.LogoutSuccessEvent;
+import org.springframework.security.config.Customizer;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.userdetails.User;
+import org.springframework.security.core.userdetails.UserDetailsService;
+import org.springframework.security.oauth2.client.registration.ClientRegistrationRepository;
+import org.springframework.security.oauth2.client.registration.InMemoryClientRegistrationRepository;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.util.UriComponentsBuilder;
+
+/** What happens to tokens at the ends of a login. {@code LogoutIT} has browsers, Spring Session and two instances. */
+@Tag("slow")
+class LogoutsTest {
+    private static final Runnable NOTHING = () -> {};
+    private static final AtomicReference<Runnable> DURING_LOGOUT = new AtomicReference<>(NOTHING);
+    private static final AtomicReference<Runnable> DURING_AUTHORIZER = new AtomicReference<>(NOTHING);
+    private static OidcProvider provider;
+    private static ConfigurableApplicationContext shop;
+
+    @EnableAutoConfiguration
+    @RestController
+    static class Shop {
+        @Bean
+        @Order(1)
+        SecurityFilterChain keepingTheSession(HttpSecurity http) throws Exception {
+            return http.securityMatcher("/logout-in-session").csrf(csrf -> csrf.disable())
+                    .logout(logout -> logout.logoutUrl("/logout-in-session").invalidateHttpSession(false)
+                            .deleteCookies("remember-me"))
+                    .build();
+        }
+
+        @Bean
+        SecurityFilterChain security(HttpSecurity http) throws Exception {
+            return http.authorizeHttpRequests(all -> all.anyRequest().authenticated()).csrf(csrf -> csrf.disable())
+                    .formLogin(Customizer.withDefaults()).httpBasic(Customizer.withDefaults())
+                    .rememberMe(Customizer.withDefaults()).oauth2Login(Customizer.withDefaults())
+                    .oidcLogout(logout -> logout.backChannel(Customizer.withDefaults())).build();
+        }
+
+        @Bean
+        ClientRegistrationRepository providers() {
+            return new InMemoryClientRegistrationRepository(provider.registration());
+        }
+
+        @Bean
+        UserDetailsService users() {
+            return name -> User.withUsername(name).password("{noop}secret").build();
+        }
+
+        @Bean
+        DocumentAuthorizer access() {
+            return (user, id) -> {
+                DURING_AUTHORIZER.getAndSet(NOTHING).run();
+                return Optional.of(DocumentRole.EDITOR);
+            };
+        }
+
+        @EventListener
+        void loggedOut(LogoutSuccessEvent event) {
+            DURING_LOGOUT.getAndSet(NOTHING).run();
+        }
+
+        @PostMapping("/servlet-logout")
+        void logOut(HttpServletRequest request) throws ServletException {
+            request.logout();
+        }
+
+        @PostMapping("/invalidate")
+        void invalidate(HttpServletRequest request) {
+            request.getSession().invalidate();
+        }
+
+        @PostMapping("/new-id")
+        String changeId(HttpServletRequest request) {
+            return request.changeSessionId();
+        }
+    }
+
+    /** The cookies of a browser. */
+    private record Device(int port, Map<String, String> cookies) {
+        Device(ConfigurableApplicationContext application) {
+            this(application.getEnvironment().getRequiredProperty("local.server.port", Integer.class),
+                    new ConcurrentHashMap<>());
+        }
+
+        Device logIn() {
+            post("/login", "username=ada&password=secret&remember-me=on");
+            assertThat(cookies).containsKey("remember-me");
+            return this;
+        }
+
+        /** Returns the code. */
+        String logInAtProvider() {
+            Map<String, String> query = UriComponentsBuilder
+                    .fromUriString(get("/oauth2/authorization/provider").headers().firstValue("location").orElseThrow())
+                    .build().getQueryParams().toSingleValueMap();
+            get("/login/oauth2/code/provider?code=" + query.get("nonce") + "&state=" + query.get("state"));
+            return query.get("nonce");
+        }
+
+        HttpResponse<String> askForToken() {
+            return send(TestApplication.request(port, "/thalweg/token?document=plan").header("X-Requested-With",
+                    "XMLHttpRequest"));
+        }
+
+        String token() throws Exception {
+            HttpResponse<String> response = askForToken();
+            assertThat(response.statusCode()).isEqualTo(200);
+            return TestApplication.json(response.body()).string("token");
+        }
+
+        boolean opens(String token) {
+            int status = send(TestApplication.request(port, "/thalweg/documents/acme/plan").header("Authorization",
+                    "Bearer " + token)).statusCode();
+            assertThat(status).isIn(200, 403);
+            return status == 200;
+        }
+
+        void awaitRevoked(String token) {
+            await().atMost(Duration.ofMinutes(1)).until(() -> !opens(token));
+        }
+
+        HttpResponse<String> get(String path) {
+            return send(TestApplication.request(port, path));
+        }
+
+        HttpResponse<String> post(String path, String form) {
+            return send(TestApplication.request(port, path).header("Content-Type", "application/x-www-form-urlencoded")
+                    .POST(HttpRequest.BodyPublishers.ofString(form)));
+        }
+
+        private HttpResponse<String> send(HttpRequest.Builder request) {
+            if (!cookies.isEmpty()) {
+                request.header("Cookie",
+                        cookies.entrySet().stream().map(Object::toString).collect(Collectors.joining("; ")));
+            }
+            try {
+                HttpResponse<String> response = TestApplication.send(request);
+                for (String header : response.headers().allValues("Set-Cookie")) {
+                    HttpCookie cookie = HttpCookie.parse(header).getFirst();
+                    cookies.compute(cookie.getName(),
+                            (name, old) -> cookie.getValue().isEmpty() ? null : cookie.getValue());
+                }
+                return response;
+            } catch (IOException | InterruptedException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    @BeforeAll
+    static void startShop() throws Exception {
+        provider = new OidcProvider();
+        shop = start("thalweg.embedded.in-memory=true", "thalweg.revoke-at-logout=true");
+    }
+
+    @AfterAll
+    static void stopShop() {
+        shop.close();
+        provider.close();
+    }
+
+    private static ConfigurableApplicationContext start(String... properties) {
+        ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)
+                .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
+                        "server.address=127.0.0.1", "server.port=0", "server.shutdown=immediate",
+                        "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
+                        "thalweg.tenant=acme", "thalweg.embedded.shared-port=true")
+                .properties(properties).run();
+        context.getBean(ThalwegClient.class)
+                .open("plan", DocumentType.of(parts -> parts.object("root", SharedMap.TYPE))).join().close();
+        return context;
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/logout", "/servlet-logout", "/logout-in-session"})
+    void aLogoutEndsTheTokensOfItsSessionOnly(String path) throws Exception {
+        Device laptop = new Device(shop).logIn();
+        Device phone = new Device(shop).logIn();
+        String first = laptop.token();
+        String other = phone.token();
+        laptop.post("/new-id", "");
+        String second = laptop.token();
+        assertThat(List.of(first, second)).allMatch(laptop::opens);
+
+        laptop.post(path, "");
+        laptop.awaitRevoked(first);
+
+        assertThat(laptop.opens(second)).isFalse();
+        assertThat(laptop.askForToken().statusCode()).isEqualTo(401);
+        assertThat(phone.opens(other)).isTrue();
+        assertThat(laptop.opens(laptop.logIn().token())).as("after the next login").isTrue();
+    }
+
+    @Test
+    void rememberMeContinuesAfterOnlyTheSessionHasEnded() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        String token = laptop.token();
+
+        laptop.post("/invalidate", "");
+        laptop.awaitRevoked(token);
+
+        assertThat(laptop.opens(laptop.token())).isTrue();
+    }
+
+    @Test
+    void aLogoutHereOrAtTheIdentityProviderEndsTheTokensOfThatLogin() throws Exception {
+        List<Device> devices = List.of(new Device(shop), new Device(shop), new Device(shop));
+        List<String> codes = devices.stream().map(Device::logInAtProvider).toList();
+        List<String> tokens = List.of(devices.get(0).token(), devices.get(1).token(), devices.get(2).token());
+
+        devices.get(0).post("/logout", "");
+        assertThat(new Device(shop).post("/logout/connect/back-channel/provider",
+                "logout_token=" + provider.logoutToken(codes.get(1))).statusCode()).isEqualTo(200);
+
+        devices.get(0).awaitRevoked(tokens.get(0));
+        devices.get(1).awaitRevoked(tokens.get(1));
+        assertThat(devices.get(2).opens(tokens.get(2))).isTrue();
+    }
+
+    @Test
+    void aLogoutWhileTheAuthorizerRunsLeavesNoValidToken() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        DURING_AUTHORIZER.set(() -> laptop.post("/logout", ""));
+        assertThat(laptop.askForToken().statusCode()).as("the first one of a session").isEqualTo(401);
+
+        laptop.logIn().token();
+        DURING_AUTHORIZER.set(() -> laptop.post("/logout", ""));
+        laptop.awaitRevoked(laptop.token());
+    }
+
+    @Test
+    void aRequestWithoutASessionGetsNone() throws Exception {
+        HttpResponse<String> response = TestApplication.get(new Device(shop).port(), "ada",
+                "/thalweg/token?document=plan");
+
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.headers().firstValue("Set-Cookie")).isEmpty();
+    }
+
+    @Test
+    void aLogoutJustBeforeAShutdownHoldsAfterTheRestart(@TempDir Path folder) throws Exception {
+        String[] properties = {"thalweg.embedded.data=" + folder, "thalweg.revoke-at-logout=true"};
+        List<String> tokens = new ArrayList<>();
+        try (var first = start(properties)) {
+            Device laptop = new Device(first).logIn();
+            tokens.addAll(List.of(laptop.token(), new Device(first).logIn().token()));
+            laptop.post("/logout", "");
+        }
+        try (var second = start(properties)) {
+            assertThat(tokens).map(new Device(second)::opens).containsExactly(false, true);
+        }
+    }
+
+    /* As if a listener had revoked the user's tokens. The browser still has the cookies that the logout deletes. */
+    @Test
+    void byDefaultTokensStayAndNoRequestDuringALogoutLogsInAgain() throws Exception {
+        try (var plain = start("thalweg.embedded.in-memory=true")) {
+            Device phone = new Device(plain).logIn();
+            for (String path : List.of("/logout", "/servlet-logout", "/logout-in-session")) {
+                Device laptop = new Device(plain).logIn();
+                assertThat(TestApplication.claims(laptop.token()).has("thalweg")).isFalse();
+                List<Integer> statuses = new ArrayList<>();
+                DURING_LOGOUT.set(() -> statuses
+                        .addAll(List.of(laptop.askForToken().statusCode(), phone.askForToken().statusCode())));
+
+                laptop.post(path, "");
+
+                assertThat(statuses).as(path).containsExactly(401, 200);
+                assertThat(laptop.askForToken().statusCode()).as(path).isEqualTo(401);
+                assertThat(laptop.logIn().askForToken().statusCode()).as(path).isEqualTo(200);
+            }
+        }
+    }
+}
