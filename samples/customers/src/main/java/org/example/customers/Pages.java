@@ -6,6 +6,7 @@ import org.jsoup.Jsoup;
 import org.jsoup.safety.Safelist;
 import org.springframework.data.domain.Sort;
 import org.springframework.http.HttpStatus;
+import org.springframework.security.core.Authentication;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
 import org.springframework.web.bind.annotation.*;
@@ -13,15 +14,17 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Ordinary pages, which read and write the entities. */
 @Controller
-record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms) {
+record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, Access access) {
     @GetMapping("/")
-    String list(Model model) {
-        model.addAttribute("customers", customers.findAll(Sort.by("id")));
+    String list(Model model, Authentication user) {
+        model.addAttribute("customers", customers.findAll(Sort.by("id")).stream()
+                .filter(customer -> access.roleOf(user, customer.getId()).isPresent()).toList());
         return "list";
     }
 
     @GetMapping("/customers/{id}")
-    String customer(@PathVariable long id, Model model) {
+    String customer(@PathVariable long id, Model model, Authentication user) {
+        access.requireReader(user, id);
         model.addAttribute("labels", labels.findAll(Sort.by("id")));
         Customer customer = customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         model.addAttribute("customer", customer);
@@ -32,13 +35,15 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms) 
     }
 
     @PostMapping("/customers/{id}/delete")
-    String delete(@PathVariable long id) {
+    String delete(@PathVariable long id, Authentication user) {
+        access.requireEditor(user, id);
         customers.deleteById(id);
         // The document has the comments and all earlier values.
         forms.deleteDocument(id);
         return "redirect:/";
     }
 
+    /** For trying the sample. It changes all customers, so remove it in your application. */
     @PostMapping("/job")
     String runJob() {
         job.run();

@@ -7,6 +7,7 @@ import java.net.URLConnection;
 import java.util.UUID;
 import org.springframework.http.*;
 import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.security.core.Authentication;
 import org.springframework.web.bind.annotation.*;
 import org.springframework.web.multipart.MultipartFile;
 import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
@@ -14,9 +15,11 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 /** Stores the pictures of a description. They are deleted with their customer. */
 @RestController
 @RequestMapping("/customers/{customer}/pictures")
-record Pictures(JdbcClient sql) {
+record Pictures(JdbcClient sql, Access access) {
     @PostMapping
-    ResponseEntity<Void> add(@PathVariable long customer, @RequestParam MultipartFile file) throws IOException {
+    ResponseEntity<Void> add(@PathVariable long customer, @RequestParam MultipartFile file, Authentication user)
+            throws IOException {
+        access.requireEditor(user, customer);
         // The name and the declared type prove nothing, and an SVG file could run a script.
         byte[] content = file.getBytes();
         String type = URLConnection.guessContentTypeFromStream(new ByteArrayInputStream(content));
@@ -31,7 +34,8 @@ record Pictures(JdbcClient sql) {
     }
 
     @GetMapping("/{id}")
-    ResponseEntity<byte[]> get(@PathVariable long customer, @PathVariable UUID id) {
+    ResponseEntity<byte[]> get(@PathVariable long customer, @PathVariable UUID id, Authentication user) {
+        access.requireReader(user, customer);
         return sql.sql("select type, content from picture where id = ? and customer_id = ?").params(id, customer)
                 .query((row, number) -> ResponseEntity.ok().contentType(MediaType.valueOf(row.getString("type")))
                         .body(row.getBytes("content")))
