@@ -12,6 +12,7 @@ import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
+import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.sync.internal.SyncRequests;
@@ -121,17 +122,23 @@ public final class DocumentTokens {
      * @throws Refusal if the user gets none
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
-        return issue(user, tenantId, documentId, Logins.NONE);
+        return issue(user, tenantId, documentId, "", Logins.NONE);
     }
 
-    /** Returns such a token, which ends with the login of this thread's request. */
-    String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, Logins logins)
-            throws Refusal {
+    /**
+     * Returns such a token for a page. It ends with the login of this thread's request.
+     *
+     * @param language the tag of the page's language, in which links word their reasons; empty if it has named none
+     */
+    String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, String language,
+            Logins logins) throws Refusal {
         try {
             Grant grant = grant(user, tenantId, documentId, true);
+            List<String> scopes = new ArrayList<>(grant.scopes());
+            scopes.addAll(LocaleScope.of(language));
             LoginId login = logins.of(grant);
-            String token = login == null ? grant.signer().sign(documentId, grant.user(), grant.scopes())
-                    : grant.signer().sign(documentId, grant.user(), grant.scopes(), login);
+            String token = login == null ? grant.signer().sign(documentId, grant.user(), scopes)
+                    : grant.signer().sign(documentId, grant.user(), scopes, login);
             issued.increment();
             return token;
         } catch (Refusal refusal) {

@@ -67,7 +67,8 @@ public final class PageRoutes {
 
     private ServerResponse token(ServerRequest request) {
         try {
-            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""), logins);
+            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""),
+                    request.param("language").orElse(""), logins);
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
             return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()
