@@ -11,8 +11,6 @@ import org.springframework.util.ClassUtils;
 
 /** Gives threads without a request the entity manager that Spring Boot's open-in-view gives a request. */
 final class EntityManagers {
-    private static final Runnable NOTHING = () -> {};
-
     private EntityManagers() {}
 
     /** Returns a function that opens one for its thread if requests have one, and returns how to close it. */
@@ -21,7 +19,7 @@ final class EntityManagers {
         boolean enabled = ClassUtils.isPresent("org.springframework.orm.jpa.EntityManagerHolder", loader)
                 && ClassUtils.isPresent("jakarta.persistence.EntityManagerFactory", loader)
                 && context.getEnvironment().getProperty("spring.jpa.open-in-view", Boolean.class, true);
-        return () -> enabled ? Jpa.open(context) : NOTHING;
+        return () -> enabled ? Jpa.open(context) : () -> {};
     }
 
     /* A class of its own, which is loaded only with JPA. */
@@ -29,7 +27,7 @@ final class EntityManagers {
         static Runnable open(ApplicationContext context) {
             EntityManagerFactory factory = context.getBeanProvider(EntityManagerFactory.class).getIfUnique();
             if (factory == null) {
-                return NOTHING;
+                return () -> {};
             }
             EntityManager entities = factory.createEntityManager();
             TransactionSynchronizationManager.bindResource(factory, new EntityManagerHolder(entities));

@@ -51,9 +51,8 @@ import org.springframework.web.util.UriComponentsBuilder;
 /** What happens to tokens at the ends of a login. {@code LogoutIT} has browsers, Spring Session and two instances. */
 @Tag("slow")
 class LogoutsTest {
-    private static final Runnable NOTHING = () -> {};
-    private static final AtomicReference<Runnable> DURING_LOGOUT = new AtomicReference<>(NOTHING);
-    private static final AtomicReference<Runnable> DURING_AUTHORIZER = new AtomicReference<>(NOTHING);
+    private static final AtomicReference<Runnable> DURING_LOGOUT = new AtomicReference<>(() -> {});
+    private static final AtomicReference<Runnable> DURING_AUTHORIZER = new AtomicReference<>(() -> {});
     private static OidcProvider provider;
     private static ConfigurableApplicationContext shop;
 
@@ -90,14 +89,14 @@ class LogoutsTest {
         @Bean
         DocumentAuthorizer access() {
             return (user, id) -> {
-                DURING_AUTHORIZER.getAndSet(NOTHING).run();
+                DURING_AUTHORIZER.getAndSet(() -> {}).run();
                 return Optional.of(DocumentRole.EDITOR);
             };
         }
 
         @EventListener
         void loggedOut(LogoutSuccessEvent event) {
-            DURING_LOGOUT.getAndSet(NOTHING).run();
+            DURING_LOGOUT.getAndSet(() -> {}).run();
         }
 
         @PostMapping("/servlet-logout")
