@@ -221,7 +221,8 @@ public final class DocumentTokens {
                 signer.withClock(InstantSource.fixed(now)).withLifetime(Duration.ofSeconds(seconds)));
     }
 
-    private Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
+    /** @param endsRequest whether the caller's request makes no further queries */
+    Grant grant(@Nullable Authentication login, @Nullable String tenantId, String requested,
             boolean endsRequest) throws Refusal {
         Access access = decide(login, tenantId, requested);
         Authentication user = requireLogin(login);
