@@ -1,14 +1,13 @@
 // The starter's routes for the inbox, which specifications/inbox.md describes.
 
-import { csrfParameters } from "../internal/starter.js";
+import { csrfParameters, JSON_HEADERS, send } from "../internal/starter.js";
 
 /** The count stops here. */
 export const MAX_COUNT = 20;
 
 const MAX_DOCUMENTS = 20;
 const TIMEOUT_MILLIS = 20_000;
-/* With these, Spring Security shows no password dialog, and does not return to this URL after a login. */
-const OPTIONS = { headers: { "Accept": "application/json", "X-Requested-With": "XMLHttpRequest" }, redirect: "manual" } as const;
+const OPTIONS = { headers: JSON_HEADERS, redirect: "manual" } as const;
 
 /** An unread notification in a document that the page shows. Without a thread, `comment` is the id of a suggestion, or empty. */
 export interface Mark {
@@ -52,7 +51,7 @@ export class Routes {
         const query = new URLSearchParams({ ...this.#tenant, ...(withEntries && { entries: "true" }) });
         documents.slice(0, MAX_DOCUMENTS).forEach((id) => query.append("document", id));
         try {
-            const response = await fetch(`${this.#path}/inbox?${query}`, { ...OPTIONS, signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+            const response = await send(`${this.#path}/inbox?${query}`, { ...OPTIONS, signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
             if (response.status === 404) {
                 console.warn(`thalweg-inbox: ${this.#path}/inbox does not exist. Declare an Inbox bean, or set the attribute path.`);
             }
@@ -71,6 +70,6 @@ export class Routes {
     /** Returns whether that has succeeded. The request continues if the user leaves the page. */
     async markRead(read: Read, csrf: Record<string, string>): Promise<boolean> {
         const body = new URLSearchParams({ ...this.#tenant, ...read, ...csrf });
-        return fetch(`${this.#path}/inbox/read`, { ...OPTIONS, method: "POST", body, keepalive: true }).then(({ ok }) => ok, () => false);
+        return send(`${this.#path}/inbox/read`, { ...OPTIONS, method: "POST", body, keepalive: true }).then(({ ok }) => ok, () => false);
     }
 }

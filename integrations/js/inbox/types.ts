@@ -7,7 +7,7 @@
  * visible for a second.
  */
 export interface InboxProperties {
-    /** Where the starter has its routes, with the context path. The default is that of the WebJar's `document.js`, or else `/thalweg`. Also an attribute. */
+    /** Where the starter has its routes, with the context path. The default is that of `setBackend` or of the WebJar's `document.js`, or else `/thalweg`. Also an attribute. */
     path?: string | undefined;
     /** The id of the tenant, by default that of `TenantResolver.tenantOf`. Also an attribute. */
     tenant?: string | undefined;
