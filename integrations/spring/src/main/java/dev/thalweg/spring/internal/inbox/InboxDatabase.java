@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.inbox;
 
 import dev.thalweg.spring.internal.SetupException;
 import dev.thalweg.spring.internal.rows.ConnectionLimits;
+import dev.thalweg.spring.internal.rows.OwnTables;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -11,8 +12,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import javax.sql.DataSource;
-import org.springframework.dao.DataAccessException;
-import org.springframework.jdbc.BadSqlGrammarException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.core.simple.JdbcClient;
@@ -84,9 +83,6 @@ final class InboxDatabase implements AutoCloseable {
 
     /* A user without the right to create tables cannot run "create table if not exists" either. */
     void createTable() {
-        if (hasTable()) {
-            return;
-        }
         String product = run(unused -> Objects.requireNonNull(jdbc.execute(
                 (ConnectionCallback<String>) connection -> connection.getMetaData().getDatabaseProductName())));
         String table = TABLE + switch (product) {
@@ -94,25 +90,12 @@ final class InboxDatabase implements AutoCloseable {
             case "MySQL" -> " character set utf8mb4 collate utf8mb4_bin";
             default -> "";
         };
-        try {
-            int unused = run(client -> client.sql(table).update()
-                    + INDEXES.stream().mapToInt(index -> client.sql(index).update()).sum());
-        } catch (DataAccessException e) {
-            // Another instance may have been faster.
-            if (!hasTable()) {
-                throw new SetupException("The Inbox bean cannot create its table.",
-                        "Create it with: " + table + ";\n" + String.join(";\n", INDEXES) + ";", e);
-            }
-        }
-    }
-
-    private boolean hasTable() {
-        try {
-            return run(client -> client.sql("select claimed from thalweg_inbox where 1 = 0").query().listOfRows()
-                    .isEmpty());
-        } catch (BadSqlGrammarException e) {
-            return false;
-        }
+        OwnTables.create(
+                () -> run(client -> client.sql("select claimed from thalweg_inbox where 1 = 0").query().listOfRows()),
+                () -> run(client -> client.sql(table).update()
+                        + INDEXES.stream().mapToInt(index -> client.sql(index).update()).sum()),
+                cause -> new SetupException("The Inbox bean cannot create its table.",
+                        "Create it with: " + table + ";\n" + String.join(";\n", INDEXES) + ";", cause));
     }
 
     @Override
