@@ -37,6 +37,18 @@
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-data-jpa</artifactId>
     </dependency>
+    <!-- These two are used only by the instances of LogoutIT. -->
+    <dependency>
+      <groupId>dev.thalweg</groupId>
+      <artifactId>thalweg-service-cluster</artifactId>
+      <version>${thalweg.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.session</groupId>
+      <artifactId>spring-session-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
       <artifactId>h2</artifactId>
