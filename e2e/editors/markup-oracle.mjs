@@ -35,7 +35,8 @@ function surroundings({ root, nodes }) {
     return found;
 }
 
-const unshown = ({ nodes }) => nodes.filter((node) => node.nodeType === node.COMMENT_NODE || node.matches?.(UNSHOWN))
+/* An end tag of FreeMarker is deleted and restored with its section. */
+const unshown = ({ nodes }) => nodes.filter((node) => node.nodeType === node.COMMENT_NODE && !/^[#@]/.test(node.data) || node.matches?.(UNSHOWN))
     .map((node) => node.outerHTML ?? node.data).sort().join("\n");
 
 /* Returns what can run code, and the ids. */
@@ -53,7 +54,8 @@ function* brokenTags({ before, after, previous, exported }) {
     const [was, is] = [previous, exported].map((html) => parse(html).nodes.filter(isShown).map((node) => node.data).join("\n"));
     for (const source of new Set(before.match(TEMPLATE_TAG))) {
         const shown = count(was, source) > 0;
-        if ((shown ? count(is, source) >= count(was, source) : source.startsWith("</")) && (count(after, source) < count(before, source)
+        const kept = shown ? source : source.replace("</", "<").slice(0, -1);
+        if ((shown || source.startsWith("</")) && count(is, kept) >= count(was, kept) && (count(after, source) < count(before, source)
             || betweenRows(before).includes(source) && !betweenRows(after).includes(source))) {
             yield source;
         }

@@ -18,13 +18,19 @@ import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.RichTexts;
+import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -253,6 +259,122 @@ abstract class EditorScenarios {
                 "lower-alpha,upper-roman,lower-alpha,lower-roman,decimal,decimal");
     }
 
+    @Test
+    void aPasteLosesOnlyTheFontThatABrowserHasAdded() throws Exception {
+        open("<p></p>", null);
+        String font = "font-family: Georgia; font-size: 19px";
+        String copied = "<span style=\"color: navy; " + font + "; -webkit-text-stroke-width: 0px\">quiet</span>";
+        String chosen = "<span style=\"" + font + "\">motor</span>";
+        paste(copied + chosen, "<p><span style=\"color: navy\">quiet</span>" + chosen + "</p>");
+        paste("<b id=docs-internal-guid-1 style='font-weight: normal'>" + copied + "</b>",
+                "<p><span style=\"color: navy; " + font + "\">quiet</span></p>");
+    }
+
+    @Test
+    void aPasteKeepsItsFormatsUnderThePolicyOfTheManual() throws Exception {
+        open("<p></p>", null);
+        String manual = Files.readString(Path.of("../docs/reference/document-element.md"));
+        String policy = Pattern.compile("`([a-z]+-src[^`]*)`").matcher(manual).results().map(each -> each.group(1))
+                .collect(Collectors.joining("; "));
+        assertThat(policy).startsWith("default-src 'self'");
+        // The driver evaluates scripts, and the service has a port of its own.
+        ada.execute("document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'Content-Security-Policy',"
+                + " content: " + json(policy + "; script-src 'unsafe-eval'; connect-src *") + " }))");
+        paste("<b style='font-weight:normal'><p><span style='font-weight:400'>Quiet </span>"
+                + "<span style='font-weight:700'>motor</span><span style='display:none'> at cost</span></p></b>",
+                "<p>Quiet <strong>motor</strong></p>");
+    }
+
+    @Test
+    void aNewLabelIsLinkedAsAWhole() throws Exception {
+        String column = "<p><a class=btn href=/order>Order now</a></p><p>See <a href=/terms>terms</a>, too.</p>";
+        open(column, null);
+        Column kept = new Column(column);
+        ada.select("Order now");
+        for (String burst : List.of("buy", " ", "it ", "today")) {
+            ada.type(burst);
+            kept.follow();
+        }
+        ada.select("terms");
+        for (String burst : List.of("our ", "rules ", " ", "here")) {
+            ada.type(burst);
+            kept.follow();
+        }
+        ada.caretBehind("today");
+        ada.type(" or later");
+        assertThat(kept.follow()).isEqualTo("<p><a class=btn href=/order>buy it today</a> or later</p>"
+                + "<p>See <a href=/terms>our rules</a> here, too.</p>");
+    }
+
+    @Test
+    void theDefaultColourAndLeftReachTheColumn() throws Exception {
+        String column = "<p style=color:red>Closed</p><div align=center><p>Open</p></div>";
+        open(column, TOOLS);
+        Column kept = new Column(column);
+        ada.select("Closed");
+        ada.clickTool("Text colour");
+        ada.clickItem("Default colour");
+        ada.caretBehind("Open");
+        ada.clickTool("Alignment");
+        ada.clickItem("Left");
+        assertThat(kept.follow())
+                .isEqualTo("<p>Closed</p><div align=center><p style=\"text-align: start\">Open</p></div>");
+    }
+
+    @Test
+    void wordsThatAreTypedForADeletedOfferReplaceIt() throws Exception {
+        open("<p>Pay within 30 days.</p>", null);
+        ada.execute("colleague.suggestions.suggesting = true");
+        colleague("behind('30').insertContentAt({ from: end('within '), to: end('30') }, '45')");
+        ada.sees("element.dom.textContent.includes('45')", true);
+        ada.caretBehind("45");
+        ada.press("Backspace", "Backspace");
+        ada.type("60");
+        ada.sees("colleague.suggestions.list().map(({ deleted, inserted }) => [deleted, inserted])", "30,60");
+        awaitHtml("<p>Pay within 30 days.</p>");
+        ada.execute("element.suggestions.acceptAll()");
+        awaitHtml("<p>Pay within 60 days.</p>");
+    }
+
+    @Test
+    void aReloadKeepsTheUsersOwnChoiceToSuggest() throws Exception {
+        open(SHORT, null);
+        String checkbox = "$('.thalweg-suggesting input')";
+        ada.execute("element.suggestions.suggesting = true");
+        load("Ada");
+        ada.sees(checkbox + "?.checked", false);
+        ada.click(checkbox);
+        load("Eve");
+        ada.sees(checkbox + "?.checked", false);
+        load("Ada");
+        ada.sees("[" + checkbox + "?.checked, element.suggestions.suggesting]", "true,true");
+        ada.click(checkbox);
+        load("Ada");
+        ada.sees(checkbox + "?.checked", false);
+    }
+
+    /** A column with kept markup, which gets the edits of the text. */
+    private final class Column {
+        private final KeptMarkup markup = new KeptMarkup(RichTextFormat.forKeptMarkup());
+        private String value;
+        private String export = column();
+
+        Column(String value) {
+            this.value = value;
+        }
+
+        /** Applies the edits since the last call as one burst, and returns the value. */
+        String follow() {
+            ada.execute("await container.synced()");
+            int sequenceNumber = Integer.parseInt(ada.execute("return container.sequenceNumber"));
+            eventually(() -> assertThat(document.sequenceNumber()).isGreaterThanOrEqualTo(sequenceNumber));
+            String after = column();
+            value = markup.apply(value, export, after, Boundaries.NONE, EditHistory.EMPTY).column();
+            export = after;
+            return value;
+        }
+    }
+
     private static String wordItems(int list, String... signs) {
         return String.join("", Stream.of(signs).map(sign -> "<p style='mso-list:l" + list
                 + " level1 lfo1'><span style='mso-list:Ignore'>" + sign + " </span>x</p>").toList());
@@ -362,8 +484,9 @@ abstract class EditorScenarios {
         apply(use);
         eventually(() -> assertThat(html().replace("<p></p>", "")).contains(use.result()));
         String after = html();
-        KeptMarkup markup = new KeptMarkup(RichTextFormat.forColumns());
-        assertThat(markup.apply(use.column(), exported, column(), markup.check(use.column(), exported)).column()
+        KeptMarkup markup = new KeptMarkup(RichTextFormat.forKeptMarkup());
+        assertThat(markup.apply(use.column(), exported, column(), markup.check(use.column(), exported),
+                EditHistory.EMPTY).column()
                 .replaceAll("\n|<p>(?:<br>|&nbsp;)?</p>", "").replace("<td><br></td>", "<td></td>"))
                 .contains(use.result(), "own");
         ada.press("Control+z");
@@ -406,12 +529,22 @@ abstract class EditorScenarios {
         String id = UUID.randomUUID().toString();
         document = backend.open(id, TYPE, body -> RichTexts.setHtml(body.collaborative(), html)).join();
         document.synced().join();
+        load("Ada", tools);
+    }
+
+    private void load(String user) throws Exception {
+        leave();
+        load(user, null);
+    }
+
+    private void load(String user, String tools) throws Exception {
+        String id = document.id();
         browser().open(pages.address("/editor.html"));
         ada = new EditorUser(browser());
         ada.sees("'render' in window", true);
         ada.execute("render(''); element.tools = " + json(tools) + "; await startBoth("
                 + json(Map.of("url", service.address(), "id", id, "tokens",
-                        List.of(token(id, "Ada"), token(id, "Bob"))))
+                        List.of(token(id, user), token(id, "Bob"))))
                 + ")");
         ada.sees("[element, colleague].every((each) => each.dom.isContentEditable)", true);
     }

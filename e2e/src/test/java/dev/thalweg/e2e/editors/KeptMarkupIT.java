@@ -37,8 +37,8 @@ import org.junit.jupiter.api.Test;
 @Tag("interop")
 @Tag("random")
 class KeptMarkupIT {
-    private static final RichTextFormat FORMAT = RichTextFormat.forColumns().format();
-    private static final KeptMarkup MARKUP = new KeptMarkup(RichTextFormat.forColumns());
+    private static final RichTextFormat FORMAT = RichTextFormat.forKeptMarkup().format();
+    private static final KeptMarkup MARKUP = new KeptMarkup(RichTextFormat.forKeptMarkup());
     /* Some edits are inside a formula or raw text, or would break a template tag, and must be refused. */
     private static final int MAX_REFUSED_PERCENT = 3;
     private static final int MIN_UNDONE_PERCENT = 98;
@@ -155,12 +155,12 @@ class KeptMarkupIT {
         KeptMarkup.Revised restored = MARKUP.restore(state.column, state.export, after, state.boundaries, state.history,
                 user);
         KeptMarkup.Revised revised = restored != null ? restored
-                : MARKUP.apply(state.column, state.export, after, state.boundaries);
+                : MARKUP.apply(state.column, state.export, after, state.boundaries, state.history);
         JsonObject edit = description.with("before", JsonValue.of(state.column))
                 .with("previous", JsonValue.of(state.export))
                 .with("exported", JsonValue.of(after)).with("restored", JsonValue.of(restored != null));
         if (revised == null || revised.brokenTag() != null) {
-            refused.add(edit.with("brokenTag", JsonValue.of(revised == null ? "" : revised.brokenTag())));
+            refused.add(edit.with("brokenTag", JsonValue.of(revised == null ? "" : revised.brokenTag().toString())));
             return null;
         }
         applied.add(edit.with("after", JsonValue.of(revised.column())));

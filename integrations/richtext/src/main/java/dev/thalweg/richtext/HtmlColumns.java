@@ -11,12 +11,12 @@ import org.jsoup.nodes.Document;
 import org.jsoup.nodes.Element;
 
 /** Makes {@link HtmlReader} available to links. */
-record HtmlColumns(RichTextFormat format) implements ColumnFormat {
+record HtmlColumns(RichTextFormat format, Input.Source source) implements ColumnFormat {
     private record Result(List<Block> blocks, Styles styles, Input input) implements Reading {
         @Override
         public Inherited inside(Element element, Inherited outside) {
             Map<String, String> style = styles.of(element);
-            HtmlFormatting formatting = new HtmlFormatting(element, style, isBlock(element), true);
+            HtmlFormatting formatting = new HtmlFormatting(element, style, isBlock(element), input.source);
             return new Inherited(formatting.marks(outside.marks(), input), formatting.layout(outside.layout()),
                     formatting.preservesSpace(outside.preservesSpace()));
         }
@@ -28,8 +28,13 @@ record HtmlColumns(RichTextFormat format) implements ColumnFormat {
     }
 
     @Override
+    public String rewritten(String html) {
+        return Format.HTML.write(Format.HTML.read(html, new Input(Schema.STANDARD, InputLimits.NONE, source)));
+    }
+
+    @Override
     public Reading read(Document document, HtmlTrace trace) {
-        Input input = new Input(Schema.STANDARD, InputLimits.NONE, true);
+        Input input = new Input(Schema.STANDARD, InputLimits.NONE, source);
         return new Result(HtmlReader.read("", document, input, trace), new Styles(document, true), input);
     }
 }

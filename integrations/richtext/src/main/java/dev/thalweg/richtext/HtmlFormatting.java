@@ -7,6 +7,7 @@ import dev.thalweg.richtext.internal.InputLimits;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
@@ -15,10 +16,16 @@ import org.jspecify.annotations.Nullable;
  * The marks and the layout that one element gives to its content, by its name, its style and Quill's classes.
  *
  * @param block whether the element separates paragraphs
- * @param exact see {@link Input#exact}
  */
-record HtmlFormatting(Element element, Map<String, String> style, boolean block, boolean exact) {
+record HtmlFormatting(Element element, Map<String, String> style, boolean block, Input.Source source) {
     private static final Pattern WEIGHT = Pattern.compile("\\d{1,4}");
+    private static final Pattern PIXELS = Pattern.compile("(\\d{1,4})(?:\\.\\d+)?px");
+    private static final Set<String> INDENTED = Set.of("p", "h1", "h2", "h3", "h4", "h5", "h6");
+    /* The pixels of one level in CKEditor and TinyMCE, and in TinyMCE before version 5. */
+    private static final int STEP = 40;
+    private static final int OLD_STEP = 30;
+    /* With these, kept markup takes an inherited format from a part of an element. */
+    private static final Map<String, String> RESETS = Map.of("color", "initial", "textAlign", "start");
     private static final Set<String> NO_VALUE = Set.of("transparent", "initial", "unset", "none", "normal", "auto",
             "windowtext", "start");
 
@@ -49,8 +56,27 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block,
         }
         layout = set(layout, "textAlign", classValue(element, "ql-align-"), style.get("text-align"),
                 element.nameIs("center") ? "center" : element.attr("align").toLowerCase(Locale.ROOT));
-        return indent(element) > 0 && !element.nameIs("li") ? layout.with("indent", JsonValue.of(indent(element)))
-                : layout;
+        int indent = indent(element) > 0 || "rtl".equals(Attributes.string(layout, "dir", "")) ? indent(element)
+                : leftIndent();
+        return indent > 0 && !element.nameIs("li") ? layout.with("indent", JsonValue.of(indent)) : layout;
+    }
+
+    /* Returns the level by which TinyMCE or CKEditor has indented a text block. The padding of a box is its layout. */
+    private int leftIndent() {
+        if (source != Input.Source.KEPT_COLUMN || !INDENTED.contains(element.normalName())) {
+            return 0;
+        }
+        int pixels = pixels("padding-left") + pixels("margin-left");
+        return pixels % STEP != 0 && pixels % OLD_STEP == 0 ? pixels / OLD_STEP : (pixels + STEP / 2) / STEP;
+    }
+
+    private int pixels(String property) {
+        Matcher length = PIXELS.matcher(style.getOrDefault(property, ""));
+        return length.matches() ? Integer.parseInt(length.group(1)) : 0;
+    }
+
+    private boolean exact() {
+        return source != Input.Source.DOCUMENT;
     }
 
     boolean preservesSpace(boolean outer) {
@@ -62,8 +88,10 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block,
     private JsonObject set(JsonObject attributes, String name, @Nullable String... values) {
         for (String value : values) {
             if (value != null && !value.isEmpty()
-                    && (!value.equalsIgnoreCase("inherit") || exact && !attributes.has(name))) {
-                return !exact && NO_VALUE.contains(value.toLowerCase(Locale.ROOT))
+                    && (!value.equalsIgnoreCase("inherit") || exact() && !attributes.has(name))) {
+                boolean resets = source == Input.Source.KEPT_COLUMN && attributes.has(name)
+                        && value.equals(RESETS.get(name));
+                return resets || !exact() && NO_VALUE.contains(value.toLowerCase(Locale.ROOT))
                         ? Attributes.without(attributes, name)
                         : attributes.with(name, JsonValue.of(InputLimits.wellFormed(value)));
             }
@@ -95,9 +123,9 @@ record HtmlFormatting(Element element, Map<String, String> style, boolean block,
     private JsonObject link(JsonObject outer, Input input) {
         // A class in HTML belongs to the page that the link comes from.
         JsonObject link = input.schema.attributes("link", Attributes.merge(JsonObject.EMPTY,
-                Attributes.filter(HtmlObjects.values("link", element, "data-", exact),
+                Attributes.filter(HtmlObjects.values("link", element, "data-", exact()),
                         Set.of("target", "rel", "class")::contains),
-                Attributes.without(HtmlObjects.values("link", element, "", exact), "class")), "");
+                Attributes.without(HtmlObjects.values("link", element, "", exact()), "class")), "");
         if (element.hasAttr("href")
                 && (!link.has("href") || element.wholeText().chars().allMatch(character -> character == '\n')
                         && element.selectFirst("br, img, [data-type]") == null)) {

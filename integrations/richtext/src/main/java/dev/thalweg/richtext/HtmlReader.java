@@ -129,7 +129,7 @@ final class HtmlReader {
     }
 
     private Context enter(Element element, Context outer) {
-        HtmlFormatting formatting = new HtmlFormatting(element, styles.of(element), isBlock(element), input.exact);
+        HtmlFormatting formatting = new HtmlFormatting(element, styles.of(element), isBlock(element), input.source);
         omissions.tag(element, formatting.block());
         return new Context(outer.marker(), formatting.layout(outer.layout()), formatting.marks(outer.marks(), input),
                 formatting.preservesSpace(outer.preserveSpace()), formatting.block() ? element : outer.host());

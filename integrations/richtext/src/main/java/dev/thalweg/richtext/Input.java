@@ -16,7 +16,17 @@ import java.util.Set;
 final class Input {
     private static final int MAX_URL = 200;
 
+    /** What an input is, which decides how much of it is read. */
+    enum Source {
+        DOCUMENT,
+        /** The column of a link. It is read {@link Input#exact}. */
+        COLUMN,
+        /** Such a column with kept markup. It also has the indents of other editors, and resets of inherited formats. */
+        KEPT_COLUMN
+    }
+
     final Schema schema;
+    final Source source;
     final InputLimits limits;
     /** Whether to keep values without effect, such as an empty {@code alt}, so that an export is read back as it is. */
     final boolean exact;
@@ -30,11 +40,12 @@ final class Input {
     private long expandedLength;
 
     Input(Schema schema, InputLimits limits) {
-        this(schema, limits, false);
+        this(schema, limits, Source.DOCUMENT);
     }
 
-    Input(Schema schema, InputLimits limits, boolean exact) {
-        this.exact = exact;
+    Input(Schema schema, InputLimits limits, Source source) {
+        this.source = source;
+        exact = source != Source.DOCUMENT;
         this.schema = schema;
         this.limits = limits;
     }

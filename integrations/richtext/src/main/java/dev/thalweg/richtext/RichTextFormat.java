@@ -119,15 +119,15 @@ public final class RichTextFormat {
     private final Schema schema;
     private final InputLimits limits;
     private final UnaryOperator<String> addresses;
-    private final boolean exact;
+    private final Input.Source origin;
 
     private RichTextFormat(Format format, Schema schema, InputLimits limits) {
-        this(format, schema, limits, path -> path, false);
+        this(format, schema, limits, path -> path, Input.Source.DOCUMENT);
     }
 
     private RichTextFormat(Format format, Schema schema, InputLimits limits, UnaryOperator<String> addresses,
-            boolean exact) {
-        this.exact = exact;
+            Input.Source origin) {
+        this.origin = origin;
         this.addresses = addresses;
         this.format = format;
         this.schema = schema;
@@ -151,7 +151,7 @@ public final class RichTextFormat {
             }
             allowed.add(name);
         }
-        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses, exact);
+        return new RichTextFormat(format, new Schema(Set.copyOf(allowed), schema.open()), limits, addresses, origin);
     }
 
     /**
@@ -160,7 +160,7 @@ public final class RichTextFormat {
      * <p>The limits for nesting, and for the marks and attributes of one node, still apply.
      */
     public RichTextFormat withoutSizeLimits() {
-        return new RichTextFormat(format, schema, InputLimits.NONE, addresses, exact);
+        return new RichTextFormat(format, schema, InputLimits.NONE, addresses, origin);
     }
 
     /**
@@ -171,7 +171,7 @@ public final class RichTextFormat {
      *             of a mail. An unsafe one is left out like any other
      */
     public RichTextFormat withAttachmentUrls(UnaryOperator<String> urls) {
-        return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"), exact);
+        return new RichTextFormat(format, schema, limits, Objects.requireNonNull(urls, "urls"), origin);
     }
 
     /**
@@ -187,7 +187,17 @@ public final class RichTextFormat {
 
     /** For the starter only; not part of the API. */
     public static ColumnFormat forColumns() {
-        return new HtmlColumns(new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.NONE, path -> path, true));
+        return forColumns(Input.Source.COLUMN);
+    }
+
+    /** For the starter only; not part of the API. */
+    public static ColumnFormat forKeptMarkup() {
+        return forColumns(Input.Source.KEPT_COLUMN);
+    }
+
+    private static ColumnFormat forColumns(Input.Source origin) {
+        return new HtmlColumns(new RichTextFormat(Format.HTML, Schema.STANDARD, InputLimits.NONE, path -> path, origin),
+                origin);
     }
 
     /** Returns a text in this format. */
@@ -257,7 +267,7 @@ public final class RichTextFormat {
     }
 
     private Version read(String source, Schema allowed, InputLimits bounds) {
-        Input input = new Input(allowed, bounds, exact);
+        Input input = new Input(allowed, bounds, origin);
         return new Version(format.read(source, input), List.copyOf(input.omissions));
     }
 }

@@ -15,7 +15,7 @@ final class Styles {
     private static final Pattern CLASS = Pattern.compile("(?:span)?\\.([\\w-]+)");
     private static final Set<String> PROPERTIES = Set.of("font-weight", "font-style", "text-decoration",
             "text-decoration-line", "text-align", "white-space", "display", "mso-list", "mso-spacerun",
-            "vertical-align", "direction");
+            "vertical-align", "direction", "padding-left", "margin-left");
     /* Their values are stored, so they keep their case. */
     private static final Set<String> STORED = Set.of("color", "background", "background-color", "font-family",
             "font-size", "line-height");

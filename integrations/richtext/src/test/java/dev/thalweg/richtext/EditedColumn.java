@@ -11,7 +11,7 @@ import dev.thalweg.text.CollaborativeText;
 
 /** A column with kept markup that gets one burst after another, as from the owner of its document. */
 final class EditedColumn {
-    static final ColumnFormat FORMAT = RichTextFormat.forColumns();
+    static final ColumnFormat FORMAT = RichTextFormat.forKeptMarkup();
 
     String value;
     String export;
@@ -24,9 +24,18 @@ final class EditedColumn {
     }
 
     EditedColumn(String value, KeptMarkup markup) {
+        this(value, export(value), markup);
+    }
+
+    /** For a text that has less than an import would give it. */
+    EditedColumn(String value, String export) {
+        this(value, export, new KeptMarkup(FORMAT));
+    }
+
+    private EditedColumn(String value, String export, KeptMarkup markup) {
         this.value = value;
         this.markup = markup;
-        export = export(value);
+        this.export = export;
         boundaries = markup.check(value, export);
         assertThat(boundaries).as("is editable").isNotNull();
     }
@@ -45,11 +54,20 @@ final class EditedColumn {
 
     /** Returns the column after an edit to some HTML, or why that edit is refused. */
     String set(String user, String edited) {
+        return write(user, edited, user);
+    }
+
+    /** Does the same for the restore of a version. */
+    String restore(String user, String version) {
+        return write(user, version, null);
+    }
+
+    private String write(String user, String edited, String remover) {
         String after = export(edited);
-        KeptMarkup.Revised revised = markup.restore(value, export, after, boundaries, history, user);
-        revised = revised == null ? markup.apply(value, export, after, boundaries) : revised;
+        KeptMarkup.Revised revised = markup.restore(value, export, after, boundaries, history, remover);
+        revised = revised == null ? markup.apply(value, export, after, boundaries, history) : revised;
         if (revised == null || revised.brokenTag() != null) {
-            return revised == null ? "refused" : "refused for " + revised.brokenTag();
+            return revised == null ? "refused" : "refused for " + revised.brokenTag().source();
         }
         history = history.with(user, value, revised.column(), export, after);
         value = revised.column();

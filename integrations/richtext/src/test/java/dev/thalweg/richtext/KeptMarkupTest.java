@@ -6,9 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.ColumnFormat;
+import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.HtmlTrace;
 import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jsoup.nodes.Document;
@@ -251,7 +255,7 @@ class KeptMarkupTest {
         "<svg><![CDATA[><script>]]></svg>a", "<p>a</p><plaintext>b"})
     void whatParsersReadDifferentlyIsReadOnly(String column) {
         assertThat(markup.check(column, export(column))).isNull();
-        assertThat(markup.apply(column, export(column), "<p>b</p>", Boundaries.NONE)).isNull();
+        assertThat(markup.apply(column, export(column), "<p>b</p>", Boundaries.NONE, EditHistory.EMPTY)).isNull();
     }
 
     @ParameterizedTest
@@ -266,7 +270,7 @@ class KeptMarkupTest {
         KeptMarkup.Revised revised = new KeptMarkup.Revised(column, markup.check(column, before), null);
         for (String words : List.of("x y", "x y</p>\n<p>z", "x")) {
             String after = export(column.replace(">x<", ">" + words.replace("<p>", "<p class=b>") + "<"));
-            revised = counting.apply(revised.column(), before, after, revised.boundaries());
+            revised = counting.apply(revised.column(), before, after, revised.boundaries(), EditHistory.EMPTY);
             before = after;
             assertThat(export(revised.column())).isEqualTo(after);
         }
@@ -291,6 +295,15 @@ class KeptMarkupTest {
         assertThat(nodes.get()).isLessThan(whole / 2);
     }
 
+    /* A link decides by this whether a value is too large, before it imports that. */
+    @Test
+    void aValueIsRewrittenAsItsTextWouldBeExported() throws IOException {
+        try (var files = Files.list(Path.of("../../e2e/editors/markup"))) {
+            assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
+                    FORMAT.rewritten(Files.readString(file)).stripTrailing()).isEqualTo(export(Files.readString(file))));
+        }
+    }
+
     @Test
     void anOlderJsoupIsNamed() {
         assertThat(JsoupVersion.problem()).isNull();
@@ -303,6 +316,11 @@ class KeptMarkupTest {
             @Override
             public RichTextFormat format() {
                 return FORMAT.format();
+            }
+
+            @Override
+            public String rewritten(String html) {
+                return FORMAT.rewritten(html);
             }
 
             @Override

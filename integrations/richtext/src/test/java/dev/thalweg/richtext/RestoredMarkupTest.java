@@ -66,6 +66,18 @@ class RestoredMarkupTest {
     }
 
     @Test
+    void aRestoreBringsBackTheMarkupThatAnyoneHasRemoved() {
+        column.replace(ADA, "Garden", "Pond");
+        column.set(BOB, "x");
+        column.set(ADA, "xy");
+        assertThat(column.restore("eve", first)).isEqualTo(PAGE);
+        // This version is older than the history.
+        column.replace(BOB, "<p>Mind the seal</p>", "");
+        assertThat(column.restore(ADA, first.replace("Two", "Three"))).isEqualTo(PAGE.replace("Two", "Three"));
+        assertThat(new EditedColumn("<p class=a>x</p>").restore(ADA, first)).contains("Mind the seal");
+    }
+
+    @Test
     void newWordsGetNoRemovedMarkup() {
         column.replace(ADA, "Costs 120 euros", "Costs");
         column.replace(ADA, "Costs", "Costs little, and lifts water by as much as");

@@ -22,13 +22,14 @@ final class BlockContent {
     private boolean preservesSpace;
     private @Nullable Leaf previous;
 
-    BlockContent(ParsedHtml column, Output out, SkippedLeaves skipped, LocatedBlock block, List<Frame> frames) {
+    BlockContent(ParsedHtml column, Output out, SkippedLeaves skipped, LocatedBlock block, List<Frame> frames,
+            RemovedFormats removed) {
         this.out = out;
         this.skipped = skipped;
         this.block = block;
         this.frames = frames;
         code = block.content.isCode();
-        inline = new InlineFrames(column.rules, frames, code);
+        inline = new InlineFrames(column.rules, frames, code, removed);
     }
 
     /** @param source the block of the column whose leaves are next, or null for a new block */
@@ -96,7 +97,7 @@ final class BlockContent {
         Leaf following = after == null ? null : after.leaf;
         // What stood before the next character stays there, such as the blank line before a paragraph of an old post.
         for (Leaf next = skipped.next(); next != null && afterSpace && isUnshownIn(next, current)
-                && !sharesInlineElement(next, following); next = skipped.next()) {
+                && !sharesInlineElement(next, following) && !leavesContinuedElement(next, from); next = skipped.next()) {
             skipped.inside(next.index + 1, frames, !preservesSpace && !code, previous == null);
         }
         Leaf next = skipped.next();
@@ -121,6 +122,12 @@ final class BlockContent {
 
     private static boolean isUnshownIn(Leaf leaf, @Nullable LocatedBlock block) {
         return block != null && block.equals(leaf.block) && !leaf.shown && !leaf.isFiller();
+    }
+
+    /* Characters that continue an element are written before its end. Otherwise it would be repeated for them. */
+    private boolean leavesContinuedElement(Leaf leaf, int typed) {
+        return previous != null && !leaf.path.containsAll(previous.inline())
+                && block.units.get(typed).marks.equals(block.units.get(typed - 1).marks);
     }
 
     private static boolean sharesInlineElement(Leaf leaf, @Nullable Leaf other) {

@@ -1,6 +1,7 @@
 package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.Container.Kind;
 import dev.thalweg.richtext.internal.markup.ColumnFormat.Inherited;
@@ -10,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jsoup.nodes.Element;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 final class BlockFrames {
     private static final Set<String> TEXT_ELEMENTS = Set.of("p", "h1", "h2", "h3", "h4", "h5", "h6");
     private static final Set<String> SECTIONS = Set.of("thead", "tbody", "tfoot");
+    /* The reader takes this alignment for none. */
+    private static final Element UNALIGNED = new Element("p").attr("style", "text-align: start");
 
     /**
      * The inside of a container.
@@ -38,14 +42,16 @@ final class BlockFrames {
     private final ParsedHtml export;
     private final Matching matching;
     private final Models models;
+    private final RemovedFormats removed;
     private final Map<Container, List<Container>> ancestors = new HashMap<>();
     private final Map<Container, Inside> insides = new HashMap<>();
 
-    BlockFrames(ParsedHtml column, ParsedHtml export, Models models, Matching matching) {
+    BlockFrames(ParsedHtml column, ParsedHtml export, Models models, Matching matching, RemovedFormats removed) {
         this.column = column;
         this.export = export;
         this.matching = matching;
         this.models = models;
+        this.removed = removed;
         for (LocatedBlock block : column.blocks) {
             for (int i = block.shared; i < block.content.path.size(); i++) {
                 ancestors.put(block.content.path.get(i), block.content.path.subList(0, i));
@@ -90,7 +96,39 @@ final class BlockFrames {
                 && (model == null || !canStayBare(block, model, inPlace, frames) || runsOn.test(frames))) {
             frames.add(exported(block));
         }
+        if (inheritsRemovedAlignment(block, frames)) {
+            restyle(frames, look -> Spellings.take(look, "textAlign", UNALIGNED));
+        }
+        if (model != null && model.own != null && Frame.indexOf(frames, model.own) == frames.size() - 1) {
+            removeStyles(block, frames);
+        }
         return frames;
+    }
+
+    private boolean inheritsRemovedAlignment(LocatedBlock block, List<Frame> frames) {
+        return !block.isAtom() && removed.has(block, "textAlign")
+                && Frame.inside(frames, Inherited.NOTHING, column.rules).layout().has("textAlign");
+    }
+
+    /* Takes a colour or a font from the block's own element. The characters that keep it get elements for it. */
+    private void removeStyles(LocatedBlock block, List<Frame> frames) {
+        for (String name : RemovedFormats.INHERITED) {
+            if (Attributes.object(own(frames.getLast().look()).marks(), "textStyle").has(name)
+                    && block.units.stream().anyMatch(unit -> removed.has(unit, name))) {
+                restyle(frames, look -> Spellings.remove(look, name));
+            }
+        }
+    }
+
+    private Inherited own(Element element) {
+        return column.rules.inside(element, Inherited.NOTHING);
+    }
+
+    private static void restyle(List<Frame> frames, Consumer<Element> change) {
+        Frame last = frames.removeLast();
+        Element look = Spellings.copy(last.look());
+        change.accept(look);
+        frames.add(new Frame(last.origin(), look, last.copyFor(), last.lead()));
     }
 
     /* Returns whether a block can do without an element of its own, as its model does. */
@@ -102,7 +140,8 @@ final class BlockFrames {
         boolean beginsContainer = block.shared < path.size();
         boolean placedAsModel = matching.isHeir(block) ? inPlace || directlyInContainer
                 : directlyInContainer && beginsContainer;
-        return sameKind && placedAsModel && changedLayout(block, frames).stream().noneMatch(block.attributes::has);
+        return sameKind && placedAsModel && !inheritsRemovedAlignment(block, frames)
+                && changedLayout(block, frames).stream().noneMatch(block.attributes::has);
     }
 
     /* Returns whether the innermost of some containers has the innermost of others as its model. */
@@ -171,7 +210,11 @@ final class BlockFrames {
         Object copyFor = matching.isHeir(block) ? null : block;
         boolean splitOff = copyFor != null;
         boolean fits = isNew ? sameKind && !block.content.isAtom() && isRepeatable(own) : sameKind || renamed;
-        boolean unchanged = !isNew && inPlace && sameKind && model.attributes.equals(block.attributes);
+        boolean keepsIndent = !isNew && !block.attributes.has("indent") && hasLeftIndent(own)
+                && (splitOff || !removed.has(block, "indent"));
+        boolean unchanged = !isNew && inPlace && sameKind
+                && (keepsIndent ? Attributes.without(model.attributes, "indent") : model.attributes)
+                        .equals(block.attributes);
         if (block.isAtom()) {
             frames.addAll(isNew ? List.of() : List.of(Frame.of(own)));
         } else if (renamed && splitOff) {
@@ -192,8 +235,26 @@ final class BlockFrames {
                 look.tagName(exported.normalName());
             }
             frames.add(new Frame(own, look, copyFor, ""));
-            changedLayout(block, frames).forEach(name -> Spellings.take(look, name, exported));
+            for (String name : changedLayout(block, frames)) {
+                if (name.equals("indent") && !keepsIndent && hasLeftIndent(own)) {
+                    Spellings.remove(look, "leftIndent");
+                }
+                Spellings.take(look, name, exported);
+            }
         }
+    }
+
+    /*
+     * Returns whether a padding or a margin indents an element. Texts that earlier releases have imported lack that indent,
+     * and so do the blocks that were split off in them. So it stays unless the user removes it.
+     */
+    private boolean hasLeftIndent(Element element) {
+        if (!own(element).layout().has("indent")) {
+            return false;
+        }
+        Element other = Spellings.copy(element);
+        Spellings.remove(other, "leftIndent");
+        return !own(other).layout().has("indent");
     }
 
     private static boolean isRepeatable(Element own) {

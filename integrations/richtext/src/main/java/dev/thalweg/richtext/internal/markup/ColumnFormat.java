@@ -27,6 +27,13 @@ public interface ColumnFormat {
     RichTextFormat format();
 
     /**
+     * Returns the export of a text that was set to some HTML, in a fraction of the time that setting it takes.
+     *
+     * @throws IllegalArgumentException if it is nested too deeply
+     */
+    String rewritten(String html);
+
+    /**
      * Reads a document, and may change it.
      *
      * @throws IllegalArgumentException if it is nested too deeply

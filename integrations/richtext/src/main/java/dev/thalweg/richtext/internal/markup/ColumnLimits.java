@@ -36,6 +36,13 @@ public final class ColumnLimits {
         return exceeded(columnBytes(column, export) + exportBytes(export));
     }
 
+    /** Returns whether {@link #ofKeptMarkup} is worth asking before the export is known. */
+    public static boolean mayBeTooLargeToKeep(String column) {
+        // An export can have a paragraph in each element.
+        return 2L * PER_CHARACTER * column.length()
+                + (PER_COLUMN_ELEMENT + 2L * PER_EXPORT_ELEMENT) * elements(column) > HEAP;
+    }
+
     private static @Nullable String exceeded(long bytes) {
         return bytes <= HEAP ? null : "it is too large: it needs about " + Math.ceilDiv(bytes, MEGABYTE)
                 + " MB of memory, and the limit is " + HEAP / MEGABYTE + " MB";

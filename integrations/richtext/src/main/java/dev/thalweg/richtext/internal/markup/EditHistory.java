@@ -3,8 +3,10 @@ package dev.thalweg.richtext.internal.markup;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +36,21 @@ public final class EditHistory {
      */
     record Reverted(String column, boolean inPlace) {}
 
-    /** @param lost the {@link #terms} that the export no longer has there */
-    private record Burst(String user, Splice column, Splice export, int earlierExportHash, List<String> lost) {
+    /**
+     * @param lost        the {@link #terms} that the export no longer has there
+     * @param removedTags the {@linkplain EscapedTags#fragile fragile} template tags that the column no longer has
+     */
+    private record Burst(String user, Splice column, Splice export, int earlierExportHash, List<String> lost,
+            Set<String> removedTags) {
+        /** @param wanted null for any user */
+        boolean isBy(@Nullable String wanted) {
+            return wanted == null || wanted.equals(user);
+        }
+
         long bytes() {
             return BURST_OVERHEAD_BYTES + 2L * (column.removed().length() + column.inserted().length()
-                    + export.removed().length() + export.inserted().length()) + 56L * lost.size();
+                    + export.removed().length() + export.inserted().length()) + 56L * lost.size()
+                    + removedTags.stream().mapToLong(tag -> 56 + 2L * tag.length()).sum();
         }
     }
 
@@ -59,9 +71,14 @@ public final class EditHistory {
     /** Returns this history with a further burst, which has changed the column and its export. */
     public EditHistory with(String user, String column, String newColumn, String before, String after) {
         Splice export = Splice.ofWords(before, after);
+        Set<String> removedTags = new HashSet<>(EscapedTags.fragile(column));
+        if (!removedTags.isEmpty()) {
+            removedTags.removeAll(EscapedTags.fragile(newColumn));
+        }
         List<Burst> all = new ArrayList<>(bursts);
         all.add(new Burst(user, Splice.ofWords(KeptMarkup.lines(column), KeptMarkup.lines(newColumn)), export,
-                before.hashCode(), Splice.between(before, after).removed().isEmpty() ? List.of() : lost(export)));
+                before.hashCode(), Splice.between(before, after).removed().isEmpty() ? List.of() : lost(export),
+                Set.copyOf(removedTags)));
         int first = all.size();
         long bytes = 0;
         for (long largest = 0; first > 0; first--) {
@@ -74,14 +91,19 @@ public final class EditHistory {
         return new EditHistory(List.copyOf(all.subList(first, all.size())));
     }
 
+    /** Returns the fragile template tags that the column has had, and that a paste could bring back. */
+    List<String> removedTags() {
+        return bursts.stream().flatMap(burst -> burst.removedTags.stream()).toList();
+    }
+
     /** Returns the column from before a burst of a user, if the export is again as it was then. */
     @Nullable
-    String columnOf(String user, String column, String before, String after) {
+    String columnOf(@Nullable String user, String column, String before, String after) {
         int length = before.length();
         for (int i = bursts.size() - 1; i >= 0; i--) {
             Burst burst = bursts.get(i);
             length -= burst.export.growth();
-            if (length == after.length() && burst.earlierExportHash == after.hashCode() && burst.user.equals(user)
+            if (length == after.length() && burst.earlierExportHash == after.hashCode() && burst.isBy(user)
                     && rewind(before, i, false).equals(after)) {
                 return rewind(column, i, true);
             }
@@ -101,7 +123,7 @@ public final class EditHistory {
 
     /** Reverts the bursts in which a user has removed what an edit brings back. Returns null if there are none. */
     @Nullable
-    Reverted revert(String user, String column, String before, String after) {
+    Reverted revert(@Nullable String user, String column, String before, String after) {
         Splice edit = Splice.ofWords(before, after);
         List<Reversal> here = inPlace(undone(user, edit), before, after, edit);
         List<Reversal> removals = here.isEmpty() ? removals(user, lost(edit.inverse())) : List.of();
@@ -125,11 +147,11 @@ public final class EditHistory {
     }
 
     /* Returns the reversals of a user's latest bursts, if together they change the length as an edit does. */
-    private List<Reversal> undone(String user, Splice edit) {
+    private List<Reversal> undone(@Nullable String user, Splice edit) {
         List<Integer> latest = new ArrayList<>();
         int growth = edit.growth();
         for (int i = bursts.size() - 1; i >= 0 && latest.size() < MAX_UNDONE_BURSTS; i--) {
-            if (bursts.get(i).user.equals(user)) {
+            if (bursts.get(i).isBy(user)) {
                 latest.add(i);
                 growth += bursts.get(i).export.growth();
                 if (growth == 0) {
@@ -143,14 +165,14 @@ public final class EditHistory {
     }
 
     /* Returns the reversals of the bursts in which a user has removed some terms. */
-    private List<Reversal> removals(String user, List<String> gained) {
+    private List<Reversal> removals(@Nullable String user, List<String> gained) {
         List<Reversal> reversals = new ArrayList<>();
         boolean words = hasWords(gained);
         List<String> gainedWords = words(gained);
         Map<String, Integer> open = counts(gained);
         for (int i = bursts.size() - 1; i >= 0 && !open.isEmpty(); i--) {
             Burst burst = bursts.get(i);
-            if (burst.lost.isEmpty() || !burst.user.equals(user)) {
+            if (burst.lost.isEmpty() || !burst.isBy(user)) {
                 continue;
             }
             // A pasted item can be a paragraph, so tags count only for a burst that has removed nothing else.

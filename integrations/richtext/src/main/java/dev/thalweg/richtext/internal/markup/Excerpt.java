@@ -55,7 +55,7 @@ final class Excerpt {
 
     /** Returns a column with a new version of this excerpt, or null if that no longer fits between the other pieces. */
     KeptMarkup.@Nullable Revised putInto(String column, ParsedHtml revised, ParsedHtml export,
-            @Nullable String brokenTag) {
+            @Nullable BrokenTag brokenTag) {
         List<Cut> inner = Boundaries.of(revised, export).cuts;
         if (inner.isEmpty() || !fits(revised, from.columnTags(), to.columnTags())
                 || !fits(export, from.exportTags(), to.exportTags())) {

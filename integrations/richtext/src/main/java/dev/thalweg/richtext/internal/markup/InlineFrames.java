@@ -1,7 +1,6 @@
 package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.richtext.internal.markup.ColumnFormat.Inherited;
@@ -18,24 +17,28 @@ import org.jspecify.annotations.Nullable;
 final class InlineFrames {
     private static final String STYLE = "textStyle";
     private static final String LINK = "link";
+    /* CSS has no value that skips the colour of an ancestor. The reader takes this one for none. */
+    private static final String NO_COLOR = "initial";
     /* A page does not show the text in these. */
     private static final String REPLACED = "picture, video, audio, object, canvas, datalist, rp";
 
     /** The frames of a unit inside its block. */
     record Chosen(List<Frame> frames, boolean preservesSpace) {}
 
-    private record Question(List<Element> path, List<Element> exported, boolean typed) {}
+    private record Question(List<Element> path, List<Element> exported, boolean typed, boolean uncolored) {}
 
     private final ColumnFormat.Reading rules;
     private final Inherited inherited;
     private final boolean code;
+    private final RemovedFormats removed;
     private final Map<Question, Chosen> answers = new HashMap<>();
     /* Equal frames must be the same, so that neighbours share them. */
     private final Map<List<Object>, Frame> made = new HashMap<>();
 
-    InlineFrames(ColumnFormat.Reading rules, List<Frame> frames, boolean code) {
+    InlineFrames(ColumnFormat.Reading rules, List<Frame> frames, boolean code, RemovedFormats removed) {
         this.rules = rules;
         this.code = code;
+        this.removed = removed;
         inherited = Frame.inside(frames, Inherited.NOTHING, rules);
     }
 
@@ -78,7 +81,8 @@ final class InlineFrames {
         if (code || unit.block.isAtom()) {
             return new Chosen(Frame.of(path), code);
         }
-        return answers.computeIfAbsent(new Question(path, exported(unit), typed), question -> {
+        boolean uncolored = removed.has(unit, "color");
+        return answers.computeIfAbsent(new Question(path, exported(unit), typed, uncolored), question -> {
             List<Frame> frames = new ArrayList<>();
             boolean fits = gives(path).equals(unit.marks);
             for (Element element : path) {
@@ -86,6 +90,9 @@ final class InlineFrames {
                 if (look != null) {
                     frames.add(frame(element, look));
                 }
+            }
+            if (uncolored && Attributes.object(Frame.inside(frames, inherited, rules).marks(), STYLE).has("color")) {
+                frames.add(reset("color: " + NO_COLOR));
             }
             addMissing(unit, frames);
             return new Chosen(frames, Frame.inside(frames, inherited, rules).preservesSpace());
@@ -103,6 +110,10 @@ final class InlineFrames {
         JsonObject own = own(element);
         List<String> unwanted = new ArrayList<>(differing(Attributes.without(own, STYLE), unit.marks));
         unwanted.addAll(differing(Attributes.object(own, STYLE), Attributes.object(unit.marks, STYLE)));
+        if (NO_COLOR.equals(Attributes.string(Attributes.object(own, STYLE), "color", ""))
+                && Attributes.object(inherited.marks(), STYLE).has("color")) {
+            unwanted.remove("color");
+        }
         Element link = element.nameIs("a")
                 ? exported(unit).stream().filter(each -> each.nameIs("a")).findFirst().orElse(null)
                 : null;
@@ -140,18 +151,20 @@ final class InlineFrames {
                 .toList();
     }
 
+    private Frame reset(String style) {
+        return made.computeIfAbsent(List.of(style), key -> Frame.of(new Element("span").attr("style", style)));
+    }
+
     private void addMissing(Unit unit, List<Frame> frames) {
         JsonObject present = Frame.inside(frames, inherited, rules).marks();
         List<String> missing = new ArrayList<>(differing(Attributes.without(unit.marks, STYLE), present));
-        JsonValue style = unit.marks.get(STYLE);
-        if (style != null
+        if (unit.marks.has(STYLE)
                 && !differing(Attributes.object(unit.marks, STYLE), Attributes.object(present, STYLE)).isEmpty()) {
             missing.add(STYLE);
         }
         Map.of("bold", "font-weight: normal", "italic", "font-style: normal").entrySet().stream()
                 .filter(each -> present.has(each.getKey()) && !unit.marks.has(each.getKey())).map(Map.Entry::getValue)
-                .sorted().forEach(reset -> frames.add(made.computeIfAbsent(List.of(reset),
-                        key -> Frame.of(new Element("span").attr("style", reset)))));
+                .sorted().forEach(style -> frames.add(reset(style)));
         exported(unit).stream().filter(element -> missing.stream().anyMatch(own(element)::has))
                 .forEach(element -> frames.add(Frame.of(element)));
     }

@@ -1,6 +1,8 @@
 package dev.thalweg.richtext.internal.markup;
 
-import java.util.List;
+import dev.thalweg.richtext.internal.markup.Rewriter.Result;
+import java.util.HashSet;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,11 +15,9 @@ public final class KeptMarkup {
     /**
      * A new value of the column, and its boundaries for the next edit.
      *
-     * @param brokenTag a template tag that the edit has changed or displaced although its user has not touched it, or null
+     * @param brokenTag a template tag that the edit has damaged, or null
      */
-    public record Revised(String column, Boundaries boundaries, @Nullable String brokenTag) {}
-
-    private record Result(ParsedHtml column, ParsedHtml export, @Nullable String brokenTag) {}
+    public record Revised(String column, Boundaries boundaries, @Nullable BrokenTag brokenTag) {}
 
     /* Rewrites a column or an excerpt of it, given the exports of the same range. */
     private interface Step {
@@ -42,9 +42,9 @@ public final class KeptMarkup {
         if (export.isEmpty()) {
             return Safety.isAmbiguous(parsed.source.document) ? null : Boundaries.NONE;
         }
-        Result same = rewrite(parsed, export);
-        return same != null && same.column.source.html.equals(parsed.source.html) ? Boundaries.of(parsed, same.export)
-                : null;
+        Result same = rewriter(parsed.source.html).edit(parsed, export, export);
+        return same != null && same.column().source.html.equals(parsed.source.html)
+                ? Boundaries.of(parsed, same.export()) : null;
     }
 
     /**
@@ -53,20 +53,28 @@ public final class KeptMarkup {
      * @param before     the export that the column stands for
      * @param after      the export after the edit
      * @param boundaries of the column and {@code before}
+     * @param history    ends with this column and {@code before}
      */
-    public @Nullable Revised apply(String column, String before, String after, Boundaries boundaries) {
+    public @Nullable Revised apply(String column, String before, String after, Boundaries boundaries,
+            EditHistory history) {
         String lines = lines(column);
-        return withLineEnds(column, revise(lines, lines, before, after, boundaries, this::edit));
+        return withLineEnds(column,
+                checked(lines, history, revise(lines, lines, before, after, boundaries, rewriter(lines)::edit)));
+    }
+
+    /** Does the same for a column that equals its export, and so gets the next one. */
+    public static Revised replace(String column, String after, EditHistory history) {
+        return new Revised(after, Boundaries.NONE, brokenTag(column, after, history));
     }
 
     /**
      * Does the same for an edit that brings back what its user has removed or changed, with the markup that it had.
      * Returns null for any other edit.
      *
-     * @param history ends with this column and {@code before}
+     * @param user null for the restore of a version, which brings back what anyone has removed
      */
     public @Nullable Revised restore(String column, String before, String after, Boundaries boundaries,
-            EditHistory history, String user) {
+            EditHistory history, @Nullable String user) {
         if (history.isEmpty()) {
             return null;
         }
@@ -74,14 +82,38 @@ public final class KeptMarkup {
         String earlier = history.columnOf(user, lines, before, after);
         if (earlier != null) {
             // That column has been verified already, so only its boundaries are needed.
-            Revised near = reviseExcerpt(lines, earlier, before, after, boundaries, this::unchanged);
+            Revised near = reviseExcerpt(lines, earlier, before, after, boundaries, rewriter(earlier)::unchanged);
             return withLineEnds(column, near == null ? new Revised(earlier, Boundaries.NONE, null) : near);
         }
         EditHistory.Reverted reverted = history.revert(user, lines, before, after);
-        Revised revised = reverted == null ? null
-                : revise(lines, reverted.column(), before, after, boundaries,
-                        reverted.inPlace() ? this::edit : this::paste);
+        if (reverted == null) {
+            return null;
+        }
+        Rewriter rewriter = rewriter(reverted.column());
+        Revised revised = checked(lines, history, revise(lines, reverted.column(), before, after, boundaries,
+                reverted.inPlace() ? rewriter::edit : rewriter::paste));
         return revised == null || revised.brokenTag != null ? null : withLineEnds(column, revised);
+    }
+
+    private Rewriter rewriter(String column) {
+        return new Rewriter(format, TemplateSyntax.of(column));
+    }
+
+    /* The partner or the original of a tag can be outside the excerpt, so these checks need the whole column. */
+    private static @Nullable Revised checked(String column, EditHistory history, @Nullable Revised revised) {
+        return revised == null || revised.brokenTag != null ? revised
+                : new Revised(revised.column, revised.boundaries, brokenTag(column, revised.column, history));
+    }
+
+    private static @Nullable BrokenTag brokenTag(String column, String revised, EditHistory history) {
+        Set<String> fragile = new HashSet<>(EscapedTags.fragile(column));
+        fragile.addAll(history.removedTags());
+        String escaped = EscapedTags.added(fragile, column, revised);
+        if (escaped != null) {
+            return new BrokenTag(escaped, BrokenTag.Damage.ESCAPED);
+        }
+        String unpaired = TemplateSections.unpaired(column, revised);
+        return unpaired == null ? null : new BrokenTag(unpaired, BrokenTag.Damage.UNPAIRED);
     }
 
     private static @Nullable Revised withLineEnds(String column, @Nullable Revised revised) {
@@ -99,9 +131,9 @@ public final class KeptMarkup {
             if (whole == null) {
                 return near;
             }
-            String html = whole.column.source.html;
-            return new Revised(after.isEmpty() && html.isBlank() ? "" : html, Boundaries.of(whole.column, whole.export),
-                    whole.brokenTag);
+            String html = whole.column().source.html;
+            return new Revised(after.isEmpty() && html.isBlank() ? "" : html,
+                    Boundaries.of(whole.column(), whole.export()), whole.brokenTag());
         } catch (IllegalArgumentException nestedTooDeeply) {
             return null;
         }
@@ -127,55 +159,7 @@ public final class KeptMarkup {
         String sheets = near.source.sheets();
         near = reverted ? new ParsedHtml(new Source(excerpt.ofColumn(base)), format, boundaries.sheets) : near;
         Result result = step.apply(near, excerpt.ofExport(before), excerpt.ofExport(after));
-        return result == null || !result.column.source.sheets().equals(sheets) ? null
-                : excerpt.putInto(column, result.column, result.export, result.brokenTag);
-    }
-
-    private @Nullable Result unchanged(ParsedHtml column, String unusedBefore, String after) {
-        ParsedHtml export = new ParsedHtml(after, format);
-        return Equivalence.holds(column, export) ? new Result(column, export, null) : null;
-    }
-
-    private @Nullable Result edit(ParsedHtml column, String unusedBefore, String after) {
-        return rewrite(column, after);
-    }
-
-    /* The column still has the pasted content where it was cut. */
-    private @Nullable Result paste(ParsedHtml column, String before, String after) {
-        if (!ColumnLimits.canMove(column.source.html, after)) {
-            return null;
-        }
-        ParsedHtml between = new ParsedHtml(before, format);
-        Matching removal = Matching.of(column, between);
-        ParsedHtml moved = Moves.apply(column, Matching.of(between, new ParsedHtml(after, format)), removal);
-        return moved == null ? null : rewrite(moved, after);
-    }
-
-    private @Nullable Result rewrite(ParsedHtml column, String html) {
-        if (Safety.isAmbiguous(column.source.document)) {
-            return null;
-        }
-        ParsedHtml export = new ParsedHtml(html, format);
-        Matching matching = Matching.of(column, export);
-        ParsedHtml moved = ColumnLimits.canMove(column.source.html, html) ? Moves.apply(column, matching, null) : null;
-        if (moved != null) {
-            // A matching is stored in the units of its export.
-            ParsedHtml again = new ParsedHtml(html, format);
-            Result result = write(moved, again, Matching.of(moved, again));
-            if (result != null && result.brokenTag == null) {
-                return result;
-            }
-        }
-        return write(column, export, matching);
-    }
-
-    private static @Nullable Result write(ParsedHtml column, ParsedHtml export, Matching matching) {
-        List<Token> tokens = Strays.withoutBlank(column.tokens, Rewrite.of(column, export, matching));
-        ParsedHtml result = column.with(tokens);
-        result = result == null ? column.parsedAs(column.source.respell(tokens), tokens) : result;
-        if (result == null || Safety.isAmbiguous(result.source.document) || !Equivalence.holds(result, export)) {
-            return null;
-        }
-        return new Result(result, export, TemplateTags.broken(column, matching, tokens, result.source.html));
+        return result == null || !result.column().source.sheets().equals(sheets) ? null
+                : excerpt.putInto(column, result.column(), result.export(), result.brokenTag());
     }
 }

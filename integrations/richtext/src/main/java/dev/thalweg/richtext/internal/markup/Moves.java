@@ -2,6 +2,7 @@ package dev.thalweg.richtext.internal.markup;
 
 import dev.thalweg.richtext.internal.Container;
 import dev.thalweg.richtext.internal.markup.LocatedBlock.Unit;
+import dev.thalweg.richtext.internal.markup.TemplateSections.Section;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jsoup.nodes.Element;
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Moves the elements whose whole content an edit has removed and inserted elsewhere. {@link Matching} keeps the order,
  * so it would take that content for new. The place need only be roughly right, because the column is rewritten afterwards.
+ * One of the {@link TemplateSections} counts as an element if both its tags have the same parent.
  */
 final class Moves {
     /* These mean nothing outside their parent. */
@@ -32,6 +35,14 @@ final class Moves {
      */
     private record Move(int from, int to, Unit first, int containers) {}
 
+    /**
+     * An element or a section.
+     *
+     * @param outside the elements around it
+     * @param isPart  whether it is an item or a row, which needs a container of its kind
+     */
+    private record Candidate(int from, int to, List<Leaf> leaves, List<Element> outside, boolean isPart) {}
+
     private final ParsedHtml column;
     private final Matching edit;
     private final @Nullable Matching removal;
@@ -40,6 +51,7 @@ final class Moves {
     /* The new characters without spaces, and the unit that begins at each offset. */
     private final StringBuilder inserted = new StringBuilder();
     private final Map<Integer, Unit> insertedUnits = new HashMap<>();
+    private final List<Section> sections = new ArrayList<>();
     private final List<Move> moves = new ArrayList<>();
     private final BitSet movedTokens = new BitSet();
 
@@ -63,7 +75,8 @@ final class Moves {
                     .forEach(unit -> moves.units.computeIfAbsent(unit.leaf, leaf -> new ArrayList<>()).add(unit)));
         }
         if (!moves.units.isEmpty()) {
-            column.source.document.body().children().forEach(moves::find);
+            moves.sections.addAll(TemplateSections.of(column));
+            moves.findIn(column.source.document.body());
         }
         return moves.moves.isEmpty() ? null : moves.rearranged();
     }
@@ -84,8 +97,9 @@ final class Moves {
     }
 
     private @Nullable Leaf leafOf(Unit unit) {
-        Unit old = removal == null || unit.kept == null ? unit.kept : unit.kept.kept;
-        return old == null ? null : old.leaf;
+        Unit beforeEdit = unit.kept;
+        Unit inColumn = removal == null || beforeEdit == null ? beforeEdit : beforeEdit.kept;
+        return inColumn == null ? null : inColumn.leaf;
     }
 
     /* Returns the block of the column that one of the export comes from, unless that is moved. */
@@ -96,56 +110,81 @@ final class Moves {
                 || !source.path.isEmpty() && movedTokens.get(column.startOf(source.path.getLast())) ? null : source;
     }
 
-    private void find(Element element) {
-        List<Leaf> leaves = column.leavesOf(element);
-        List<Unit> removed = leaves.stream().flatMap(leaf -> units.getOrDefault(leaf, List.of()).stream()).toList();
-        if (removed.isEmpty()) {
-            return;
-        }
-        if (!FIXED.contains(element.normalName()) && leaves.stream().noneMatch(leaf -> keptLeaves.get(leaf.index))) {
-            String text = removed.stream().map(unit -> unit.key).collect(Collectors.joining());
-            int at = inserted.indexOf(text);
-            Unit first = insertedUnits.get(at);
-            Unit last = insertedUnits.get(at + text.length() - removed.getLast().key.length());
-            Move move = at < 0 || first == null || last == null ? null : moveOf(element, removed, first, last);
-            if (move != null) {
-                moves.add(move);
-                movedTokens.set(move.from, move.to);
-                inserted.replace(at, at + text.length(), String.valueOf(TAKEN).repeat(text.length()));
-                return;
+    private void findIn(Element parent) {
+        List<Element> outside = column.path(parent);
+        for (Section section : sections) {
+            Leaf first = section.first();
+            Leaf end = section.end();
+            if (first.path.equals(outside) && end.path.equals(outside) && first.index < end.index) {
+                Candidate candidate = new Candidate(first.position, end.position + 1,
+                        column.leaves.subList(first.index, end.index + 1), outside, false);
+                List<Unit> removed = removed(candidate.leaves);
+                if (!removed.isEmpty()) {
+                    tryMove(candidate, removed, removed.getFirst().block.equals(removed.getLast().block));
+                }
             }
         }
-        element.children().forEach(this::find);
+        for (Element element : parent.children()) {
+            List<Leaf> leaves = column.leavesOf(element);
+            List<Unit> removed = removed(leaves);
+            if (removed.isEmpty()) {
+                continue;
+            }
+            if (!FIXED.contains(element.normalName())) {
+                tryMove(new Candidate(column.startOf(element), column.endOf(element), leaves, outside,
+                        element.is("li, tr")), removed, !removed.getFirst().block.path.contains(element));
+            }
+            if (!movedTokens.get(column.startOf(element))) {
+                findIn(element);
+            }
+        }
     }
 
-    /* Returns null unless the units from the first to the last can be the content of the element. */
-    private @Nullable Move moveOf(Element element, List<Unit> removed, Unit first, Unit last) {
-        LocatedBlock old = removed.getFirst().block;
-        if (!old.path.contains(element)) {
-            boolean wholeWords = !continuesWord(first, -1) && !continuesWord(last, 1);
-            return old.equals(removed.getLast().block) && first.block.equals(last.block) && wholeWords
-                    && first.marks.equals(removed.getFirst().marks) ? withNeighbours(element, removed, first, last)
-                            : null;
+    private List<Unit> removed(List<Leaf> leaves) {
+        return leaves.stream().flatMap(leaf -> units.getOrDefault(leaf, List.of()).stream()).toList();
+    }
+
+    private void tryMove(Candidate candidate, List<Unit> removed, boolean inline) {
+        if (movedTokens.get(candidate.from) || candidate.leaves.stream().anyMatch(leaf -> keptLeaves.get(leaf.index))) {
+            return;
         }
-        List<Element> outside = old.path.subList(0, old.path.indexOf(element));
-        int inside = (int) old.content.path.stream().filter(each -> !outside.contains(column.containers.get(each)))
-                .count();
-        int compared = inside + (element.is("li, tr") ? 1 : 0);
+        String text = removed.stream().map(unit -> unit.key).collect(Collectors.joining());
+        int at = inserted.indexOf(text);
+        Unit first = insertedUnits.get(at);
+        Unit last = insertedUnits.get(at + text.length() - removed.getLast().key.length());
+        Move move = at < 0 || first == null || last == null ? null
+                : inline ? inlineMove(candidate, removed, first, last) : blockMove(candidate, removed, first, last);
+        if (move != null) {
+            moves.add(move);
+            movedTokens.set(move.from, move.to);
+            inserted.replace(at, at + text.length(), String.valueOf(TAKEN).repeat(text.length()));
+        }
+    }
+
+    /* Returns null unless the units from the first to the last can be the content of the candidate. */
+    private @Nullable Move blockMove(Candidate candidate, List<Unit> removed, Unit first, Unit last) {
+        LocatedBlock old = removed.getFirst().block;
+        // A container that the reader has made up has no element, and belongs to the one around it.
+        int inside = (int) old.content.path.stream().map(each -> Optional.ofNullable(column.containers.get(each)))
+                .dropWhile(element -> element.map(candidate.outside::contains).orElse(true)).count();
+        int compared = inside + (candidate.isPart ? 1 : 0);
         boolean wholeBlocks = first.equals(visible(first.block).getFirst())
                 && last.equals(visible(last.block).getLast());
         boolean sameContainers = old.containerTypes().reversed().stream().limit(compared).toList()
                 .equals(first.block.containerTypes().reversed().stream().limit(compared).toList());
         return wholeBlocks && sameContainers && old.kind().equals(first.block.kind())
-                ? new Move(column.startOf(element), column.endOf(element), first,
-                        first.block.content.path.size() - inside)
+                ? new Move(candidate.from, candidate.to, first, first.block.content.path.size() - inside)
                 : null;
     }
 
-    /* The characters beside an inline element move with it. If they were new, they could be written into it. */
-    private Move withNeighbours(Element element, List<Unit> removed, Unit first, Unit last) {
-        return new Move(
-                column.startOf(element) - movedBeside(removed.getFirst(), first, column.startOf(element) - 1, -1),
-                column.endOf(element) + movedBeside(removed.getLast(), last, column.endOf(element), 1), first, -1);
+    /* Does the same inside one block. The characters beside it move with it, or they could be written into it. */
+    private @Nullable Move inlineMove(Candidate candidate, List<Unit> removed, Unit first, Unit last) {
+        boolean inOneBlock = removed.getFirst().block.equals(removed.getLast().block) && first.block.equals(last.block);
+        boolean wholeWords = !continuesWord(first, -1) && !continuesWord(last, 1);
+        return inOneBlock && wholeWords && first.marks.equals(removed.getFirst().marks)
+                ? new Move(candidate.from - movedBeside(removed.getFirst(), first, candidate.from - 1, -1),
+                        candidate.to + movedBeside(removed.getLast(), last, candidate.to, 1), first, -1)
+                : null;
     }
 
     /* Counts the tokens from some position on that are the characters beside an old unit, and new beside its twin. */

@@ -12,6 +12,7 @@ final class Rewrite {
     private final Matching matching;
     private final List<LocatedBlock> blocks;
     private final BlockFrames blockFrames;
+    private final RemovedFormats removed;
     private final Output out;
     private final SkippedLeaves skipped;
     /* The last block of the column that has been written, and whether nothing has been written since. */
@@ -20,19 +21,20 @@ final class Rewrite {
     /* The frames of the last block if it has no element of its own. */
     private @Nullable List<Frame> bare;
 
-    private Rewrite(ParsedHtml column, ParsedHtml export, Matching matching) {
+    private Rewrite(ParsedHtml column, ParsedHtml export, Matching matching, RemovedFormats removed) {
         this.column = column;
         this.matching = matching;
+        this.removed = removed;
         blocks = matching.export;
         blocks.forEach(block -> LinkDefaults.adopt(block.units));
-        blockFrames = new BlockFrames(column, export, new Models(blocks, matching), matching);
+        blockFrames = new BlockFrames(column, export, new Models(blocks, matching), matching, removed);
         out = new Output(column);
         skipped = new SkippedLeaves(column, out);
     }
 
     /** Returns the tokens of the new HTML. */
-    static List<Token> of(ParsedHtml column, ParsedHtml export, Matching matching) {
-        Rewrite rewrite = new Rewrite(column, export, matching);
+    static List<Token> of(ParsedHtml column, ParsedHtml export, Matching matching, RemovedFormats removed) {
+        Rewrite rewrite = new Rewrite(column, export, matching, removed);
         BitSet repairs = rewrite.repairs();
         rewrite.blocks.stream().filter(block -> !repairs.get(block.index)).forEach(block -> rewrite.write(block,
                 block.index + 1 < export.blocks.size() ? export.blocks.get(block.index + 1).shared : 0));
@@ -102,7 +104,7 @@ final class Rewrite {
                 skipped.pass(leaf);
             }
         } else {
-            BlockContent content = new BlockContent(column, out, skipped, block, frames);
+            BlockContent content = new BlockContent(column, out, skipped, block, frames, removed);
             content.write(source);
             content.end(last != null && matching.isLastUser(block, last) ? last : null);
         }

@@ -33,6 +33,7 @@ final class Spellings {
             entry("align", new Spelling(List.of("align"), List.of("text-align"), "")),
             entry("dir", new Spelling(List.of("dir"), List.of("direction"), "ql-direction-")),
             entry("indent", new Spelling(List.of(), List.of("padding-inline-start"), "ql-indent-")),
+            entry("leftIndent", css("padding-left", "margin-left")),
             // A height in the style would distort a picture that gets another width.
             entry("width", new Spelling(List.of("width", "data-width"), List.of("width", "height"), "")),
             entry("type", new Spelling(List.of("type", "data-type"), List.of("list-style-type"), "")),

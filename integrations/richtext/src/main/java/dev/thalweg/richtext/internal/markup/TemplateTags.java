@@ -22,16 +22,13 @@ import org.jspecify.annotations.Nullable;
  * HTML parser takes such tags for text, comments or attributes, so two values can have the same DOM and other tags.
  */
 final class TemplateTags {
-    /* Mustache, Handlebars, Liquid, Jinja, Twig, Smarty, FreeMarker, expression languages, JSP, ERB and PHP. */
-    private static final Pattern TAG = Pattern
-            .compile(("(?s)\\{\\{…}}++|\\{%…%}|\\{#…#}|\\{\\$…}|[$#*]\\{…}|<%…%>|<\\?…\\?>"
-                    + "|</?[#@]…>|\\[/?[#@]\\w…]").replace("…", ".{0,1000}?"));
     private static final Pattern OPENING = Pattern.compile("\\{[{%#$]|[$#*]\\{|<[%?#@]");
     private static final Pattern TABLE_TAG = Pattern
             .compile(
                     "(?i)<(?:(table|t(?:head|body|foot|r)|/t(?:head|body|foot|r|d|h)|/caption)|/table|t[dh]|caption)[\\s>]");
     private static final Pattern SPACE = Pattern.compile("\\s++");
 
+    private final Pattern syntax;
     private final ParsedHtml column;
     private final List<Token> written;
     private final Set<Token> unchanged;
@@ -43,7 +40,8 @@ final class TemplateTags {
     private final Map<Unit, Unit> heirs = new HashMap<>();
     private final Set<LocatedBlock> keptBlocks = new HashSet<>();
 
-    private TemplateTags(ParsedHtml column, Matching matching, List<Token> written) {
+    private TemplateTags(Pattern syntax, ParsedHtml column, Matching matching, List<Token> written) {
+        this.syntax = syntax;
         this.column = column;
         this.written = written;
         unchanged = new HashSet<>(written);
@@ -59,13 +57,14 @@ final class TemplateTags {
      *
      * @param written the tokens that the result consists of
      */
-    static @Nullable String broken(ParsedHtml column, Matching matching, List<Token> written, String result) {
+    static @Nullable String broken(Pattern syntax, ParsedHtml column, Matching matching, List<Token> written,
+            String result) {
         String html = column.source.html;
-        List<MatchResult> tags = result.equals(html) ? List.of() : TAG.matcher(html).results().toList();
+        List<MatchResult> tags = result.equals(html) ? List.of() : syntax.matcher(html).results().toList();
         if (tags.isEmpty()) {
             return null;
         }
-        TemplateTags check = new TemplateTags(column, matching, written);
+        TemplateTags check = new TemplateTags(syntax, column, matching, written);
         List<MatchResult> untouched = tags.stream().filter(check::isUntouched).toList();
         String broken = missing(untouched, html, result);
         broken = broken == null ? check.passedByText(untouched) : broken;
@@ -77,7 +76,7 @@ final class TemplateTags {
         StringBuilder text = new StringBuilder();
         units.forEach(unit -> text.append(unit.key.charAt(0)));
         BitSet indexes = new BitSet();
-        TAG.matcher(text).results().forEach(tag -> indexes.set(tag.start() + 1, tag.end()));
+        TemplateSyntax.ALL.matcher(text).results().forEach(tag -> indexes.set(tag.start() + 1, tag.end()));
         return indexes;
     }
 
@@ -173,16 +172,17 @@ final class TemplateTags {
             for (Attribute attribute : element.attributes()) {
                 String html = " " + attribute.getKey() + "=\"" + Token.escape(attribute.getValue()) + "\"";
                 if (!canBeRewritten(attribute, source) && rewritten.stream().anyMatch(each -> each.contains(html))) {
-                    return TAG.matcher(source).results().map(MatchResult::group).findFirst().orElse(null);
+                    return syntax.matcher(source).results().map(MatchResult::group).findFirst().orElse(null);
                 }
             }
         }
         return null;
     }
 
-    private static boolean canBeRewritten(Attribute attribute, String startTag) {
+    private boolean canBeRewritten(Attribute attribute, String startTag) {
         String value = attribute.getValue();
-        return !OPENING.matcher(attribute.getKey()).find() && !OPENING.matcher(TAG.matcher(value).replaceAll("")).find()
-                && TAG.matcher(value).results().allMatch(tag -> startTag.contains(Token.escape(tag.group())));
+        return !OPENING.matcher(attribute.getKey()).find()
+                && !OPENING.matcher(syntax.matcher(value).replaceAll("")).find()
+                && syntax.matcher(value).results().allMatch(tag -> startTag.contains(Token.escape(tag.group())));
     }
 }

@@ -27,15 +27,16 @@
  *     {@code Source} turns the tokens into HTML, and copies the spelling of those that come from the column.
  * <li><b>Verify.</b> The result is parsed again. It must consist of exactly the written tokens, and have the content of the
  *     export ({@code Equivalence}). Otherwise, the burst is refused. {@code TemplateTags} also compares the source of
- *     template tags.
+ *     template tags, and {@code EscapedTags} and {@code TemplateSections} check them in the whole column.
  * </ol>
  *
- * <p>These steps take time and memory for each character, so they usually get only the {@code Excerpt} <b>near the edit</b>.
- * {@code Boundaries} has the places at which the column and the export can both be cut. If the result does not fit between
- * the other pieces, the steps run again on the whole column, within the {@code ColumnLimits}.
+ * <p>{@code Rewriter} runs these steps. They take time and memory for each character, so they usually get only the
+ * {@code Excerpt} <b>near the edit</b>. {@code Boundaries} has the places at which the column and the export can both be
+ * cut. If the result does not fit between the other pieces, the steps run again on the whole column, within the
+ * {@code ColumnLimits}.
  *
  * <p>If a burst <b>brings back</b> what its user has removed, {@code EditHistory} first reverts that removal in the column.
- * The steps then find the content with its markup.
+ * The steps then find the content with its markup. The restore of a version does the same for the removals of all users.
  *
  * <h2>Terms</h2>
  *

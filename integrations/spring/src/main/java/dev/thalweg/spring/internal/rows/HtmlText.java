@@ -1,9 +1,12 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.HtmlLosses;
 import dev.thalweg.richtext.internal.markup.Boundaries;
+import dev.thalweg.richtext.internal.markup.BrokenTag;
+import dev.thalweg.richtext.internal.markup.ColumnFormat;
 import dev.thalweg.richtext.internal.markup.ColumnLimits;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.JsoupVersion;
@@ -26,6 +29,8 @@ public final class HtmlText implements TextFormat {
     private static final Pattern TEXT_BLOCK = Pattern.compile("<(?:p|h[1-6]|summary)(?: [^>]*)?>");
     private static final String PRESERVE_SPACE = "style=\"white-space: pre-wrap";
     private static final String EMPTY_END = "\n<p></p>";
+    private static final Pattern LEFT_INDENT = Pattern.compile("(?i)(?:padding|margin)-left");
+    private static final int MAX_TAG_LENGTH = 100;
 
     private record Lossy(List<String> losses) implements Writer {}
 
@@ -33,23 +38,35 @@ public final class HtmlText implements TextFormat {
 
     private record Keeping(KeptMarkup markup, Boundaries boundaries, EditHistory history) implements Writer {
         @Override
-        public @Nullable Written write(String value, String before, String after, String user) {
+        public @Nullable Written write(String value, String before, String after, String user, boolean restores) {
             boolean standard = value.equals(before);
-            KeptMarkup.Revised revised = markup.restore(value, before, after, boundaries, history, user);
+            KeptMarkup.Revised revised = markup.restore(value, before, after, boundaries, history,
+                    restores ? null : user);
             // An empty last paragraph may be one that the editor has added by itself.
             if (revised == null && (!standard || after.endsWith(EMPTY_END) && !before.endsWith(EMPTY_END))) {
-                revised = markup.apply(value, before, after, boundaries);
+                revised = markup.apply(value, before, after, boundaries, history);
             }
             if (standard && (revised == null || revised.brokenTag() != null)) {
-                revised = new KeptMarkup.Revised(after, Boundaries.NONE, null);
+                revised = KeptMarkup.replace(value, after, history);
             }
             if (revised == null) {
                 return null;
             }
             EditHistory longer = standard && history.isEmpty() ? history
                     : history.with(user, value, revised.column(), before, after);
+            BrokenTag broken = revised.brokenTag();
             return new Written(revised.column(), new Keeping(markup, revised.boundaries(), longer),
-                    revised.brokenTag());
+                    broken == null ? null : damageTo(broken));
+        }
+
+        private static String damageTo(BrokenTag broken) {
+            String tag = "the template tag " + SafeLog.shorten(broken.source(), MAX_TAG_LENGTH);
+            return switch (broken.damage()) {
+                case DISPLACED -> "it would also change or move " + tag;
+                case ESCAPED -> tag + " would no longer work at its new place. If you have cut it, Undo puts it back";
+                case UNPAIRED -> "it would leave " + tag + " without the tag that begins its section."
+                        + " Keep that tag in its place, or delete the whole section at once";
+            };
         }
 
         @Override
@@ -63,6 +80,7 @@ public final class HtmlText implements TextFormat {
         }
     }
 
+    private final ColumnFormat columns;
     private final RichTextFormat format;
     private final @Nullable KeptMarkup markup;
 
@@ -76,8 +94,9 @@ public final class HtmlText implements TextFormat {
         if (!ClassUtils.isPresent("dev.thalweg.richtext.RichTextFormat", HtmlText.class.getClassLoader())) {
             throw new IllegalStateException("a link with HTML needs the dependency dev.thalweg:thalweg-richtext");
         }
-        format = RichTextFormat.forColumns().format();
-        markup = keepsMarkup ? new KeptMarkup(RichTextFormat.forColumns()) : null;
+        columns = keepsMarkup ? RichTextFormat.forKeptMarkup() : RichTextFormat.forColumns();
+        format = columns.format();
+        markup = keepsMarkup ? new KeptMarkup(columns) : null;
     }
 
     /** Returns why texts cannot work with the application's libraries, or null. */
@@ -87,7 +106,11 @@ public final class HtmlText implements TextFormat {
 
     @Override
     public String export(SharedString text) {
-        String html = format.export(text.collaborative()).stripTrailing();
+        return forPages(format.export(text.collaborative()));
+    }
+
+    private static String forPages(String export) {
+        String html = export.stripTrailing();
         if (EMPTY.matcher(html).matches()) {
             return "";
         }
@@ -100,10 +123,22 @@ public final class HtmlText implements TextFormat {
     @Override
     public void set(SharedString text, String value) {
         try {
-            setWhole(text, ColumnLimits.ofImport(value) == null ? value : "");
+            // A text that has content, as from a larger heap, keeps it for its readers and comments.
+            boolean skips = ColumnLimits.ofImport(value) != null
+                    || text.collaborative().length() == 0 && tooLargeToKeep(value) != null;
+            setWhole(text, skips ? "" : value);
         } catch (IllegalArgumentException nestedTooDeeply) {
             setWhole(text, ColumnLimits.flattened(value));
         }
+    }
+
+    /* Returns the limit that a value exceeds, without the slow import. A value that equals its export has no markup to keep. */
+    private @Nullable String tooLargeToKeep(String value) {
+        if (markup == null || !ColumnLimits.mayBeTooLargeToKeep(value)) {
+            return null;
+        }
+        String export = forPages(columns.rewritten(value));
+        return export.equals(value) ? null : ColumnLimits.ofKeptMarkup(value, export);
     }
 
     private void setWhole(SharedString text, String value) {
@@ -122,6 +157,13 @@ public final class HtmlText implements TextFormat {
         return export(text);
     }
 
+    /** A text of an earlier release lacks the indents of other editors. It gets them with the next change by other code. */
+    @Override
+    public boolean standsFor(String export, String value) {
+        return normalize(value).equals(export)
+                || markup != null && LEFT_INDENT.matcher(value).find() && new HtmlText().normalize(value).equals(export);
+    }
+
     @Override
     public Writer writer(String export, String value) {
         String tooLarge = ColumnLimits.ofImport(value);
@@ -130,7 +172,9 @@ public final class HtmlText implements TextFormat {
             return new Exceeding(tooLarge);
         }
         try {
-            return markup == null ? new Lossy(losses(value)) : keeping(markup, export, value);
+            tooLarge = export.isEmpty() ? tooLargeToKeep(value) : null;
+            return tooLarge != null ? new Exceeding(tooLarge)
+                    : markup == null ? new Lossy(losses(value)) : keeping(markup, export, value);
         } catch (IllegalArgumentException nestedTooDeeply) {
             return new Exceeding(String.valueOf(nestedTooDeeply.getMessage()).replace("the input has", "it has"));
         }

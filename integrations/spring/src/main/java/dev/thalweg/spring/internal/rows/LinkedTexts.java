@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The parts of a link's documents that are columns of the root. In the rows of a document, these have their exports. */
 final class LinkedTexts {
+    /* It grants nothing, and tells pages why a text is read-only. */
+    private static final String TOO_LARGE = "part:too-large:";
+
     private final Table table;
     private final Set<String> names;
     private final List<String> parts;
@@ -83,6 +86,11 @@ final class LinkedTexts {
     }
 
     /** Returns the scopes of a token without the right to change some texts. Their editors are then read-only. */
+    List<String> without(Set<String> texts, List<String> scopes, TextColumns known) {
+        return Stream.concat(without(texts, scopes).stream(),
+                texts.stream().filter(known::isOversized).sorted().map(name -> TOO_LARGE + name)).toList();
+    }
+
     List<String> without(Set<String> texts, List<String> scopes) {
         return texts.isEmpty() ? scopes : scopes.stream()
                 .flatMap(scope -> scope.equals(Scopes.WRITE) ? parts.stream().map(part -> WriteScopes.PART + part)

@@ -10,6 +10,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -63,6 +64,7 @@ final class TextColumns {
     }
 
     private final Map<Table.Text, Map<String, Pair>> pairs = new ConcurrentHashMap<>();
+    private final Set<String> oversized = ConcurrentHashMap.newKeySet();
     private final DocumentKey document;
 
     TextColumns(DocumentKey document) {
@@ -114,6 +116,11 @@ final class TextColumns {
      */
     @Nullable
     String edited(Table.Text text, String before, String after, String value) {
+        return edited(text, before, after, value, false);
+    }
+
+    @Nullable
+    String edited(Table.Text text, String before, String after, String value, boolean restores) {
         Pair pair = agreeing(text, before, value);
         if (pair == null) {
             if (agreeing(text, after, value) != null) {
@@ -132,16 +139,14 @@ final class TextColumns {
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
         }
-        TextFormat.Written written = pair.writer.write(value, before, after, user());
+        TextFormat.Written written = pair.writer.write(value, before, after, user(), restores);
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {
             throw new Rejected(text.name(), Rejected.INVALID,
                     "This change cannot be saved, because it would also change formatting that this editor does not show");
-        } else if (written.brokenTag() != null && !text.simplifies()) {
-            throw new Rejected(text.name(), Rejected.INVALID,
-                    "This change cannot be saved, because it would also change or move the template tag "
-                            + SafeLog.shorten(written.brokenTag(), MAX_LOSS_LENGTH));
+        } else if (written.damage() != null && !text.simplifies()) {
+            throw new Rejected(text.name(), Rejected.INVALID, "This change cannot be saved, because " + written.damage());
         }
         note(text, after, written.value(), new Pair(written.next(), null));
         return written.value().equals(value) && !value.equals(after) ? null : written.value();
@@ -167,9 +172,24 @@ final class TextColumns {
 
     /** Returns the names of the texts that an edit is known to damage. */
     Set<String> uneditable(Row shown, Row stored) {
-        return shown.table.texts.keySet().stream()
-                .filter(text -> isDamaged(text, known(text, shown.text(text), stored.text(text)))).map(Table.Text::name)
-                .collect(Collectors.toUnmodifiableSet());
+        Set<String> names = new HashSet<>();
+        for (Table.Text text : shown.table.texts.keySet()) {
+            Pair pair = known(text, shown.text(text), stored.text(text));
+            if (isDamaged(text, pair)) {
+                names.add(text.name());
+            }
+            if (pair != null && pair.writer.exceededLimit() != null) {
+                oversized.add(text.name());
+            } else {
+                oversized.remove(text.name());
+            }
+        }
+        return Set.copyOf(names);
+    }
+
+    /** Returns whether a limit was the reason why {@link #uneditable} has last named a text. */
+    boolean isOversized(String name) {
+        return oversized.contains(name);
     }
 
     private static boolean isDamaged(Table.Text text, @Nullable Pair pair) {
@@ -180,7 +200,7 @@ final class TextColumns {
     /* Returns null if the text needs a refresh. */
     private @Nullable Pair agreeing(Table.Text text, String export, String value) {
         Pair pair = known(text, export, value);
-        if (pair == null && text.format().normalize(value).equals(export)) {
+        if (pair == null && text.format().standsFor(export, value)) {
             pair = imported(text, export, value);
             note(text, export, value, pair);
         }

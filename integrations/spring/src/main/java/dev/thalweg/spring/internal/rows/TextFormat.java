@@ -21,8 +21,12 @@ public sealed interface TextFormat permits PlainText, HtmlText {
             return null;
         }
 
-        /** Returns the value after a user's edit between two exports, or null if that needs other changes, too. */
-        default @Nullable Written write(String value, String before, String after, String user) {
+        /**
+         * Returns the value after a user's edit between two exports, or null if that needs other changes, too.
+         *
+         * @param restores whether the edit restores a version
+         */
+        default @Nullable Written write(String value, String before, String after, String user, boolean restores) {
             return new Written(after, EXPORT, null);
         }
 
@@ -39,9 +43,9 @@ public sealed interface TextFormat permits PlainText, HtmlText {
     /**
      * A new value, and the writer for the edit after it.
      *
-     * @param brokenTag a template tag that the value has changed or displaced although the user has not, or null
+     * @param damage what the value does to a template, in words that follow "because", or null
      */
-    record Written(String value, Writer next, @Nullable String brokenTag) {}
+    record Written(String value, Writer next, @Nullable String damage) {}
 
     /** Returns the value for the column. */
     String export(SharedString text);
@@ -51,6 +55,11 @@ public sealed interface TextFormat permits PlainText, HtmlText {
 
     /** Returns the export of a text that was set to a value. */
     String normalize(String value);
+
+    /** Returns whether a text with some export needs no refresh for a value. */
+    default boolean standsFor(String export, String value) {
+        return normalize(value).equals(export);
+    }
 
     /** Returns the writer for a value that differs from the export of the text that was set to it. */
     default Writer writer(String export, String value) {

@@ -336,6 +336,41 @@ class LinkedTextTest {
     }
 
     @Test
+    void aPasteThatWouldBreakATemplateIsRejectedAfterItsCutHasLeftNoOtherMarkup() {
+        var ada = kept("<p>Dear ${name!\"reader\"},</p>\n<p>Regards</p>");
+        setBody(ada, "<p>Dear ,</p><p>Regards</p>");
+        assertThat(rejection(ada,
+                page -> RichTexts.setHtml(page.body().collaborative(), "<p>Dear ,</p><p>Regards ${name!\"reader\"}</p>")))
+                .contains("the template tag ${name!\"reader\"} would no longer work");
+        assertThat(rejection(kept("<p><#if a>one</#if></p>"), page -> page.body().removeText(1, 8)))
+                .contains("it would leave the template tag </#if> without the tag that begins its section");
+        setBody(open(user, "lenient-" + key), "<p>one</p>");
+        assertThat(column("body")).isEqualTo("<p>one</#if></p>");
+    }
+
+    @Test
+    void aRestoreBringsBackTheMarkupThatAColleagueHasRemoved() {
+        String value = "<div class=row><h2 id=t>Pump</h2><p class=lead>Quiet motor</p></div>";
+        var ada = kept(value);
+        save(ada, page -> append(page.notes(), "Approved"));
+        int version = ada.sequenceNumber();
+        setBody(ada, "<p>x</p>");
+        assertThat(result(backend.restore(ada.id(), version)).omitted()).isEmpty();
+        assertThat(column("body")).isEqualTo(value);
+    }
+
+    @Test
+    void aTextWithoutTheIndentsOfItsColumnNeedsNoRefresh() {
+        String value = "<p style=\"padding-left: 40px\">Quiet motor</p>";
+        HtmlText kept = new HtmlText(true);
+        assertThat(kept.normalize(value)).contains("ql-indent-1");
+        assertThat(new HtmlText().normalize(value)).isEqualTo("<p>Quiet motor</p>");
+        assertThat(RowLink.unsupportedHtml(value)).isNotEmpty();
+        assertThat(kept.standsFor("<p>Quiet motor</p>", value)).isTrue();
+        assertThat(kept.standsFor("<p>Loud motor</p>", value)).isFalse();
+    }
+
+    @Test
     void onlyATextThatIsTooDeepOrTooLargeIsReadOnly() {
         String deep = "<div>".repeat(300) + "Deep <b>pump</b>" + "</div>".repeat(300);
         Catalog.insert(sql, ++key, "", deep);
@@ -351,6 +386,9 @@ class LinkedTextTest {
         String words = "x".repeat((int) (Runtime.getRuntime().maxMemory() / 450));
         assertThat(new HtmlText(true).writer("<p>" + words + "</p>", "<p class=a>" + words + "</p>").exceededLimit())
                 .matches("it is too large: it needs about \\d+ MB of memory, and the limit is \\d+ MB");
+        assertThat(new HtmlText(true).normalize("<p class=a>" + words + "</p>")).as("is not imported").isEmpty();
+        assertThat(new HtmlText(true).writer("", "<p class=a>" + words + "</p>").exceededLimit()).isNotNull();
+        assertThat(new HtmlText(true).writer("", "<p>" + words + "</p>").exceededLimit()).as("standard HTML").isNull();
     }
 
     @Test
