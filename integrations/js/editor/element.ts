@@ -18,6 +18,7 @@ import { Collaboration } from "../tiptap/index.js";
 import { WordKit } from "../word/tiptap.js";
 import { isAddress } from "./addresses.js";
 import { ReadableDisplay } from "./display.js";
+import { LinkLabels } from "./labels.js";
 import { FURTHER_NODES } from "./nodes.js";
 import { pasteProps } from "./paste.js";
 import { pictures, type Upload } from "./pictures.js";
@@ -138,6 +139,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
             WordKit.configure({ starterKit: { link: LINKS } }),
             ...FURTHER_NODES,
             ReadableDisplay,
+            LinkLabels,
             Collaboration.configure({ text, container, suggestions, user: { name } }),
             ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
             ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),
