@@ -12,6 +12,10 @@ const PLAIN = {
     "color": /^(?:black|windowtext|rgb\(0, 0, 0\))$/,
     "background-color": /^(?:transparent|white|rgb\(255, 255, 255\)|rgba\(.*, 0\))$/,
 };
+/* Chromium and Safari write the computed style of the outermost copied elements into them. No author writes this part of it. */
+const COMPUTED = "[style*='-webkit-text-stroke-width']";
+/* In these, the writer has chosen the font, even if a browser has copied the words. */
+const WORD_PROCESSORS = "[id^=docs-internal-guid], [class^=Mso], [style*='mso-'], .TextRun";
 /* Text that is this close to white had a background, even if the clipboard does not show it, as when it was a picture. */
 const NEARLY_WHITE = 235;
 
@@ -69,6 +73,8 @@ function cleanHtml(html: string): string {
     const template = Object.assign(document.createElement("template"), { innerHTML: html });
     const all = (selector: string) => template.content.querySelectorAll<HTMLElement>(selector);
     [...all(COMMENTS), ...all(DELETIONS), ...hiddenElements(template.content)].forEach((each) => each.remove());
+    const copiedFromPage = template.content.querySelector(WORD_PROCESSORS) ? [] : all(COMPUTED);
+    copiedFromPage.forEach(({ style }) => ["font-family", "font-size"].forEach((name) => style.removeProperty(name)));
     restoreLists(template.content);
     all("[id^=docs-internal-guid] [dir=ltr]").forEach((each) => each.removeAttribute("dir"));
     // Google Docs puts a sublist beside its item.
