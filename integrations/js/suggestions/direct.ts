@@ -3,7 +3,7 @@
 import { BLOCK_END, NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, growthOf } from "../internal/edits.js";
 import type { Translation } from "../internal/suggested.js";
-import type { Change } from "../prosemirror/spans.js";
+import { changesOf, type Change } from "../prosemirror/spans.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { cellsOf, crossingsOf, isBlockMarker, isInSuggestedCell } from "./crossings.js";
 import { formatTags, markOfKind } from "./inherited.js";
@@ -113,6 +113,12 @@ class Replacement {
         return after && !isBlockMarker(next) && marksOf(previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === after.id) ? next : undefined;
     }
 
+    /** Whether it puts words directly behind those that a suggestion has struck. */
+    followsStruck(offer: Span | undefined): boolean {
+        return this.inserted.every((span) => !isBlockMarker(span) && !span.insert.includes(BLOCK_END)) && this.#previous?.insert !== BLOCK_END
+            && marksOf(this.#previous?.attributes).some(({ kind, tag }) => kind === "deletion" && tag.id === insertionOf(offer)?.id);
+    }
+
     /* Whether it has words without a tag of a kind. */
     #outlives(kind: Mark["kind"]): boolean {
         return this.inserted.some((span) => !isBlockMarker(span) && span.insert !== BLOCK_END && !markOfKind(span.attributes, kind));
@@ -158,13 +164,21 @@ export function keepingCell(text: CollaborativeText, stored: readonly Edit[], { 
         .filter(({ attributes }) => key in attributes).map((each) => ({ ...each, attributes: { [key]: each.attributes[key]! } })));
 }
 
+/** Returns the first of the suggested characters that some edits delete, if they change nothing else. */
+export function deletedOffer(text: CollaborativeText, edits: readonly Edit[]): Span | undefined {
+    const [change, ...further] = changesOf(edits, Infinity);
+    const deleted = change?.edits.every((edit) => "delete" in edit) && further.length === 0 ? read(text, change.at, change.at + change.length) : [];
+    return deleted.every(insertionOf) ? deleted[0] : undefined;
+}
+
 /**
  * Returns what to store for direct edits of a text that has suggestions.
  *
  * @param moved whether they insert what was deleted elsewhere, with the tags that it had there
  * @param recomposes whether they change the draft of an input method
+ * @param offer the {@link deletedOffer} of the edits before. Words in its place replace it, or they would join the struck ones, as in "3060"
  */
-export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation {
+export function direct(text: CollaborativeText, edits: readonly Edit[], moved: boolean, recomposes: boolean, offer?: Span): Translation {
     const crossings = moved ? undefined : crossingsOf(text, edits);
     const added = new Map<Edit, { existence: Attributes; formats: Attributes }>();
     const kept: Kept[] = [];
@@ -175,7 +189,7 @@ export function direct(text: CollaborativeText, edits: readonly Edit[], moved: b
             inserted.push(edit);
         } else if ("retain" in edit && inserted.length > 0) {
             const replacement = new Replacement(text, from, to, inserted);
-            const host = replacement.host(moved, recomposes);
+            const host = replacement.host(moved, recomposes) ?? (!moved && replacement.followsStruck(offer) ? offer : undefined);
             const inside: Attributes = host ? { [INSERTION]: host.attributes![INSERTION]! } : {};
             kept.push(...replacement.keptDelimiters("deletion"), ...(moved ? replacement.keptDelimiters("insertion") : []));
             let ofCell: Attributes = {};

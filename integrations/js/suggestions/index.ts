@@ -3,6 +3,7 @@
 import type { TextRange } from "../comments/characters.js";
 import type { Author, CommentOptions, Comments, Thread } from "../comments/index.js";
 import { authorIn } from "../comments/shared.js";
+import type { Span } from "../internal/blocks.js";
 import { keepRaw } from "../internal/proxies.js";
 import { suggesters, type Adopted, type Suggester, type Translation } from "../internal/suggested.js";
 import { all } from "../stores/store.js";
@@ -11,11 +12,11 @@ import type { SharedString } from "../thalweg-string.js";
 import { CounterOffers } from "./counter-offers.js";
 import { extendedOffer, isCounterOffer } from "./countering.js";
 import { decide } from "./decisions.js";
-import { direct } from "./direct.js";
+import { deletedOffer, direct } from "./direct.js";
 import { History } from "./history.js";
 import type { SuggestedFormat, SuggestedNode, Suggestion } from "./listing.js";
 import { Runs } from "./runs.js";
-import { runsOf } from "./shared.js";
+import { identitiesOf, runsOf } from "./shared.js";
 import { isFormattable } from "./tags.js";
 import { startThread, threadOf } from "./threads.js";
 import { translate, translateReversal } from "./translate.js";
@@ -91,6 +92,8 @@ export class Suggestions {
     #suggesting = false;
     /* The latest counter-offer that a direct edit has made, and the stored form of that edit. */
     #counterOffer: { readonly id: string; readonly stored: readonly Edit[] } | undefined;
+    /* Suggested words that the latest direct edits have deleted, without inserting others yet. */
+    #deletedOffer: Span | undefined;
 
     static {
         keepRaw(this);
@@ -121,6 +124,7 @@ export class Suggestions {
         this.#runs = texts.get(text) ?? new Runs(this.#text);
         texts.set(text, this.#runs);
         runsOf.set(this, this.#runs);
+        identitiesOf.set(this, () => ("id" in container && container.id && this.#user ? [this.#user.id, container.id, this.#part] : undefined));
         suggesters.set(this, {
             text: this.#text,
             string: text,
@@ -138,7 +142,8 @@ export class Suggestions {
     }
 
     #direct(edits: readonly Edit[], moved: boolean, recomposes: boolean): Translation {
-        const plain = direct(this.#text, edits, moved, recomposes);
+        const plain = direct(this.#text, edits, moved, recomposes, this.#deletedOffer);
+        this.#deletedOffer = edits.some((edit) => "insert" in edit) ? undefined : deletedOffer(this.#text, edits) ?? this.#deletedOffer;
         const user = this.#counters && !moved && !suggesters.get(this)!.cutting ? this.#user : undefined;
         return user && isCounterOffer(this.#text, edits, plain.stored, user.id, this.#counterOffer?.id)
             ? (this.#counterOffer = this.#suggested(edits, user)) : plain;
@@ -179,7 +184,8 @@ export class Suggestions {
      * writer affect pending suggestions as follows:
      *
      * - Text that is typed in or over a suggested insertion, or that continues its last word, is accepted or declined with it. So is
-     *   text in any cell of a suggested row or column. The option `counterOffers` changes this.
+     *   text that is typed right after the new words of a replacement were deleted, and text in any cell of a suggested row or
+     *   column. The option `counterOffers` changes this.
      * - If the writer types in a cell whose deletion is suggested, the cell stays even if the deletion is accepted.
      * - If the writer moves text into a suggested cell, the cell stays even if the suggestion is declined.
      * - Text keeps its suggestions if it is dragged, or cut and pasted in the same tab.
@@ -199,7 +205,7 @@ export class Suggestions {
         }
         if (suggesting !== this.#suggesting) {
             this.#suggesting = suggesting;
-            this.#counterOffer = undefined;
+            this.#counterOffer = this.#deletedOffer = undefined;
             // One undo must not revert both a suggestion and a direct edit.
             this.#editors.forEach((record) => record());
             this.#switched.forEach((listener) => listener());
