@@ -1,5 +1,6 @@
 // Opens the documents of thalweg-document. The cache repeats a failed opening, and closes a left document once its work is saved.
 
+import { noteOversized } from "../internal/oversized.js";
 import { isOfOtherUser, setOfOtherUser } from "../stores/authors.js";
 import { Cache, isTemporary } from "../stores/cache.js";
 import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
@@ -69,6 +70,7 @@ async function open({ name, load }: DocumentRequest, responses: Responses, repla
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
         watchMisfits(container);
+        noteOversized(container, token);
         return container;
     };
     tokens.set(name, token);

@@ -1,4 +1,5 @@
 import { INTERNAL } from "../../comments/shared.js";
+import { isOversized } from "../../internal/oversized.js";
 import { isTemporary } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
 import type { Status } from "../../stores/status.js";
@@ -68,6 +69,10 @@ function limitOf(container: Container, texts: Messages): string {
     }
     if (container.locked) {
         return texts.statusLocked;
+    }
+    const oversized = parts.filter((part) => !editable.includes(part) && isOversized(container, part));
+    if (oversized.length > 0) {
+        return texts.statusTextsTooLarge(listOf(oversized.map(inWords)));
     }
     if (parts.some((part) => !editable.includes(part) && container.canSuggest(part))) {
         return texts.statusSuggestionsOnly;
