@@ -6,11 +6,14 @@ import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.ObjectInfo;
 import dev.thalweg.storage.ObjectStore;
+import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryStore;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,6 +69,18 @@ public final class Loads {
         }
     }
 
+    /* Passes the failure of a batch through the code that reads a summary. */
+    private static final class BatchFailure extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        private final StoreException failure;
+
+        BatchFailure(StoreException failure) {
+            super(null, null, false, false);
+            this.failure = failure;
+        }
+    }
+
     /**
      * What a load has read of the latest summary of a document.
      *
@@ -75,8 +90,6 @@ public final class Loads {
     private record Cached(Map<String, GitObject> objects, long bytes) {}
 
     private static final int SMALL_LOADS = 8;
-    /* A summary with fewer objects is read from the store quickly enough. */
-    private static final int MIN_CACHED_OBJECTS = 200;
     /* Estimates in bytes: what an object takes besides its content, and what a byte takes when it has been decoded. */
     private static final int PER_OBJECT = 400;
     private static final int PER_BYTE = 4;
@@ -121,6 +134,32 @@ public final class Loads {
     /** Returns a load for a caller that holds its result for a while. It has no place yet. */
     public Load begin(Purpose purpose, DocumentKey document) {
         return new Load(purpose, document);
+    }
+
+    /**
+     * Returns the objects of a document, of which those of the summary that was loaded last come from memory. The caller
+     * must only follow commits, which come from the store: then it reaches nothing that has been erased or deleted. It
+     * cannot find out whether an object is still stored.
+     */
+    public SummaryStore remembered(DocumentKey document) {
+        Cached cached = summaries.get(document);
+        return new SummaryStore(new RememberedObjects(new StagedObjects(store, document),
+                cached == null ? Map.of() : cached.objects()));
+    }
+
+    /** Does the same as {@link Version#latest}, with the {@link #remembered} objects. Blocks. */
+    public @Nullable Version latest(DocumentKey document) throws StoreException, ProtocolException {
+        SummaryStore objects = remembered(document);
+        String id = store.ref(document, document.documentId());
+        if (id == null || !(objects.objects().get(id) instanceof GitCommit commit)
+                || !(objects.objects().get(commit.tree()) instanceof GitTree root)) {
+            return null;
+        }
+        GitTree.Entry protocol = root.entry(ProtocolState.FOLDER);
+        if (protocol == null) {
+            throw new ProtocolException("the summary " + id + " has no " + ProtocolState.FOLDER);
+        }
+        return new Version(id, commit, ProtocolState.read(objects.read(protocol.id())));
     }
 
     /** One load of a document. One thread at a time uses it, but any can close it. */
@@ -178,14 +217,15 @@ public final class Loads {
             // A summary has about the size of the previous one, so a large load need not find that out again.
             holds(earlier.bytes());
             long before = bytes;
-            CachedObjects objects = new CachedObjects(this, stored, earlier.objects());
-            T result = reading.from(new SummaryStore(objects));
-            if (objects.used.size() >= MIN_CACHED_OBJECTS) {
+            CachedObjects objects = new CachedObjects(this, stored, earlier.objects(),
+                    new ReadAhead(new ObjectBatches(store, document), earlier.objects()::containsKey));
+            try {
+                T result = reading.from(new SummaryStore(objects));
                 summaries.put(document, new Cached(objects.used, bytes - before), objects.size);
-            } else {
-                summaries.remove(document);
+                return result;
+            } catch (BatchFailure e) {
+                throw e.failure;
             }
-            return result;
         }
 
         /** Reads the summary of a commit that is stored. Attachments are represented by their ids. */
@@ -195,7 +235,7 @@ public final class Loads {
 
         /** Returns objects whose reading counts for this load, and none of which come from the memory of other loads. */
         public SummaryStore counting(ObjectStore objects) {
-            return new SummaryStore(new CachedObjects(this, objects, Map.of()));
+            return new SummaryStore(new CachedObjects(this, objects, Map.of(), null));
         }
 
         /** Returns whether it has a place among the large loads. */
@@ -226,6 +266,41 @@ public final class Loads {
         T from(SummaryStore objects) throws ProtocolException;
     }
 
+    /* One that was damaged may have been repaired since. */
+    private static @Nullable GitObject intact(Map<String, GitObject> objects, String id) {
+        GitObject object = objects.get(id);
+        return object != null && !(object instanceof GitCommit) && object.id().equals(id) ? object : null;
+    }
+
+    /** See {@link #remembered}. */
+    private record RememberedObjects(ObjectStore stored, Map<String, GitObject> known) implements ObjectStore {
+        @Override
+        public @Nullable GitObject get(String id) {
+            GitObject object = intact(known, id);
+            return object != null ? object : stored.get(id);
+        }
+
+        @Override
+        public @Nullable ObjectInfo info(String id) {
+            return stored.info(id);
+        }
+
+        @Override
+        public @Nullable String ref(String name) {
+            return stored.ref(name);
+        }
+
+        @Override
+        public void put(GitObject object) {
+            stored.put(object);
+        }
+
+        @Override
+        public void setRef(String name, String commitId) {
+            stored.setRef(name, commitId);
+        }
+    }
+
     /** The objects of a document, for reading. */
     private final class CachedObjects implements ObjectStore {
         final Map<String, GitObject> used = new HashMap<>();
@@ -233,8 +308,10 @@ public final class Loads {
         private final Load load;
         private final ObjectStore stored;
         private final Map<String, GitObject> earlier;
+        private final @Nullable ReadAhead ahead;
 
-        CachedObjects(Load load, ObjectStore stored, Map<String, GitObject> earlier) {
+        CachedObjects(Load load, ObjectStore stored, Map<String, GitObject> earlier, @Nullable ReadAhead ahead) {
+            this.ahead = ahead;
             this.load = load;
             this.stored = stored;
             this.earlier = earlier;
@@ -245,6 +322,9 @@ public final class Loads {
             GitObject known = inMemory(id);
             GitObject object = known != null ? known : stored.get(id);
             if (object != null) {
+                if (ahead != null) {
+                    ahead.expect(id, object);
+                }
                 int length = object.body().length;
                 load.read(length + PER_OBJECT / PER_BYTE);
                 if (size <= cacheBytes && used.put(id, object) == null) {
@@ -261,9 +341,18 @@ public final class Loads {
         }
 
         private @Nullable GitObject inMemory(String id) {
-            GitObject object = earlier.get(id);
-            // One that was damaged may have been repaired since.
-            return object != null && object.id().equals(id) ? object : used.get(id);
+            GitObject cached = intact(earlier, id);
+            GitObject known = cached != null ? cached : used.get(id);
+            if (known != null || ahead == null) {
+                return known;
+            }
+            try {
+                GitObject object = ahead.get(id);
+                load.holds(PER_BYTE * ahead.heldBytes());
+                return object;
+            } catch (StoreException e) {
+                throw new BatchFailure(e);
+            }
         }
 
         @Override
