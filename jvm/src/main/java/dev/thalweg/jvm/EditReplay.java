@@ -205,7 +205,11 @@ final class EditReplay {
 
     /* An erasure replaces the summaries. The replacement of a user changes them, or later messages. */
     private boolean hasSameHistory(Followed kept) throws Exception {
-        List<SummaryVersion> versions = versions(MAX_VERSIONS);
+        List<SummaryVersion> versions = versions(1);
+        // A longer list lacks the latest summary if that has no edits.
+        if (versions.isEmpty() || !versions.getFirst().id().equals(kept.summary.id())) {
+            versions = versions(MAX_VERSIONS);
+        }
         if (versions.stream().noneMatch(version -> version.id().equals(kept.summary.id()))) {
             return false;
         }

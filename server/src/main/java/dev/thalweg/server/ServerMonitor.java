@@ -71,7 +71,8 @@ public interface ServerMonitor {
     default void edited(DocumentEdited edits) {}
 
     /**
-     * Called after a summary of a service document was accepted.
+     * Called after a summary of a service document was accepted. It is not called for one that the service writes only
+     * because many clients have come and gone.
      *
      * @param commit its id
      */

@@ -42,7 +42,9 @@ public final class DocumentVersions {
         if (count < 1) {
             throw new IllegalArgumentException("count must be at least 1, was " + count);
         }
-        services.service().open(documentId).versions(count, outcome);
+        // Asked for one, Thalweg's service names the summary to load, which need not be a version.
+        services.service().open(documentId).versions(Math.max(2, count), Outcome.then(outcome,
+                versions -> outcome.succeeded(count == 1 && versions.size() > 1 ? List.of(versions.get(0)) : versions)));
     }
 
     /**

@@ -23,6 +23,7 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.SummaryNode;
@@ -95,7 +96,12 @@ final class EmbeddedDocumentService implements DocumentService {
             List<SummaryVersion> versions = new ArrayList<>();
             Version version = Version.latest(documents.store(), key);
             int oldest = limits().oldest(key, scopes());
-            while (version != null && versions.size() < count && version.sequenceNumber() >= oldest) {
+            while (versions.size() < count) {
+                // A client that asks for one wants to know which summary is the latest.
+                version = count == 1 ? version : UneditedSummary.skip(documents.store(), key, version);
+                if (version == null || version.sequenceNumber() < oldest) {
+                    break;
+                }
                 versions.add(new SummaryVersion(version.id(), version.commit().seconds() * 1000,
                         version.sequenceNumber()));
                 version = version.previous(documents.store(), key);

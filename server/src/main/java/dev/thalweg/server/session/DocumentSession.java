@@ -82,12 +82,13 @@ final class DocumentSession implements Ordering.Results {
         persisted = document.sequencer().sequenceNumber();
         this.gone = gone;
         proposals = new ProposedSummaries(context, key, this.loop, ordering, this::isThalweg);
-        summaries = new SummarySchedule(context, key, this.loop, ordering, this::tellThalweg);
+        summaries = new SummarySchedule(context, key, this.loop, ordering, this::tellThalweg,
+                document.tail().quorumMessages());
         // Clients that were connected when the process crashed are still in the quorum.
         for (String clientId : document.sequencer().clients()) {
             ordering.leave(clientId, true);
         }
-        proposals.add(document.unanswered());
+        proposals.add(document.tail().unanswered());
         armEviction();
     }
 
@@ -341,11 +342,11 @@ final class DocumentSession implements Ordering.Results {
             context.monitor().broadcast(key, batch.operations(), System.nanoTime() - batch.started());
         }
         context.monitor().sequenced(key, batch.lastSequenceNumber());
-        if (batch.ref() != null) {
+        if (batch.ref() != null && !batch.hasUneditedSummary()) {
             context.monitor().summarized(key, batch.ref());
         }
         proposals.add(batch.summaries());
-        summaries.written(batch);
+        summaries.written(batch, members.size());
     }
 
     /*

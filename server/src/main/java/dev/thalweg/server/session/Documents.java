@@ -60,8 +60,8 @@ public final class Documents implements DocumentHost {
     public Documents(DocumentStore store, Committer committer, SessionLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize, Replicas replicas) {
         this.store = store;
-        this.context = new SessionContext(limits, committer, new Summaries(store, monitor), workers, clock, monitor,
-                blockSize, replicas);
+        this.context = new SessionContext(limits, committer, new Summaries(store, replicas.loads(), monitor), workers,
+                clock, monitor, blockSize, replicas);
     }
 
     /** Sets what performs the requests to change a history. Not API. */

@@ -3,7 +3,6 @@ package dev.thalweg.server.session;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
-import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.sequencing.Sequencer;
 import dev.thalweg.sequencing.SequencerCheckpoint;
 import dev.thalweg.sequencing.SequencerLimits;
@@ -24,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param sequencer continues after the last persisted message, even if the checkpoint is older
  * @param lastMessage the text of that message, or null when there is none
- * @param unanswered summarize messages that were neither accepted nor rejected
+ * @param tail what follows its latest summary
  * @param created tells it from other documents with its name
  */
-record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, List<SequencedMessage> unanswered,
+record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, Summaries.Tail tail,
         StoredLock lock, double created) {
     private static final int PAGE = 2000;
 
@@ -65,7 +64,7 @@ record LoadedDocument(Sequencer sequencer, @Nullable String lastMessage, List<Se
         }
         List<LoggedMessage> last = store.messages(document, sequencer.sequenceNumber() - 1, Integer.MAX_VALUE, 1);
         return new LoadedDocument(sequencer, last.isEmpty() ? null : last.get(0).json(),
-                summaries.unanswered(document), StoredLock.of(header), header.created());
+                summaries.tail(document), StoredLock.of(header), header.created());
     }
 
     private static StoreException gap(DocumentKey document, Sequencer sequencer) {

@@ -29,6 +29,7 @@ final class OpBatch {
     private final Set<String> editors = new HashSet<>(2);
     private int lastEdit;
     private @Nullable String ref;
+    private boolean unedited;
     private int characters;
     private int operations;
     private long started;
@@ -71,6 +72,25 @@ final class OpBatch {
     /** Sets the commit that becomes the latest summary when this batch is written. */
     void ref(String commit) {
         ref = commit;
+        unedited = false;
+    }
+
+    /** Notes that this commit has the mark of a summary without edits. */
+    void markUnedited() {
+        unedited = true;
+    }
+
+    boolean hasUneditedSummary() {
+        return unedited;
+    }
+
+    /** Returns the number of messages that are neither operations nor noops. */
+    int quorumMessages() {
+        int count = 0;
+        for (LoggedMessage message : messages) {
+            count += message.shapesQuorum() ? 1 : 0;
+        }
+        return count;
     }
 
     boolean isEmpty() {

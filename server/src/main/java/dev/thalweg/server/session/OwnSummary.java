@@ -25,12 +25,15 @@ import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.ObjectRow;
+import dev.thalweg.server.storage.internal.UneditedSummary;
+import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
 import dev.thalweg.storage.GitTree;
 import dev.thalweg.storage.Scribe;
 import dev.thalweg.storage.SummaryBuilder;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.storage.SummaryStore;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -67,6 +70,7 @@ final class OwnSummary {
     private final String clientId = UUID.randomUUID().toString();
     private @Nullable Captured captured;
     private @Nullable Stored stored;
+    private boolean unedited;
     private String refusal = "it was not stored";
 
     OwnSummary(SessionContext context, DocumentKey key) {
@@ -105,6 +109,11 @@ final class OwnSummary {
         captured = new Captured(latest, replica.write(latest.sequenceNumber(), outline(objects, latest)),
                 document.sequenceNumber());
         return null;
+    }
+
+    /** Makes it an {@link UneditedSummary}. No operation may lie between its parent and the captured state. */
+    void markUnedited() {
+        unedited = true;
     }
 
     /** Returns about how many bytes it adds to the store, before compression. */
@@ -148,6 +157,9 @@ final class OwnSummary {
         SequencedMessage expected = new SequencedMessage(clientId, state.reference() + 2, 0, 1, state.reference(),
                 MessageType.SUMMARIZE, contents, null, null, null, now);
         SummaryVerdict verdict = context.summaries().judge(key, staged, expected, now);
+        if (verdict.commit() != null && unedited) {
+            verdict = marked(verdict, UneditedSummary.after(state.parent(), state.reference()));
+        }
         if (verdict.commit() != null) {
             String failure = store(verdict.objects());
             if (failure != null) {
@@ -161,6 +173,21 @@ final class OwnSummary {
         } else {
             stored = new Stored(contents, verdict);
         }
+    }
+
+    /* The answer still names the former commit, but propose() writes its own. */
+    private static SummaryVerdict marked(SummaryVerdict verdict, UneditedSummary mark) {
+        List<GitObject> objects = new ArrayList<>();
+        String id = null;
+        for (GitObject object : verdict.objects()) {
+            if (object instanceof GitCommit commit) {
+                objects.add(mark.addTo(commit));
+                id = objects.getLast().id();
+            } else {
+                objects.add(object);
+            }
+        }
+        return new SummaryVerdict(verdict.answer(), id, verdict.parent(), objects);
     }
 
     /** Makes it the latest summary if it was stored, and leaves the quorum in any case. */
@@ -186,9 +213,13 @@ final class OwnSummary {
                 new Scribe.Answer(MessageType.SUMMARY_ACK, MessageBody
                         .summaryAckContents(new MessageBody.SummaryAck(commit, proposal.message().sequenceNumber()))),
                 commit, verdict.parent(), verdict.objects()));
-        return commit.equals(round.batch.ref())
-                ? new SummaryResult.Written(verdict.objects().stream().mapToLong(each -> each.body().length).sum())
-                : new SummaryResult.Postponed("another summary was accepted meanwhile");
+        if (!commit.equals(round.batch.ref())) {
+            return new SummaryResult.Postponed("another summary was accepted meanwhile");
+        }
+        if (unedited) {
+            round.batch.markUnedited();
+        }
+        return new SummaryResult.Written(verdict.objects().stream().mapToLong(each -> each.body().length).sum());
     }
 
     /* Returns why the objects were not stored, or null. */

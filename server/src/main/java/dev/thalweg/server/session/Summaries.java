@@ -6,6 +6,7 @@ import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.server.ServerMonitor;
+import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.LoggedMessage;
@@ -23,14 +24,24 @@ import java.util.List;
  * quorum. Blocks.
  */
 final class Summaries {
+    /**
+     * What the log has after the latest summary.
+     *
+     * @param unanswered     summarize messages without a response, because the process ended before; oldest first
+     * @param quorumMessages the number of messages that are neither operations nor noops
+     */
+    record Tail(List<SequencedMessage> unanswered, int quorumMessages) {}
+
     private static final int PAGE = 2000;
     static final int PAGE_CHARACTERS = 16 * 1024 * 1024;
 
     private final DocumentStore store;
+    private final Loads loads;
     private final ServerMonitor monitor;
 
-    Summaries(DocumentStore store, ServerMonitor monitor) {
+    Summaries(DocumentStore store, Loads loads, ServerMonitor monitor) {
         this.store = store;
+        this.loads = loads;
         this.monitor = monitor;
     }
 
@@ -46,7 +57,7 @@ final class Summaries {
             if (scribe == null) {
                 return refusal(message, "the document has no previous summary");
             }
-            follow(scribe, document, message.sequenceNumber());
+            var unused = follow(scribe, document, message.sequenceNumber());
             Scribe.Answer answer = scribe.summarize(message, minimumAt(document, message.referenceSequenceNumber()),
                     now);
             String commit = answer.accepted()
@@ -79,14 +90,13 @@ final class Summaries {
         }
     }
 
-    /** Returns persisted summarize messages without a response, because the process ended before; oldest first. */
-    List<SequencedMessage> unanswered(DocumentKey document) throws StoreException, ProtocolException {
-        Scribe scribe = Scribe.open(new SummaryStore(new StagedObjects(store, document)), document.documentId());
+    Tail tail(DocumentKey document) throws StoreException, ProtocolException {
+        Scribe scribe = Scribe.open(loads.remembered(document), document.documentId());
         if (scribe == null) {
-            return List.of();
+            return new Tail(List.of(), 0);
         }
-        follow(scribe, document, Integer.MAX_VALUE);
-        return scribe.unanswered();
+        int quorumMessages = follow(scribe, document, Integer.MAX_VALUE);
+        return new Tail(scribe.unanswered(), quorumMessages);
     }
 
     /** Returns the rejection to sequence. */
@@ -96,7 +106,8 @@ final class Summaries {
                 List.of());
     }
 
-    private void follow(Scribe scribe, DocumentKey document, int before) throws StoreException, ProtocolException {
+    /* Returns the number of messages that shape the quorum. */
+    private int follow(Scribe scribe, DocumentKey document, int before) throws StoreException, ProtocolException {
         int after = scribe.summarySequenceNumber();
         List<SequencedMessage> messages = new ArrayList<>();
         boolean proposals = scribe.state().proposals().size() > 0;
@@ -109,7 +120,7 @@ final class Summaries {
             for (SequencedMessage message : messages) {
                 scribe.sequenced(message);
             }
-            return;
+            return messages.size();
         }
         // A proposal is accepted by the first message whose minimum sequence number has reached it, so all messages
         // must be read.
@@ -121,6 +132,7 @@ final class Summaries {
             }
             page = store.page(document, after, before, PAGE, PAGE_CHARACTERS);
         }
+        return messages.size();
     }
 
     private int minimumAt(DocumentKey document, int sequenceNumber) throws StoreException, ProtocolException {

@@ -18,6 +18,7 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.LogReader;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,9 @@ final class SummarySchedule {
         DUE,
         OVERDUE,
         /** All clients have left. */
-        IDLE
+        IDLE,
+        /** Many clients have come and gone. If there are operations too, it is like {@link #DUE}. */
+        VISITS
     }
 
     private static final System.Logger LOG = SafeLog.of(SummarySchedule.class);
@@ -53,6 +56,8 @@ final class SummarySchedule {
     /* A summary above this size in bytes is left out while it is this many times as large as the insertions before it. */
     private static final int SMALL_BYTES = 32 * 1024;
     private static final int OUT_OF_PROPORTION = 8;
+    /* A summary is due after this many joins and leaves, and two more for each client, because it lists them all. */
+    private static final int MANY_QUORUM_MESSAGES = 200;
     /* Edits do not wait until the summary of a replica with this estimated memory in bytes is stored. */
     private static final int LARGE_REPLICA = 256 * 1024;
 
@@ -66,6 +71,9 @@ final class SummarySchedule {
     private int operations;
     private long characters;
     private int minutes;
+    /* Those since the latest summary, also of earlier sessions, or since the last attempt that they have caused. */
+    private int quorumMessages;
+    private int clients;
     /* The number of operations before which no further attempt is made, unless time passes. */
     private int nextAttempt;
     private long lastBytes;
@@ -82,8 +90,13 @@ final class SummarySchedule {
     private @Nullable Subscription minuteTimer;
     private @Nullable Subscription idleTimer;
 
-    /** @param announce sends a signal to the clients that {@linkplain #understands understand} it */
-    SummarySchedule(SessionContext context, DocumentKey key, Loop loop, Ordering ordering, Consumer<Signal> announce) {
+    /**
+     * @param announce       sends a signal to the clients that {@linkplain #understands understand} it
+     * @param quorumMessages the number of those in the log after the latest summary
+     */
+    SummarySchedule(SessionContext context, DocumentKey key, Loop loop, Ordering ordering, Consumer<Signal> announce,
+            int quorumMessages) {
+        this.quorumMessages = quorumMessages;
         this.context = context;
         this.key = key;
         this.loop = loop;
@@ -135,10 +148,12 @@ final class SummarySchedule {
         }
     }
 
-    /** Called for messages that are persisted. */
-    void written(OpBatch batch) {
+    /** Called for messages that are persisted, with the number of clients that are connected. */
+    void written(OpBatch batch, int connected) {
+        clients = connected;
         if (batch.ref() != null) {
             control.forget(key);
+            quorumMessages = 0;
             operations = 0;
             characters = 0;
             minutes = 0;
@@ -146,13 +161,21 @@ final class SummarySchedule {
             cancelMinute();
         }
         update();
+        quorumMessages += batch.quorumMessages();
         if (batch.operations() > 0) {
             boolean check = operations < CHECK_OPERATIONS && operations + batch.operations() >= CHECK_OPERATIONS;
             operations += batch.operations();
             characters += batch.characters();
             armMinute();
             proceed(check);
+        } else if (hasManyVisits()) {
+            proceed(false);
         }
+    }
+
+    /* While the timer runs, the operations lead to a summary. */
+    private boolean hasManyVisits() {
+        return announced && minuteTimer == null && quorumMessages >= MANY_QUORUM_MESSAGES + 2 * clients;
     }
 
     /** Returns whether a summary is being written, or will be although no client is connected. */
@@ -205,27 +228,34 @@ final class SummarySchedule {
         // Clients that write the summaries have their own timers.
         Reason due = operations < nextAttempt ? null
                 : due(operations, characters, announced ? minutes : 0, times.operations(), lastBytes);
-        Reason reason = idleDue ? Reason.IDLE : due != null ? due : check && announced ? Reason.CHECK : null;
+        Reason reason = idleDue ? Reason.IDLE : due != null ? due : check && announced ? Reason.CHECK
+                : hasManyVisits() ? Reason.VISITS : null;
         if (reason == null) {
             return;
         }
         idleDue = false;
         running = true;
-        if (reason != Reason.CHECK) {
+        if (reason == Reason.VISITS) {
+            quorumMessages = 0;
+        } else if (reason != Reason.CHECK) {
             nextAttempt = operations + Math.min(times.operations(), CHECK_OPERATIONS);
         }
         boolean optional = operations < (long) OVERDUE * times.operations();
         CompletableFuture<@Nullable SummaryResult> result = new CompletableFuture<>();
-        var unused = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(outcome, failure)));
+        var unused = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(reason, outcome, failure)));
         CompletableFuture<Boolean> task = new CompletableFuture<>();
         var unusedFailure = task.exceptionally(result::completeExceptionally);
         ordering.runInRound(round -> document -> attempt(document, round, reason, optional, result), task);
     }
 
-    private void finished(@Nullable SummaryResult result, @Nullable Throwable failure) {
+    private void finished(Reason reason, @Nullable SummaryResult result, @Nullable Throwable failure) {
         running = false;
+        // Visits say nothing about the summaries that edits need.
+        boolean visits = reason == Reason.VISITS;
         switch (result) {
-            case SummaryResult.Written written -> lastBytes = written.bytes();
+            case SummaryResult.Written written -> lastBytes = visits ? lastBytes : written.bytes();
+            case SummaryResult.Unneeded unneeded when visits -> {
+            }
             case SummaryResult.Unneeded unneeded -> {
                 // Time alone changes nothing about that.
                 lastBytes = unneeded.bytes();
@@ -242,7 +272,7 @@ final class SummarySchedule {
                 if (failure != null && !closed) {
                     context.monitor().failed(key, "cannot write a summary of " + key, failure);
                     // Clients may succeed where the service fails.
-                    unreadable |= !(failure instanceof StoreException
+                    unreadable |= !(visits || failure instanceof StoreException
                             || failure instanceof StagedObjects.ReadFailure);
                     update();
                 }
@@ -277,19 +307,24 @@ final class SummarySchedule {
     /* Completes the result now or later, with null if there was nothing to do. Returns whether it has done so now. */
     private boolean attempt(OpenDocument document, Ordering.Round round, Reason reason, boolean optional,
             CompletableFuture<@Nullable SummaryResult> result) throws StoreException, ProtocolException {
-        Version latest = Version.latest(context.replicas().store(), key);
+        Version latest = context.replicas().loads().latest(key);
         if (latest == null || latest.id().equals(control.waitsSince(key))) {
             return result.complete(null);
         }
         CollectionControl collection = context.replicas().collection();
         boolean collects = reason == Reason.IDLE && withoutClients && collection.appliesTo(key);
         // A summary keeps what was erased after its minimum sequence number. Without clients, a new one need not.
-        if (!context.replicas().editedAfter(key,
-                reason == Reason.IDLE ? latest.state().minimumSequenceNumber() : latest.sequenceNumber())
-                && !(collects && collection.due(key, latest, context.now()))) {
+        boolean edited = context.replicas().editedAfter(key, latest.sequenceNumber())
+                || reason == Reason.IDLE && keepsEdits(latest);
+        if (!edited && reason != Reason.VISITS && !(collects && collection.due(key, latest, context.now()))) {
             return result.complete(null);
         }
         String refusal = OwnSummary.unreadable(document, latest);
+        boolean onlyVisits = !edited && reason == Reason.VISITS;
+        if (refusal != null && onlyVisits) {
+            // Clients write no summary without edits either.
+            return result.complete(null);
+        }
         if (refusal != null) {
             control.unreadable(key, latest.id(), refusal);
             return result.complete(new SummaryResult.Unreadable(refusal));
@@ -298,7 +333,8 @@ final class SummarySchedule {
             return result.complete(collection.collect(document, context.now()));
         }
         Replica replica = Objects.requireNonNull(document.replica());
-        if (reason == Reason.CHECK || reason == Reason.DUE && !control.reserved(key) && hasSummarizer(replica)) {
+        boolean yields = reason == Reason.DUE || reason == Reason.VISITS;
+        if (reason == Reason.CHECK || yields && !control.reserved(key) && hasSummarizer(replica)) {
             return result.complete(null);
         }
         OwnSummary summary = new OwnSummary(context, key);
@@ -306,8 +342,11 @@ final class SummarySchedule {
         if (obstacle != null) {
             return result.complete(obstacle);
         }
-        if (optional && deletesNothing(replica, latest) && isOutOfProportion(summary.bytes(), latest)) {
+        if ((onlyVisits || optional && deletesNothing(replica, latest)) && isOutOfProportion(summary.bytes(), latest)) {
             return result.complete(new SummaryResult.Unneeded(summary.bytes()));
+        }
+        if (onlyVisits) {
+            summary.markUnedited();
         }
         if (replica.bytes() < LARGE_REPLICA) {
             return result.complete(summary.write(round));
@@ -323,8 +362,13 @@ final class SummarySchedule {
      * delete nothing. The latest one has what was deleted after its minimum sequence number.
      */
     private boolean deletesNothing(Replica replica, Version latest) throws StoreException, ProtocolException {
-        return control.keepsHistory() && Insertions.onlyAfter(replica, latest.sequenceNumber())
-                && !context.replicas().edited(key, latest.state().minimumSequenceNumber(), latest.sequenceNumber());
+        return control.keepsHistory() && Insertions.onlyAfter(replica, latest.sequenceNumber()) && !keepsEdits(latest);
+    }
+
+    /* Whether the last summary that counts for retention and tokens has operations after its minimum sequence number. */
+    private boolean keepsEdits(Version latest) throws StoreException, ProtocolException {
+        UneditedSummary counted = UneditedSummary.after(latest, latest.sequenceNumber());
+        return context.replicas().edited(key, counted.minimum(), counted.since());
     }
 
     /* It reads the log, because earlier sessions may have left out their summaries, too. */

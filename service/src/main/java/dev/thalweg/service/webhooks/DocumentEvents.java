@@ -9,6 +9,7 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.service.webhooks.ReportedStates.Change;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -226,7 +227,7 @@ final class DocumentEvents implements ServerMonitor {
             return;
         }
         long born = (long) header.created();
-        String summary = store.ref(key, key.documentId());
+        String summary = latestVersion(key);
         ReportedState stored = states
                 .claim(new ReportedState(key, tracked.created, born, tracked.first, tracked.first, summary));
         if (stored.created() != born) {
@@ -239,6 +240,11 @@ final class DocumentEvents implements ServerMonitor {
         tracked.storedEditAt = last == null ? 0 : last.time();
         tracked.storedSummary = summary;
         tracked.reported = stored;
+    }
+
+    private @Nullable String latestVersion(DocumentKey key) throws StoreException {
+        String latest = store.ref(key, key.documentId());
+        return latest == null ? null : UneditedSummary.skip(store, key, latest);
     }
 
     /** Takes over documents of services that have stopped or failed. */
@@ -356,7 +362,7 @@ final class DocumentEvents implements ServerMonitor {
                 DocumentStore.Header header = store.header(key);
                 if (header != null) {
                     born = (long) header.created();
-                    summary = summary == null ? store.ref(key, key.documentId()) : summary;
+                    summary = summary == null ? latestVersion(key) : summary;
                     events.add(Event.of(EventType.CREATED, key, born, "", born, JsonObject.EMPTY));
                 }
                 creating = false;

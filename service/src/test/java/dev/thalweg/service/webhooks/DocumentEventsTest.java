@@ -11,7 +11,9 @@ import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.service.accounts.Database;
+import dev.thalweg.storage.GitCommit;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -132,6 +134,37 @@ class DocumentEventsTest {
         assertThat(events()).isEmpty();
         assertThat(database.<Integer>run(work -> work.list(row -> 1, "SELECT * FROM account_webhook_document").size()))
                 .isZero();
+    }
+
+    @Test
+    void aSummaryWithoutEditsIsNoEventAfterACrash() throws Exception {
+        create();
+        GitCommit edited = new GitCommit("0".repeat(40), List.of(), "Thalweg", "", 1, "Summary @1\n");
+        summarize(edited);
+        start().loaded(PLAN, 0);
+        GitCommit viewed = new UneditedSummary(1, 1, 201)
+                .addTo(new GitCommit(edited.tree(), List.of(edited.id()), "Thalweg", "", 2, ""));
+        summarize(viewed);
+        now += 2 * HOUR;
+        DocumentEvents crashed = start();
+        crashed.loaded(PLAN, 0);
+        assertThat(crashed.report(false)).isFalse();
+
+        // One with edits is reported, although another one has followed it.
+        GitCommit later = new GitCommit(edited.tree(), List.of(viewed.id()), "Thalweg", "", 3, "Summary @210\n");
+        summarize(later);
+        summarize(new UneditedSummary(210, 210, 410)
+                .addTo(new GitCommit(edited.tree(), List.of(later.id()), "Thalweg", "", 4, "")));
+        now += 2 * HOUR;
+        start().report(false);
+        assertThat(database.<List<String>>run(
+                work -> work.list(row -> row.getString(1), "SELECT payload FROM account_webhook_delivery")))
+                .singleElement().asString().contains(later.id());
+    }
+
+    private void summarize(GitCommit commit) throws StoreException {
+        store.write(List.of(new StoreWrite.Put(PLAN, List.of(commit)),
+                new StoreWrite.Append(PLAN, List.of(), null, commit.id())));
     }
 
     @Test

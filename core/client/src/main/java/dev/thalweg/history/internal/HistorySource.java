@@ -8,6 +8,7 @@ import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.ProtocolState;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a service has kept of one document, for one request. A <em>point</em> is the state after the message with a
@@ -26,6 +27,9 @@ public interface HistorySource<X extends Exception> {
      */
     record Base(String commit, int point) {}
 
+    /** The messages after one sequence number, up to and including another one. */
+    record Range(int after, int last) {}
+
     /** Returns the latest point. */
     int head();
 
@@ -40,6 +44,11 @@ public interface HistorySource<X extends Exception> {
 
     /** Returns the first messages after a sequence number, up to and including another one. */
     List<SequencedMessage> messages(int after, int last) throws X, ProtocolException, HistoryException;
+
+    /** Returns the first range that ends after a point and is known to have no operation, or null. */
+    default @Nullable Range nextUnedited(int point) throws X, ProtocolException, HistoryException {
+        return null;
+    }
 
     /** Returns at least all joins in such a range. */
     List<SequencedMessage> joins(int after, int last) throws X, ProtocolException, HistoryException;

@@ -110,14 +110,23 @@ public final class Periods<X extends Exception> {
 
     private List<Edit> edits(int after, int last) throws X, ProtocolException, HistoryException {
         List<Edit> edits = new ArrayList<>();
+        // The messages after it have all been read.
+        int start = after;
         for (int at = after; at < last;) {
-            for (SequencedMessage message : Points.messages(source, at, last)) {
+            HistorySource.Range unedited = source.nextUnedited(at);
+            if (unedited != null && unedited.after() <= at) {
+                at = unedited.last();
+                start = at;
+                continue;
+            }
+            int end = unedited == null ? last : Math.min(last, unedited.after());
+            for (SequencedMessage message : Points.messages(source, at, end)) {
                 at = message.sequenceNumber();
                 RawJson contents = message.contents();
                 characters += contents == null ? 0 : contents.text().length();
                 authors.note(message);
                 if (Authors.isEdit(message)) {
-                    edits.add(new Edit(at, message.timestamp(), authors.of(message, source, after)));
+                    edits.add(new Edit(at, message.timestamp(), authors.of(message, source, start)));
                 }
             }
         }

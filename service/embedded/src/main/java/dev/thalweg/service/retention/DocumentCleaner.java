@@ -10,6 +10,7 @@ import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.server.storage.internal.ObjectBatches;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.server.storage.internal.Versions;
 import dev.thalweg.service.retention.internal.Pause;
 import dev.thalweg.storage.GitCommit;
@@ -23,7 +24,8 @@ import java.util.Set;
 /** Deletes the old data of one document after the other. */
 /*
  * The oldest summary that is kept is the one that was the latest when the retention time began. All operations after it
- * are kept, too. So every client that was connected since can continue, and every state since can be restored.
+ * are kept, too. So every client that was connected since can continue, and every state since can be restored. Summaries
+ * without edits do not count: a client can return to a document that others have only looked at, however late.
  *
  * Each transaction leaves a valid document, so the process can be killed at any moment. The objects of deleted summaries
  * are deleted before their commits: as long as there is a commit before the oldest summary that is kept, the next run
@@ -69,7 +71,7 @@ final class DocumentCleaner {
         for (Version each = summaries.next(); each != null; each = summaries.next()) {
             kept.add(each.id());
             oldest = each;
-            if (each.commit().seconds() * 1000 <= now - retentionMillis) {
+            if (each.commit().seconds() * 1000 <= now - retentionMillis && !UneditedSummary.marks(each.commit())) {
                 break;
             }
         }

@@ -12,6 +12,7 @@ import dev.thalweg.server.storage.internal.NamedVersion;
 import dev.thalweg.server.storage.internal.NamedVersions;
 import dev.thalweg.server.storage.internal.ObjectBatches;
 import dev.thalweg.server.storage.internal.ObjectSet;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.server.storage.internal.Versions;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -170,19 +171,25 @@ public final class HistoryLimits {
             }
             return 0;
         }
-        if (summary.commit().seconds() <= limit.since()) {
+        if (summary.commit().seconds() <= limit.since() && !UneditedSummary.marks(summary.commit())) {
             return summary.sequenceNumber();
         }
         List<SummaryChain.Link> links = new ArrayList<>();
         Commits commits = new Commits(store, key, summary.id());
         Commits.Entry entry = commits.next();
         boolean repaired = false;
-        for (; entry != null && entry.commit().seconds() > limit.since(); entry = commits.next()) {
-            links.add(new SummaryChain.Link(entry.id()));
+        for (; entry != null; entry = commits.next()) {
+            if (UneditedSummary.marks(entry.commit())) {
+                continue;
+            }
+            if (entry.commit().seconds() <= limit.since()) {
+                break;
+            }
+            links.add(new SummaryChain.Link(entry));
             repaired = entry.commit().message().startsWith(REPAIR);
         }
         int point = entry == null || repaired ? SummaryChain.MISSING
-                : firstReadable(key, List.of(new SummaryChain.Link(entry.id())));
+                : firstReadable(key, List.of(new SummaryChain.Link(entry)));
         if (point != SummaryChain.MISSING) {
             return point;
         }

@@ -21,7 +21,10 @@ import dev.thalweg.storage.ProtocolState;
 import dev.thalweg.storage.SummaryStore;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +41,8 @@ final class StoredHistory implements HistorySource<StoreException> {
     private final SummaryStore objects;
     private final long started = System.nanoTime();
     private @Nullable SummaryChain bases;
+    /* The ranges without operations: the point before each, by its last point. */
+    private @Nullable NavigableMap<Integer, Integer> unedited;
     private Loads.@Nullable Load load;
 
     /** @param permitted the first point that the caller may read, see {@link HistoryLimits} */
@@ -84,6 +89,24 @@ final class StoredHistory implements HistorySource<StoreException> {
             bases = all.from(Math.max(complete, permitted));
         }
         return bases;
+    }
+
+    @Override
+    public @Nullable Range nextUnedited(int point) throws StoreException, ProtocolException, HistoryException {
+        if (unedited == null) {
+            NavigableMap<Integer, Integer> ranges = new TreeMap<>();
+            int since = -1;
+            // The last one of consecutive marks covers the others.
+            for (SummaryChain.Link link : bases().links().reversed()) {
+                if (link.mark != null && link.mark.since() != since) {
+                    since = link.mark.since();
+                    ranges.put(link.mark.sequenceNumber(), since);
+                }
+            }
+            unedited = ranges;
+        }
+        Map.Entry<Integer, Integer> next = unedited.higherEntry(point);
+        return next == null ? null : new Range(next.getValue(), next.getKey());
     }
 
     @Override

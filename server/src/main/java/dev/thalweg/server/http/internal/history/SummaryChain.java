@@ -7,6 +7,8 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.Commits;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitObject;
@@ -27,10 +29,12 @@ record SummaryChain(DocumentStore store, DocumentKey key, List<Link> links) {
     /** A summary whose point is read when it is first needed. */
     static final class Link {
         final String commit;
+        final @Nullable UneditedSummary mark;
         private volatile int point = MISSING;
 
-        Link(String commit) {
-            this.commit = commit;
+        Link(Commits.Entry entry) {
+            commit = entry.id();
+            mark = UneditedSummary.of(entry.commit());
         }
     }
 

@@ -58,7 +58,7 @@ final class SummaryChains {
                 links.addAll(known.reversed());
                 break;
             }
-            links.add(new Link(entry.id()));
+            links.add(new Link(entry));
         }
         return List.copyOf(links.reversed());
     }

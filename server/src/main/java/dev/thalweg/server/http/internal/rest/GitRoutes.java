@@ -25,6 +25,7 @@ import dev.thalweg.server.storage.StagedObjects;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.StoreWrite;
 import dev.thalweg.server.storage.internal.ExternalBlobs;
+import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.storage.GitBlob;
 import dev.thalweg.storage.GitCommit;
 import dev.thalweg.storage.GitJson;
@@ -217,6 +218,12 @@ public final class GitRoutes {
                 break;
             }
             GitCommit commit = object instanceof GitCommit read ? read : found(objects, id, GitCommit.class);
+            // A client that asks for one wants to load it.
+            String listed = count > 1 && UneditedSummary.marks(commit) ? UneditedSummary.skip(store, key, id) : id;
+            if (!listed.equals(id)) {
+                id = listed;
+                continue;
+            }
             JsonObject version = GitJson.commit(id, commit);
             versions.add("1".equals(call.request().query().get("limits"))
                     ? version.with("maxAttachment", JsonValue.of(maxAttachment)) : version);
