@@ -44,13 +44,15 @@ class SharedForm {
                 });
     }
 
+    /** Each kind of document needs a branch here, because the notifications of one without a page are deleted. */
     @Bean
     Inbox inbox(Customers customers) {
-        return Inbox.of("comments", (tenant, id) -> customers.findById(Long.valueOf(id.substring("customer-".length())))
+        return Inbox.of("comments", (tenant, id) -> !id.startsWith("customer-") ? Optional.empty() : customers
+                .findById(Long.valueOf(id.substring("customer-".length())))
                 .map(customer -> new Inbox.Page(customer.getName(), "/customers/" + customer.getId())));
     }
 
-    /** Every user who has logged in may edit every customer. */
+    /** Every user who has logged in may edit every customer. The controllers ask this bean, too. */
     @Bean
     DocumentAuthorizer access() {
         return (user, id) -> id.startsWith("customer-") ? Optional.of(DocumentRole.EDITOR) : Optional.empty();
