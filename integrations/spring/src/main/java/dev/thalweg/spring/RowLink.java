@@ -171,16 +171,19 @@ public final class RowLink {
      * comments, frames and blank lines stay, although editors do not show them. So do scripts that other code has written.
      *
      * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Spaces that
-     * a browser would collapse can be left out. A colour, font or alignment that a whole block inherits can be replaced,
-     * but not removed.
+     * a browser would collapse can be left out. A font that a block inherits from an element around it can be replaced,
+     * but not removed. Editors show the indents of TinyMCE and CKEditor; a text that an earlier release has opened gets
+     * them when other code changes its column.
      *
-     * <p>Content that a user removes and brings back unchanged, by undo or paste, gets its markup again. For that, about
-     * 1 MB of the latest edits stay in memory while the document is open. They are forgotten on a restart or an erasure, and
-     * when other code or a hook changes the column. A copy has only the standard markup.
+     * <p>Content that a user removes and brings back unchanged, by undo or paste, gets its markup again, and so does
+     * a restored version. For that, about 1 MB of the latest edits stay in memory while the document is open. They are
+     * forgotten on a restart or an erasure, and when other code or a hook changes the column. A copy
+     * has only the standard markup.
      *
-     * <p>The tags of templates, such as those of FreeMarker and Handlebars, keep their source and their place. An edit is
-     * rejected if it would change or move one that the user has not touched, unless you call {@link #allowSimplifying}.
-     * Users can edit and add tags, and so write any expression.
+     * <p>The tags of templates, such as those of FreeMarker, Velocity and Handlebars, keep their source and their place.
+     * An edit is rejected if it would change or move one that the user has not touched, paste one with escaped characters,
+     * or leave a hidden end tag without its start tag, unless you call {@link #allowSimplifying}. Users can edit and add
+     * tags, and so write any expression.
      *
      * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
      * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in

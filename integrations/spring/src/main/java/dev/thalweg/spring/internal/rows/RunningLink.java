@@ -70,10 +70,10 @@ final class RunningLink implements LinkDefinition.Running {
             OpenForm form = polls.form(document);
             return switch (result) {
                 case Refresher.Missing missing -> null;
-                case Refresher.Skipped skipped -> texts.without(form.uneditable(), scopes);
+                case Refresher.Skipped skipped -> texts.without(form.uneditable(), scopes, form.texts());
                 case Refresher.Current current -> {
                     form.tokenIssued(current.uneditable());
-                    yield texts.without(current.uneditable(), scopes);
+                    yield texts.without(current.uneditable(), scopes, form.texts());
                 }
             };
         } catch (RuntimeException e) {
