@@ -114,7 +114,8 @@ final class Merge {
             }
         } else if (column.text != null) {
             Table.Text text = column.text;
-            String value = texts.edited(text, before.text(text), cell.row().text(text), row.text(text));
+            String value = texts.edited(text, before.text(text), cell.row().text(text), row.text(text),
+                    edit.restores);
             if (value != null) {
                 row.set(column, value);
                 updates.add(new Difference.Cell(row, column));
