@@ -94,7 +94,7 @@ export function joined(ts, options, project, entry) {
             // Its declared name may be that of another type.
             const [alias] = symbol.declarations;
             if (!statements.has(found)) {
-                statements.set(found, `type ${found.name}${alias.getSourceFile().text.slice(alias.name.end, alias.end)}`);
+                statements.set(found, `type ${found.name}${numbered(alias).slice(alias.name.end - alias.getStart())}`);
                 follow(alias);
             }
         } else if (symbol?.declarations?.every(isOwn) && !(symbol.flags & ts.SymbolFlags.TypeParameter)
