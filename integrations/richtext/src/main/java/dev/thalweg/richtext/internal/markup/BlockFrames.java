@@ -99,7 +99,7 @@ final class BlockFrames {
         if (inheritsRemovedAlignment(block, frames)) {
             restyle(frames, look -> Spellings.take(look, "textAlign", UNALIGNED));
         }
-        if (model != null && model.own != null && Frame.indexOf(frames, model.own) == frames.size() - 1) {
+        if (model != null && !frames.isEmpty() && frames.getLast().origin().equals(model.own)) {
             removeStyles(block, frames);
         }
         return frames;
