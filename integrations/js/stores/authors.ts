@@ -17,9 +17,18 @@ let last: Author | undefined;
 /* The work for whose document the backend has named another user than its author: logins.ts. */
 const ofOtherUsers = new WeakSet<Author>();
 
+const identityOf = ({ userId, client, tokenProvider }: Author): Author => ({ userId, client, tokenProvider });
+
 export const isOfOtherUser = (work: Author): boolean => ofOtherUsers.has(work);
 
-export const setOfOtherUser = (work: Author, isOther: boolean): void => void ofOtherUsers[isOther ? "add" : "delete"](work);
+export function setOfOtherUser(work: Author, isOther: boolean): void {
+    if (isOther) {
+        ofOtherUsers.add(work);
+    } else if (ofOtherUsers.delete(work)) {
+        // Its author has logged in again, after the user of the last document.
+        last = identityOf(work);
+    }
+}
 
 function isSame(work: Author, viewer: Author): boolean {
     const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
@@ -42,7 +51,7 @@ export function addViewer(author: Author): Unsubscribe {
     viewers.add(viewer);
     return () => {
         if (viewers.delete(viewer)) {
-            last = { userId: author.userId, client: author.client, tokenProvider: author.tokenProvider };
+            last = identityOf(author);
         }
     };
 }
