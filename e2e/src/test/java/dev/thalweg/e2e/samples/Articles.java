@@ -32,12 +32,17 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
             globalThis.WebSocket = class extends WebSocket { constructor(...all) { super(...all); sockets.push(this); } };""";
 
     static Articles start(String... properties) throws Exception {
+        return start("org.example.articles.Application", ChildProcess.freePort(), properties);
+    }
+
+    /** Starts one of the applications in the jar. */
+    static Articles start(String main, int port, String... properties) throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         Path project = Samples.install("e2e/articles");
-        int port = ChildProcess.freePort();
-        List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-jar",
-                project.resolve("target/articles.jar").toString(), "--server.port=" + port,
+        List<String> arguments = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
+                "-Dloader.main=" + main, "-cp", project.resolve("target/articles.jar").toString(),
+                "org.springframework.boot.loader.launch.PropertiesLauncher", "--server.port=" + port,
                 "--spring.web.resources.static-locations=" + project.resolve("node_modules").toUri()));
         arguments.addAll(List.of(properties));
         ChildProcess process = ProcessCommand.java(arguments).limit(Duration.ofMinutes(20)).start();

@@ -1,0 +1,152 @@
+package org.example.releases;
+
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.comments.Comments;
+import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.DocumentAuthorizer;
+import dev.thalweg.spring.DocumentRole;
+import dev.thalweg.spring.RowLink;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.Table;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Optional;
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Bean;
+import org.springframework.http.MediaType;
+import org.springframework.jdbc.core.simple.JdbcClient;
+import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
+import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.context.SecurityContextHolder;
+import org.springframework.security.web.SecurityFilterChain;
+import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Release 1 or 2 of an application, as the property {@code release} says. Both use the table of {@code releases.sql}, in
+ * which each link has its own row. Every request is that of one user, whose login thus survives a deployment.
+ */
+@SpringBootApplication
+@RestController
+class Releases {
+    @Entity
+    @Table(name = "item")
+    static class FirstItem {
+        @Id
+        long id;
+        String name;
+        Integer weight;
+        String notes;
+    }
+
+    @Entity
+    @Table(name = "item")
+    static class SecondItem {
+        @Id
+        long id;
+        String name;
+        String sku;
+        BigDecimal weight;
+        String notes;
+    }
+
+    interface First {
+        record Added(String name) {}
+
+        record Changed(String name, Optional<Integer> weight) {}
+
+        record Original(String name) {}
+    }
+
+    interface Second {
+        record Added(String name, Optional<String> sku) {}
+
+        record Changed(String name, Optional<BigDecimal> weight) {}
+
+        record Renamed(String name) {}
+    }
+
+    private final boolean isFirst;
+    private final JdbcClient database;
+
+    Releases(@Value("${release}") int release, JdbcClient database) {
+        isFirst = release == 1;
+        this.database = database;
+    }
+
+    public static void main(String[] arguments) {
+        SpringApplication.run(Releases.class, arguments);
+        System.out.println("Ready");
+    }
+
+    private <R extends Record> RowLink link(String prefix, Class<R> record, boolean numbered) {
+        var type = DocumentType.of(parts -> List.of(parts.tree("form", TreeTypes.of("shop", record)),
+                parts.object("notes", SharedString.TYPE), Comments.in(parts, "comments")));
+        return RowLink.of(prefix, numbered ? type.addMissing().release(isFirst ? 1 : 2) : type, record,
+                isFirst ? FirstItem.class : SecondItem.class).html("notes");
+    }
+
+    @Bean
+    RowLink added() {
+        return isFirst ? link("added-", First.Added.class, false) : link("added-", Second.Added.class, false);
+    }
+
+    @Bean
+    RowLink numbered() {
+        return isFirst ? link("numbered-", First.Added.class, true) : link("numbered-", Second.Added.class, true);
+    }
+
+    @Bean
+    RowLink changed() {
+        return isFirst ? link("changed-", First.Changed.class, false) : link("changed-", Second.Changed.class, false);
+    }
+
+    @Bean
+    RowLink renamed() {
+        return isFirst ? link("renamed-", First.Original.class, false) : link("renamed-", Second.Renamed.class, false);
+    }
+
+    @Bean
+    static DocumentAuthorizer access() {
+        return (user, id) -> Optional.of(DocumentRole.EDITOR);
+    }
+
+    @Bean
+    static SecurityFilterChain security(HttpSecurity http) {
+        return http.addFilterBefore((request, response, chain) -> {
+            SecurityContextHolder.getContext()
+                    .setAuthentication(UsernamePasswordAuthenticationToken.authenticated("ada", "", List.of()));
+            chain.doFilter(request, response);
+        }, AnonymousAuthenticationFilter.class).build();
+    }
+
+    @GetMapping(path = "/edit/{link:[a-z]+}/{id}", produces = MediaType.TEXT_HTML_VALUE)
+    String page(@PathVariable String link, @PathVariable long id) {
+        String further = switch (link) {
+            case "changed" -> "<label>Weight <input name=weight></label>";
+            case "renamed" -> "";
+            default -> isFirst ? "" : "<label>Number <input name=sku></label>";
+        };
+        return """
+                <!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">
+                <script src="/press/webjars/thalweg/document.js"></script>
+                <link rel="stylesheet" href="/press/webjars/thalweg/elements.css">
+                <thalweg-status></thalweg-status>
+                <thalweg-document name="%s-%d">
+                  <form method="dialog"><label>Name <input name="name"></label> %s <thalweg-editor text="notes"></thalweg-editor></form>
+                  <thalweg-threads></thalweg-threads>
+                </thalweg-document>""".formatted(link, id, further);
+    }
+
+    @GetMapping("/rows/{id}")
+    String row(@PathVariable long id) {
+        return database.sql("select concat(name, '|', sku, '|', weight) from item where id = ?").param(id)
+                .query(String.class).single();
+    }
+}
