@@ -15,7 +15,7 @@
 
   <properties>
     <java.version>21</java.version>
-    <!-- The other main class is that of the benchmark first-edit. -->
+    <!-- The other main classes are for the benchmark first-edit, for bearer tokens, and for changed records. -->
     <start-class>org.example.articles.Application</start-class>
     <thalweg.version>0.1.0-SNAPSHOT</thalweg.version>
     <!-- Otherwise the jar keeps the libraries of an earlier build. -->
@@ -48,6 +48,10 @@
       <groupId>org.springframework.session</groupId>
       <artifactId>spring-session-jdbc</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-security-oauth2-resource-server</artifactId>
     </dependency>
     <dependency>
       <groupId>com.h2database</groupId>
