@@ -31,6 +31,7 @@ const sidebar = [
       page("Known faults", "known-faults"),
       page("Spring Boot", "spring-boot"),
       page("Share an edit page", "shared-page"),
+      page("Single-page applications", "single-page-applications"),
       page("Child rows, hooks and jobs", "existing-application"),
       page("An existing text column", "linked-texts"),
       page("Java", "java"),
