@@ -2,6 +2,7 @@ import { all, type Unsubscribe } from "../../stores/store.js";
 import type { Container, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
+import { linkReason } from "../link-reasons.js";
 import type { Messages } from "../messages/index.js";
 import { bareReason, isAboutComments, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
@@ -31,7 +32,7 @@ function failureOf(error: unknown, texts: Messages): string {
     const key = reasonKeyOf({ reason });
     // Such a refusal has the text of a rule.
     if (!key && status === 403) {
-        return reason;
+        return linkReason(reason, texts) ?? reason;
     }
     return key ? texts[key] : {
         0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
