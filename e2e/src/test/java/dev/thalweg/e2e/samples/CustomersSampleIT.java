@@ -95,6 +95,7 @@ class CustomersSampleIT {
     private static void editTheContract(Page ada, Page bob) {
         button(ada, "Edit contract…").click();
         control(ada, "End").fill("2031-01-31");
+        control(ada, "Start").press("1");
         button(ada, "Cancel").click();
         awaitSaved(ada);
         button(ada, "Edit contract…").click();
