@@ -6,8 +6,10 @@ import TextField from "@mui/material/TextField";
 import { StrictMode } from "react";
 import { flushSync } from "react-dom";
 import { createRoot } from "react-dom/client";
-import { useField, useStatus, useValue } from "thalweg/react";
-import { careful, move, newRow, start, statusText } from "./random.js";
+import { useField, useForm, useStatus, useValue } from "thalweg/react";
+import { careful, hasSave, move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
+
+const BUTTONS = { __html: SAVE_BUTTONS };
 
 function Text(options) {
     const field = useField({ ...options, careful });
@@ -43,11 +45,15 @@ function Action({ container, name, run }) {
 
 function Order({ container, order }) {
     const { lines } = order;
+    const form = useForm({ container, value: order });
     return <>
         <Status container={container} />
-        <Text container={container} value={order} name="title" />
-        <Text container={container} value={order} name="amount" />
-        <Choices container={container} order={order} />
+        <fieldset ref={hasSave ? form : undefined}>
+            <Text container={container} value={order} name="title" />
+            <Text container={container} value={order} name="amount" />
+            <Choices container={container} order={order} />
+            <span dangerouslySetInnerHTML={BUTTONS} />
+        </fieldset>
         <Action container={container} name="add" run={() => lines.push(newRow())} />
         <ul>{useValue(lines).map((line) => <li key={line.id}>
             <output>{line.id}</output>

@@ -1,13 +1,16 @@
 // The form of FormsRandomIT, without a framework.
 import { bindForm } from "thalweg/forms";
 import { statusStore } from "thalweg/stores";
-import { careful, newRow, start, statusText } from "./random.js";
+import { careful, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
 
 document.querySelector("main").innerHTML = `
     <p id="status"></p>
     <form>
-        <input name="title" data-field="title"> <input name="amount" data-field="amount">
-        <input name="urgent" data-field="urgent" type="checkbox"> <select name="priority" data-field="priority"></select>
+        <fieldset>
+            <input name="title" data-field="title"> <input name="amount" data-field="amount">
+            <input name="urgent" data-field="urgent" type="checkbox"> <select name="priority" data-field="priority"></select>
+            ${SAVE_BUTTONS}
+        </fieldset>
         <button type="button" data-add="lines" data-action="add">Add</button>
         <ul data-rows="lines"><template><li>
             <output name="id"></output>

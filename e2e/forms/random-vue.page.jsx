@@ -1,7 +1,7 @@
 // The form of FormsRandomIT in Vue. Texts are in a component with v-model, and numbers in ordinary controls.
 import { useField, useForm, useStatus, useValue } from "thalweg/vue";
 import { createApp, shallowRef, useTemplateRef } from "vue/dist/vue.esm-bundler.js";
-import { careful, move, newRow, start, statusText } from "./random.js";
+import { careful, move, newRow, SAVE_BUTTONS, start, statusText } from "./random.js";
 
 const TextField = {
     props: ["container", "value", "name"],
@@ -35,9 +35,12 @@ const app = createApp({
     template: `
         <p id="status">{{ statusText(status, shown.container) }}</p>
         <form ref="form">
-            <TextField :container="shown.container" :value="shown.order" name="title" /> <input name="amount" data-field="amount">
-            <input v-model="urgent.value" type="checkbox" data-field="urgent" :disabled="urgent.disabled">
-            <select name="priority" data-field="priority"></select>
+            <fieldset>
+                <TextField :container="shown.container" :value="shown.order" name="title" /> <input name="amount" data-field="amount">
+                <input v-model="urgent.value" type="checkbox" data-field="urgent" :disabled="urgent.disabled">
+                <select name="priority" data-field="priority"></select>
+                ${SAVE_BUTTONS}
+            </fieldset>
             <button type="button" data-action="add" :disabled="status.readOnly" @click="shown.order.lines.push(newRow())">Add</button>
             <ul><Row v-for="(line, i) in lines" :key="line.id" :container="shown.container" :line="line">
                 <button type="button" data-action="move" :disabled="status.readOnly" @click="move(shown.order.lines, line)">Move</button>

@@ -4,6 +4,10 @@ import { client, id } from "./client.ts";
 import { configurations, schema } from "./target/random-schema.ts";
 
 export const careful = new URLSearchParams(location.search).has("careful");
+/** Whether the fields above the list are in a fieldset with these buttons. */
+export const hasSave = new URLSearchParams(location.search).has("save");
+export const SAVE_BUTTONS = hasSave ? `<button type="button" data-thalweg-save="fieldset" data-action="apply">Save</button>
+    <button type="reset" data-action="reset">Cancel</button>` : "";
 export const newRow = () => ({ article: "", count: 0 });
 export const statusText = ({ unsaved }, container) => ("merge" in container ? "Draft" : unsaved ? "Not saved" : "Saved");
 
@@ -62,6 +66,8 @@ for (const type of ["mousedown", "mouseup", "click"]) {
         }
     }, true);
 }
+
+addEventListener("click", ({ target }) => target.matches(".thalweg-unsaved :last-child") && sessionStorage.setItem("asked", "yes"), true);
 
 function takeReturned() {
     const works = JSON.parse(sessionStorage.getItem(id) ?? "[]");

@@ -49,6 +49,8 @@ final class FormUser implements AutoCloseable {
     /** The latest intended value of each field, until something has accounted for it. */
     private final Map<String, Value> owed = new HashMap<>();
     private final Map<String, Value> drafted = new HashMap<>();
+    /** The values that nothing but the Save button may send. */
+    private final Map<String, Value> held = new HashMap<>();
     private Set<Value> accepted;
     private Set<Value> finished;
     private Value unfinished;
@@ -56,6 +58,8 @@ final class FormUser implements AutoCloseable {
     private boolean hasStore;
     boolean online = true;
     boolean isCareful;
+    /** Whether the fields above the list have a Save button. */
+    boolean hasSave;
     /** Whether the service may lack keys of the shared notes. A lock, or a reload without a store, would return or drop them. */
     boolean hasUnsentNotes;
     View view;
@@ -84,6 +88,7 @@ final class FormUser implements AutoCloseable {
         hasUnsentNotes = false;
         owed.clear();
         drafted.clear();
+        held.clear();
         proxy.refuse(false);
         page.navigate(address + "&url=" + proxy.url() + (withStore ? "&store=" + name : ""));
         awaitPage();
@@ -139,11 +144,47 @@ final class FormUser implements AutoCloseable {
     void intend(Value value) {
         (view.inDraft() ? drafted : owed).put(value.key(), value);
         unfinished = value;
+        if (waitsForSave(value.key())) {
+            held.put(value.key(), value);
+        }
+    }
+
+    boolean waitsForSave(String key) {
+        return hasSave && key.startsWith("/");
+    }
+
+    /** Call it before the user presses Save, or Enter in one of its inputs. */
+    void intendToSave() {
+        finished.addAll(held.values());
+    }
+
+    /** Presses Save. */
+    void save() {
+        intendToSave();
+        click(lookPastNotice().button("apply"));
+    }
+
+    /** Presses Cancel, after which the values of its fields need not be anywhere. */
+    void cancel() {
+        Element button = lookPastNotice().button("reset");
+        if (hits(button)) {
+            owed.keySet().removeIf(this::waitsForSave);
+            held.clear();
+        }
+    }
+
+    /** Whether the page shows a value as not saved, or has an error that keeps its Save button from writing it. */
+    boolean showsAsNotSaved(Value value) {
+        return view.showsAsNotSaved(value) || waitsForSave(value.key()) && shown().contains(value) && isSaveStopped();
+    }
+
+    boolean isSaveStopped() {
+        return view.controls().stream().anyMatch(control -> control.invalid() && waitsForSave(control.key()));
     }
 
     /** Call it before the user does something after which the typed value may be sent. */
     void finish() {
-        if (unfinished != null) {
+        if (unfinished != null && !waitsForSave(unfinished.key())) {
             finished.add(unfinished);
         }
     }
@@ -156,6 +197,7 @@ final class FormUser implements AutoCloseable {
     void escape() {
         page.keyboard().press("Escape");
         (view.inDraft() ? drafted : owed).remove(unfinished.key());
+        held.remove(unfinished.key());
         unfinished = null;
     }
 
@@ -215,7 +257,9 @@ final class FormUser implements AutoCloseable {
         warned = false;
         page.evaluate("() => delete window.look");
         navigation.run();
-        until("window.look");
+        // A link waits for the edits, and asks if one is rejected or late.
+        until("window.look || (document.querySelector('.thalweg-unsaved :last-child')?.click(), false)");
+        warned |= (Boolean) page.evaluate("[sessionStorage.asked, delete sessionStorage.asked][0] === 'yes'");
         assertThat(warned || drafted.values().stream().allMatch(accepted::contains))
                 .as("a warning about the draft of %s", name).isTrue();
         if (warned && !hasStore) {
@@ -247,7 +291,7 @@ final class FormUser implements AutoCloseable {
     /** Returns the intended values that the document has never had, and that the page does not show as not saved. */
     List<Value> lost() {
         return owed.values().stream().filter(typed -> !accepted.contains(typed))
-                .filter(Predicate.not(view::showsAsNotSaved)).toList();
+                .filter(Predicate.not(this::showsAsNotSaved)).toList();
     }
 
     @Override

@@ -52,7 +52,8 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * Two users perform intentions, such as to replace the count of a row by 1015, with real keys and clicks in plain HTML,
  * React with MUI, and Vue. Between two keys, the other user edits, adds, moves and removes rows. Whenever a page says "Saved", the
  * service has accepted all that it shows. No field gets a value that its user has not intended and finished. In the end,
- * each intended value has been in the document, or its author has replaced it or sees that it is not saved.
+ * each intended value has been in the document, or its author has replaced it or sees that it is not saved. Where a page has
+ * Save and Cancel, a value is finished only by Save or Enter.
  *
  * <p>{@code -Dthalweg.forms.first} and {@code -Dthalweg.forms.cases} choose the seeds. A seed does not fix the timing.
  */
@@ -205,7 +206,8 @@ class FormsRandomIT {
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
                 user.isCareful = random.nextBoolean();
-                String options = user.isCareful ? "&careful" : "";
+                user.hasSave = user == users.getFirst() ? seed % 5 == 2 : seed % 2 == 0;
+                String options = (user.isCareful ? "&careful" : "") + (user.hasSave ? "&save" : "");
                 steps.add(user.name + " opens " + page + options + (withStore ? " with a store" : ""));
                 user.open(pages.address("/" + page + "/index.html?id=" + id + "&token=" + token + options), withStore,
                         accepted, finished);
@@ -228,12 +230,14 @@ class FormsRandomIT {
             setLocked(!locked);
         } else if (!user.online && choice < 30 || choice < 9) {
             setOnline(user, !user.online);
+        } else if (user.hasSave && (choice < 14 || choice >= 62 && choice < 68)) {
+            saveOrCancel(user);
         } else if ((choice < 14 || choice < 30 && user.view.inDraft()) && user.online) {
             draft(user);
         } else if (choice < 30 && user.isCareful) {
             goOnToNextRow(user);
         } else if (choice < 68) {
-            replace(user, FormsRandomIT::isText, true);
+            replace(user, key -> isText(key) && (!user.hasSave || choice % 2 == 0 || user.waitsForSave(key)), true);
         } else if (choice < 70 && !locked) {
             stayAway(user);
         } else if (choice < 76) {
@@ -345,6 +349,9 @@ class FormsRandomIT {
                     user.escape();
                 } else if (!last.isEmpty()) {
                     user.finish();
+                    if (last.equals("Enter") && user.waitsForSave(value.key())) {
+                        user.intendToSave();
+                    }
                     user.page.keyboard().press(last);
                 }
             });
@@ -489,6 +496,16 @@ class FormsRandomIT {
                 });
     }
 
+    private void saveOrCancel(FormUser user) {
+        boolean saves = random.nextInt(3) > 0;
+        log(user, saves ? "presses Save" : "presses Cancel");
+        if (saves) {
+            user.save();
+        } else {
+            user.cancel();
+        }
+    }
+
     private void draft(FormUser user) {
         int choice = random.nextInt(4);
         if (user.view.inDraft() && choice > 1) {
@@ -520,12 +537,15 @@ class FormsRandomIT {
                 if (!user.lookPastNotice().active().isEmpty()) {
                     user.click(new Element("", "", false, 990, 890, true));
                 }
+                if (user.hasSave && !user.look().status().equals("Saved") && !user.isSaveStopped()) {
+                    user.save();
+                }
                 assertThat(user.look().settled()).as("%s has sent everything", user.name).isTrue();
                 assertThat(user.view.notes()).isEqualTo(String.join("\n", notes));
                 assertThat(user.lost()).as("the lost values of %s", user.name).isEmpty();
                 assertThat(user.shown().stream().map(Value::key)).isEqualTo(stored.stream().map(Value::key).toList());
                 assertThat(user.shown()).as("the page of %s", user.name)
-                        .allMatch(value -> stored.contains(value) || user.view.showsAsNotSaved(value));
+                        .allMatch(value -> stored.contains(value) || user.showsAsNotSaved(value));
                 assertThat(
                         user.view.status().equals("Saved") || user.view.controls().stream().anyMatch(Element::invalid))
                         .as("the page of %s says \"Saved\", or has an error", user.name).isTrue();
