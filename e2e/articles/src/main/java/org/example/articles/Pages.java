@@ -66,6 +66,8 @@ class Pages {
         html = switch (variant) {
             case "german" -> html.replace("lang=\"en\"", "lang=\"de-CH\"");
             case "unbound" -> html.replace("method=\"dialog\"", "method=\"dialog\" data-unbound");
+            case "dialog" -> html.replaceAll("<label>Title .*</label>", "<dialog aria-label=Rename>$0"
+                    + "<button id=save data-thalweg-save=dialog>Save</button><button id=cancel type=reset>Cancel</button></dialog>");
             case "small" -> html.replaceAll("<thalweg-(editor|threads|status).*</thalweg-\\1>", "")
                     .replace("<thalweg-people>", "<form><input name=title id=search></form><thalweg-people>");
             default -> html;
