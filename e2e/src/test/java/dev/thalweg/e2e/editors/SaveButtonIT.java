@@ -100,6 +100,24 @@ class SaveButtonIT extends SavingForms {
     }
 
     @Test
+    void escapeAnswersAQuestionBeforeItClosesTheDialog() throws IOException {
+        show(DIALOG);
+        openDialog();
+        field("urgent").check();
+        type(field("title"), "Spades");
+        editElsewhere("order.title = 'Rakes'");
+        ada.keyboard().press("Enter");
+        assertThat(button("Discard my value")).isVisible();
+
+        ada.keyboard().press("Escape");
+        assertThat(field("title")).hasValue("Rakes");
+        assertThat(field("title")).isVisible();
+        ada.keyboard().press("Escape");
+        assertThat(field("urgent")).not().isChecked();
+        awaitSaved();
+    }
+
+    @Test
     void theRejectionOfAnotherEditIsNotThatOfTheSave() throws IOException {
         show(DIALOG);
         openDialog();
