@@ -1,5 +1,6 @@
 // Takes the keys of a user whose row was removed. Users type without looking, so their next Tab would select a value of another row.
 
+import { button, createDialog } from "../internal/dialogs.js";
 import { activeElement, isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import type { Unsubscribe } from "../stores/store.js";
@@ -7,7 +8,6 @@ import { typedValuesOf } from "../stores/typed.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
 import type { Kept } from "./kept.js";
-import { button, createDialog } from "./marks.js";
 import { afterPress } from "./press.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
 import type { Scope } from "./scope.js";

@@ -1,7 +1,7 @@
 // Lets a request wait until the service has the page's edits, because the backend would otherwise act on the earlier values.
 
 import type { Problem } from "../forms/options.js";
-import { askToSend, type SendingQuestion } from "../forms/sending.js";
+import { askToSend, type SendingQuestion } from "../internal/sending.js";
 import { displaysOf } from "./shown.js";
 import type { Unsubscribe } from "./store.js";
 import type { DocumentWork } from "./work.js";

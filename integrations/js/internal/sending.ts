@@ -1,9 +1,17 @@
 // Tells the user that a request would overtake their edits, and lets them send it anyway.
 
-import { randomId } from "../internal/hash.js";
-import { button, createDialog } from "./marks.js";
-import type { Problem } from "./options.js";
-import { CANCEL, LEAVE_ANYWAY, LEAVE_FAILED, LEAVE_WAITING, SEND_ANYWAY, SEND_FAILED, SEND_WAITING, wording } from "./problems.js";
+import type { Problem } from "../forms/options.js";
+import { button, createDialog } from "./dialogs.js";
+import { randomId } from "./hash.js";
+import { formProblem, wording } from "./wording.js";
+
+const SEND_WAITING = formProblem("send-waiting", "formSendWaiting");
+export const SEND_FAILED = formProblem("send-failed", "formSendFailed");
+const SEND_ANYWAY = formProblem("send", "formSendAnyway");
+const LEAVE_WAITING = formProblem("leave-waiting", "formLeaveWaiting");
+const LEAVE_FAILED = formProblem("leave-failed", "formLeaveFailed");
+const LEAVE_ANYWAY = formProblem("leave", "formLeaveAnyway");
+const CANCEL = formProblem("cancel", "formCancel");
 
 export interface SendingQuestion {
     /**

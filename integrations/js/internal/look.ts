@@ -1,0 +1,25 @@
+// The default look of questions and dialogs. Forms work without `elements.css`, and a CSS reset takes the browser's own look away.
+
+import { addStyle } from "./styles.js";
+
+/* Each selector has one type. So it overrides those of a reset, which come earlier, but no rule of the page that has a class. */
+const RULES = `
+dialog:where(.thalweg-removed, .thalweg-unsaved) {
+    box-sizing: border-box; max-width: min(30em, 100% - 2em); margin: auto; padding: 1em;
+    border: 1px solid var(--thalweg-border, GrayText); border-radius: var(--thalweg-radius, 10px); box-shadow: 0 4px 16px #0004;
+    background: var(--thalweg-surface, Canvas); color: var(--thalweg-text, CanvasText);
+}
+:where(.thalweg-removed, .thalweg-unsaved) > p { margin: 0 0 1em; }
+:where(.thalweg-removed) > textarea,
+:where(.thalweg-removed, .thalweg-unsaved, .thalweg-answers, .thalweg-returned) > button {
+    padding: 0.2em 0.7em; border: 1px solid var(--thalweg-border, GrayText); border-radius: calc(var(--thalweg-radius, 10px) * 0.6);
+    background: var(--thalweg-surface, Canvas); color: var(--thalweg-text, CanvasText); font: inherit;
+}
+[data-thalweg-removing] { opacity: 0.6; }
+[data-thalweg-removing], [data-thalweg-removing] :is(input, textarea, select) { text-decoration: line-through; }
+span:where(.thalweg-answers, .thalweg-error[data-thalweg-added]:has(+ .thalweg-answers)) {
+    margin-block: 0; padding: 0.25em 0.6em; border-inline-start: 3px solid var(--thalweg-border, GrayText);
+}`;
+
+/** Adds the rules to the page, or to the shadow tree of an element that is in it. */
+export const addLook = (element: Element): void => addStyle({ dom: element, root: element.getRootNode() as Document | ShadowRoot }, RULES);
