@@ -16,6 +16,8 @@ import { VersionComparison } from "./versions.js";
 const PAUSE_MILLIS = 1000;
 const MAX_DELAY_MILLIS = 15_000;
 const SYNC_MILLIS = 10_000;
+/* The distance from the window at which the changes of a long history are loaded. */
+const APPROACH_MARGIN = "50%";
 const DAY = 86_400_000;
 
 function dayOf(time: Date, language: string): string {
@@ -82,6 +84,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     #point: number | undefined;
     #failure: string | undefined;
     #visible = false;
+    #approached = false;
     /* When the first edit was made that the list lacks. */
     #outdatedSince: number | undefined;
     #timer: ReturnType<typeof setTimeout> | undefined;
@@ -127,9 +130,13 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             }
         };
         const observer = new ResizeObserver(look);
+        const approach = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#approach(),
+            { rootMargin: APPROACH_MARGIN });
         const listening = new AbortController();
         this.#visible = false;
         observer.observe(this);
+        approach.observe(this);
+        this.addEventListener("focusin", () => this.#approach(), { signal: listening.signal });
         page.addEventListener("toggle", look, { capture: true, signal: listening.signal });
         page.addEventListener("visibilitychange", resume, { signal: listening.signal });
         return all(
@@ -139,6 +146,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             container.onReadOnlyChanged(this.update),
             () => {
                 observer.disconnect();
+                approach.disconnect();
                 listening.abort();
                 clearTimeout(this.#timer);
             },
@@ -195,7 +203,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         this.#host = client && container?.id ? {
             element: this,
             container,
-            timeline: new Timeline(client, container.id, this.update),
+            timeline: Object.assign(new Timeline(client, container.id, this.update), { inSight: this.#approached }),
             select: (row, point) => this.#select(row, point),
             restore: (point) => this.#restore(point),
             compare: (entry, origin) => this.#showComparison(entry, origin),
@@ -205,6 +213,16 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         this.#rows.clear();
         this.#comparison = undefined;
         this.#report("");
+    }
+
+    #approach(): void {
+        const timeline = this.#host?.timeline;
+        this.#approached = true;
+        if (timeline && !timeline.inSight) {
+            timeline.inSight = true;
+            // Not by #request, which would clear the failure of the list.
+            this.#requests = this.#requests.then(() => timeline.preloadLatest()).then(this.update);
+        }
     }
 
     #select(row?: Row, point?: number): void {

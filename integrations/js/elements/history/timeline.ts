@@ -7,6 +7,8 @@ const PAGE_PERIODS = 20;
 const REFRESHED_PERIODS = 3;
 /* The changes of further periods are loaded when the user opens them. */
 const PRELOADED_OPERATIONS = 3000;
+/* The service replays them for each request, and most users never scroll to the history. */
+const PRELOADED_OUT_OF_SIGHT = 100;
 
 /** A period, a named version outside the loaded periods, or the earliest point that is kept. */
 export interface Entry {
@@ -30,6 +32,8 @@ export class Timeline {
     #versions: readonly NamedVersion[] = [];
     /* The edits of each period, by the point before it. */
     readonly #edits = new Map<number, { readonly to: number; readonly edits: readonly StoredEdit[] }>();
+    /** Whether the user can see the history, or is about to. */
+    inSight = false;
 
     constructor(readonly client: NonNullable<HistoryProperties["client"]>, readonly id: string, private readonly changed: () => void) {}
 
@@ -94,7 +98,12 @@ export class Timeline {
             this.#page = await client.history(id, { limit: PAGE_PERIODS });
         }
         this.#versions = versions;
-        await this.#preload(this.#page.periods.slice(0, PAGE_PERIODS));
+        await this.preloadLatest();
+    }
+
+    /** Loads the edits that the latest rows lack. */
+    async preloadLatest(): Promise<void> {
+        await this.#preload(this.#page?.periods.slice(0, PAGE_PERIODS) ?? []);
     }
 
     async loadEarlier(): Promise<void> {
@@ -108,8 +117,9 @@ export class Timeline {
 
     async #preload(periods: readonly EditingPeriod[]): Promise<void> {
         this.changed();
+        const limit = this.inSight ? PRELOADED_OPERATIONS : PRELOADED_OUT_OF_SIGHT;
         // The list is useful without them, and a row reports the failure when the user opens it.
-        await this.loadEdits(periods.filter(({ from }) => periods[0]!.sequenceNumber - from <= PRELOADED_OPERATIONS))
+        await this.loadEdits(periods.filter(({ from }) => periods[0]!.sequenceNumber - from <= limit))
             .catch((error: unknown) => console.warn("Thalweg:", error));
     }
 
