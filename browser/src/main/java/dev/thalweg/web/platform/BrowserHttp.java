@@ -57,7 +57,8 @@ public final class BrowserHttp implements BinaryHttp {
 
     /*
      * Each chunk of the response restarts the timeout; the progress of an upload is not visible. The callbacks run
-     * outside of the promise, which would report an exception of theirs as a failed request.
+     * outside of the promise, which would report an exception of theirs as a failed request. The hook is that of
+     * document/contents.ts.
      */
     @JSBody(params = {"method", "url", "headers", "body", "bytes", "binary", "first", "next", "responded",
         "failed"}, script = """
@@ -72,10 +73,14 @@ public final class BrowserHttp implements BinaryHttp {
               return joined.buffer;
             };
             within(first);
-            fetch(url, {
-              method: method, headers: headers, body: bytes || (body === null ? undefined : body),
-              signal: abort.signal
-            }).then(function(r) {
+            var send = function(preloaded) {
+              return preloaded || fetch(url, {
+                method: method, headers: headers, body: bytes || (body === null ? undefined : body),
+                signal: abort.signal
+              });
+            };
+            var hook = globalThis[Symbol.for('thalweg.preloaded')], early = hook && hook(url, headers);
+            (early ? early.then(send) : send()).then(function(r) {
               var reader = r.body && r.body.getReader(), decoder = new TextDecoder(), parts = [];
               var raw = binary && String(r.headers.get('Content-Type')).indexOf(binary) === 0;
               var read = function() {

@@ -4,6 +4,7 @@ import dev.thalweg.server.http.internal.connection.ForwardedChannel;
 import io.netty.util.NetUtil;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,12 +16,15 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,9 +67,7 @@ final class ForwardedRequest implements ForwardedChannel.Client {
      * @param upgrade whether it opens a WebSocket
      */
     void send(HttpServletRequest request, String target, boolean upgrade) throws IOException {
-        StringBuilder head = new StringBuilder(request.getMethod() + " " + target + " HTTP/1.1\r\n");
-        String host = request.getHeader("host");
-        header(head, "host", host == null ? request.getServerName() : host);
+        StringBuilder head = head(request, request.getMethod(), target);
         for (String name : Collections.list(request.getHeaderNames())) {
             if (!NOT_FORWARDED.contains(name.toLowerCase(Locale.ROOT))) {
                 Collections.list(request.getHeaders(name)).forEach(value -> header(head, name, value));
@@ -96,6 +98,38 @@ final class ForwardedRequest implements ForwardedChannel.Client {
         if (wanted && chunks) {
             pass("0\r\n\r\n");
         }
+    }
+
+    /** @param encoding of the body, or null */
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    record Response(byte[] body, @Nullable String encoding) {}
+
+    /**
+     * Sends a GET request of its own for the client of another one.
+     *
+     * @return null unless the status is 200 and the body has at most {@code maxBytes}
+     */
+    @Nullable
+    Response get(HttpServletRequest client, String target, Map<String, String> headers, int maxBytes)
+            throws IOException {
+        StringBuilder head = head(client, "GET", target);
+        headers.forEach((name, value) -> header(head, name, value));
+        pass(head + "\r\n");
+        Map<String, String> received = new HashMap<>();
+        if (readHead(received::put) != HttpServletResponse.SC_OK || length > maxBytes) {
+            return null;
+        }
+        // The service sends large bodies with their length.
+        ByteArrayOutputStream body = new ByteArrayOutputStream();
+        copyBody(body);
+        return new Response(body.toByteArray(), received.get("content-encoding"));
+    }
+
+    private static StringBuilder head(HttpServletRequest request, String method, String target) {
+        StringBuilder head = new StringBuilder(method + " " + target + " HTTP/1.1\r\n");
+        String host = request.getHeader("host");
+        header(head, "host", host == null ? request.getServerName() : host);
+        return head;
     }
 
     private static byte @Nullable [] next(InputStream body) throws IOException {
@@ -138,24 +172,34 @@ final class ForwardedRequest implements ForwardedChannel.Client {
 
     /** Copies the status and headers of the service's response, and returns the status. */
     int copyHead(HttpServletResponse to) throws IOException {
-        int status = Integer.parseInt(line().split(" ", 3)[1]);
-        to.setStatus(status);
         Set<String> seen = new HashSet<>();
+        int status = readHead((name, value) -> {
+            if (seen.add(name)) {
+                to.setHeader(name, value);
+            } else {
+                to.addHeader(name, value);
+            }
+        });
+        to.setStatus(status);
+        if (length >= 0) {
+            to.setContentLengthLong(length);
+        }
+        return status;
+    }
+
+    /* Passes on the headers that are not about the connection or the length, and returns the status. */
+    private int readHead(BiConsumer<String, String> headers) throws IOException {
+        int status = Integer.parseInt(line().split(" ", 3)[1]);
         for (String line = line(); !line.isEmpty(); line = line()) {
             int colon = line.indexOf(':');
             String name = line.substring(0, colon).toLowerCase(Locale.ROOT);
             String value = line.substring(colon + 1).strip();
             if (name.equals("content-length")) {
                 length = Long.parseLong(value);
-                to.setContentLengthLong(length);
             } else if (name.equals("transfer-encoding")) {
                 chunked = true;
             } else if (status == HttpServletResponse.SC_SWITCHING_PROTOCOLS || !NOT_FORWARDED.contains(name)) {
-                if (seen.add(name)) {
-                    to.setHeader(name, value);
-                } else {
-                    to.addHeader(name, value);
-                }
+                headers.accept(name, value);
             }
         }
         return status;

@@ -176,6 +176,11 @@ final class LocalService implements Service {
     }
 
     @Override
+    public PageContents contents(DocumentTokens tokens) {
+        return new PageContents(service, tokens);
+    }
+
+    @Override
     public boolean hasRules() {
         return hasRules;
     }

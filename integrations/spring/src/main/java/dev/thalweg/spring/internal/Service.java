@@ -55,6 +55,11 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
         return false;
     }
 
+    /** Returns what reads documents for pages, or null if the service is in another process. */
+    default @Nullable PageContents contents(DocumentTokens tokens) {
+        return null;
+    }
+
     /** Sends the backend's pending edits and stops. Further calls do nothing. */
     @Override
     void close();
