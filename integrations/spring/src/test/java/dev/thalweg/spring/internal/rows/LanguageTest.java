@@ -7,18 +7,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.embedded.EmbeddedService;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
+import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.depot.Depot;
-import dev.thalweg.spring.internal.DocumentTokens;
 import jakarta.validation.constraints.Size;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.Stream;
 import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -33,7 +38,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.i18n.LocaleContextHolder;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 
 /** The reasons for a page that has named its language, in an application whose own is French. */
 @Tag("slow")
@@ -81,9 +85,10 @@ class LanguageTest {
         page.close();
     }
 
-    private SharedDocument<TypedTree<BinForm>> open(String language) throws DocumentTokens.Refusal {
-        String token = application.getBean(DocumentTokens.class)
-                .issue(UsernamePasswordAuthenticationToken.authenticated("ada", "", List.of()), null, "bin-1", language);
+    private SharedDocument<TypedTree<BinForm>> open(String language) {
+        String token = new TokenIssuer("acme", Clinic.KEY).sign(
+                application.getBean(RowLink.class).prepare(1).orElseThrow(), JsonObject.of("id", JsonValue.of("ada")),
+                Stream.concat(Scopes.ALL.stream(), LocaleScope.of(language).stream()).toList());
         page = ThalwegClient.at(ServiceEndpoint.at(application.getBean(EmbeddedService.class).address(), "acme"),
                 (request, outcome) -> outcome.succeeded(token));
         return result(page.openExisting("bin-1", TYPE));
@@ -91,8 +96,7 @@ class LanguageTest {
 
     @ParameterizedTest
     @CsvSource({"de-AT, muss", "en, must", "'', doit"})
-    void constraintsOfTheRecordTheEntityAndItsCollectionsHaveThePagesLanguage(String language, String word)
-            throws DocumentTokens.Refusal {
+    void constraintsOfTheRecordTheEntityAndItsCollectionsHaveThePagesLanguage(String language, String word) {
         var form = open(language);
         assertThat(List.of(rejection(form, tree -> tree.root().set("code", "ABC")),
                 rejection(form, tree -> tree.root().set("capacity", -1)),
@@ -102,12 +106,12 @@ class LanguageTest {
 
     @ParameterizedTest
     @CsvSource({"de_CH, de-CH", "zh-Hant-TW-u-ca-roc, zh-Hant-TW", "{{lang}}, fr", "x-private, fr", "'', fr"})
-    void aHookGetsThePagesLocaleAndTheHolderKeepsItsOwn(String language, String locale) throws DocumentTokens.Refusal {
+    void aHookGetsThePagesLocaleAndTheHolderKeepsItsOwn(String language, String locale) {
         assertThat(rejection(open(language), tree -> tree.root().set("capacity", 7))).endsWith(": " + locale + " fr");
     }
 
     @Test
-    void theAudienceDoesNotSeeTheLanguage() throws DocumentTokens.Refusal {
+    void theAudienceDoesNotSeeTheLanguage() {
         open("de");
         var other = result(application.getBean(ThalwegClient.class).openExisting("bin-1",
                 DocumentType.of(TYPE.schema())));
