@@ -1,6 +1,7 @@
 // The filter and the actions above the list.
 
 import type { Suggestions } from "../../suggestions/index.js";
+import { chooseSuggesting, restoreSuggesting } from "../../suggestions/remembered.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { decisionButton } from "./decisions.js";
@@ -70,7 +71,7 @@ export class Toolbar {
         this.#start.setAttribute("aria-keyshortcuts", "Control+Alt+M Meta+Alt+M");
         // A read-only editor would lose its selection with the focus.
         this.#start.addEventListener("mousedown", (event) => event.preventDefault());
-        this.#suggesting.addEventListener("change", () => actions.act(() => this.#suggestable.forEach((each) => (each.suggesting = this.#suggesting.checked))));
+        this.#suggesting.addEventListener("change", () => actions.act(() => this.#suggestable.forEach((each) => chooseSuggesting(each, this.#suggesting.checked))));
     }
 
     show({ items, matching, position, hasComments, hasInternal, hasTarget, canStart, hasEditor, hasForm, suggestions, notice, warning, decided }: State, texts: Messages): HTMLElement {
@@ -81,6 +82,9 @@ export class Toolbar {
             setAttributes(this.#tabs[i]!, { "aria-pressed": String(showsResolved === (i === 1)) });
         });
         this.#suggestable = suggestions.filter(({ canSuggest }) => canSuggest);
+        if (hasEditor) {
+            this.#suggestable.forEach(restoreSuggesting);
+        }
         const editable = suggestions.filter(({ canEdit }) => canEdit);
         const { length } = this.#decidable = matching.filter((item) => editable.includes(item.suggestions!));
         const isReview = filter.size > 0 || !hasTarget && items.length > 0;
