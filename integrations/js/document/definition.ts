@@ -8,6 +8,7 @@
 
 import type { FormValue } from "../forms/options.js";
 import type { Container } from "../thalweg.js";
+import { preloadContents } from "./contents.js";
 import { clearCopy, FORMS, own, showFailure } from "./controls.js";
 import type { Load, Modules } from "./modules.js";
 import { request, type ImportSchema } from "./requests.js";
@@ -86,6 +87,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             }
             const ask = () => request(name, tenant, importSchema);
             const first = ask();
+            preloadContents(name, tenant, first);
             const element = load("document/element.js");
             const early = [first, load("thalweg-app.js"), own(this, "thalweg-editor").length > 0 && load("editor/index.js"),
                 own(this, FORMS).length > 0 && load("forms/index.js")];

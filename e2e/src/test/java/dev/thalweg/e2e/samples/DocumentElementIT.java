@@ -124,7 +124,8 @@ class DocumentElementIT {
 
     private static List<String> routes(Page page) {
         return requests(page).stream().map(String::valueOf).filter(url -> url.contains("/press/thalweg/"))
-                .map(url -> url.replaceAll(".*/press/thalweg/|[/?].*", "")).toList();
+                .map(url -> url.endsWith("&contents=1") ? "contents" : url.replaceAll(".*/press/thalweg/|[/?].*", ""))
+                .toList();
     }
 
     @Test
