@@ -34,15 +34,17 @@ public final class PageRoutes {
     private final DocumentTokens tokens;
     private final DocumentTokens.Logins logins;
     private final String address;
+    private final @Nullable PageContents contents;
     private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, DocumentTokens.Logins logins, String address,
+    PageRoutes(ThalwegProperties properties, DocumentTokens tokens, DocumentTokens.Logins logins, Service service,
             boolean hasSecurityFilters) {
         this.properties = properties;
         this.tokens = tokens;
         this.logins = logins;
-        this.address = address;
+        address = service.address();
+        contents = service.contents(tokens);
         this.hasSecurityFilters = hasSecurityFilters;
     }
 
@@ -66,6 +68,10 @@ public final class PageRoutes {
     }
 
     private ServerResponse token(ServerRequest request) {
+        if (request.param("contents").filter("1"::equals).isPresent()) {
+            ServerResponse found = contents == null ? null : contents.respond(request, user(request), tenant(request));
+            return found != null ? found : ServerResponse.noContent().cacheControl(CacheControl.noStore()).build();
+        }
         try {
             String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""),
                     request.param("language").orElse(""), logins);

@@ -79,7 +79,7 @@ public final class WebBeans {
             ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
         return new PageRoutes(properties, tokens, logins.getIfAvailable(() -> DocumentTokens.Logins.NONE),
-                service.address(), hasSecurityFilters).routes(features);
+                service, hasSecurityFilters).routes(features);
     }
 
     @Bean
