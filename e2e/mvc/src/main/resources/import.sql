@@ -1,0 +1,1 @@
+insert into label (id) values (1), (2), (3);
