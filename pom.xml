@@ -901,6 +901,7 @@
         <module>e2e/instances</module>
         <module>e2e/agents</module>
         <module>e2e/articles</module>
+        <module>e2e/mvc</module>
       </modules>
       <properties>
         <thalweg.web.groups>demo,page,conformance,module,integrations,size,notes,game</thalweg.web.groups>

@@ -280,6 +280,20 @@
           </exclusions>
         </dependency>
         <dependency>
+          <!-- Only for the build order: SpringMvcIT runs its jar. -->
+          <groupId>org.example</groupId>
+          <artifactId>mvc</artifactId>
+          <version>1</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
           <!-- Only for the build order: SpringInstancesIT runs its jar. -->
           <groupId>org.example</groupId>
           <artifactId>instances</artifactId>
