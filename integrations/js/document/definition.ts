@@ -4,7 +4,7 @@
 // follows it: opening.ts opens its document, and bindings.ts gives that to its descendants, for as long as the form fits (record.ts).
 //
 // Old browsers must be able to run this file and its static imports. The WebJar has these twice, in document.js and among its modules,
-// so they may have no state of their own.
+// so they cannot share state with the modules.
 
 import type { FormValue } from "../forms/options.js";
 import type { Container } from "../thalweg.js";

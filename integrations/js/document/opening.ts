@@ -1,7 +1,7 @@
 // Opens the documents of thalweg-document. The cache repeats a failed opening, and closes a left document once its work is saved.
 
 import { noteOversized } from "../internal/oversized.js";
-import { isOfOtherUser, setOfOtherUser } from "../stores/authors.js";
+import { isOfOtherUser, noteAuthor } from "../stores/authors.js";
 import { Cache, isTemporary } from "../stores/cache.js";
 import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
 import { checkLeftWork, userIdOf } from "../stores/logins.js";
@@ -87,7 +87,7 @@ function mayTakeOver(container: Container, responses: Promise<Responses>): Promi
     return responses.then(({ token }) => {
         const isAuthor = userIdOf(token) === detailsOf(container).user;
         if (isAuthor) {
-            setOfOtherUser(work, false);
+            noteAuthor(work);
             checkLeftWork(work);
         }
         return isAuthor;

@@ -21,16 +21,23 @@ const identityOf = ({ userId, client, tokenProvider }: Author): Author => ({ use
 
 export const isOfOtherUser = (work: Author): boolean => ofOtherUsers.has(work);
 
-export function setOfOtherUser(work: Author, isOther: boolean): void {
-    if (isOther) {
-        ofOtherUsers.add(work);
-    } else if (ofOtherUsers.delete(work)) {
-        // Its author has logged in again, after the user of the last document.
+/** Notes that the backend has named another user than the author of some work. */
+export function noteOtherUser(work: Author, userId: unknown): void {
+    ofOtherUsers.add(work);
+    last = { ...identityOf(work), userId };
+}
+
+/** Notes that it has named the author, who may have logged in again after the user of the last document. */
+export function noteAuthor(work: Author): void {
+    if (ofOtherUsers.delete(work)) {
         last = identityOf(work);
     }
 }
 
 function isSame(work: Author, viewer: Author): boolean {
+    if (isOfOtherUser(work)) {
+        return work.userId !== undefined && work.userId === viewer.userId;
+    }
     const [one, other] = work.client && viewer.client ? [work.client, viewer.client] : [work.tokenProvider, viewer.tokenProvider];
     // One person can have another id in each document of a client. A document with work closes when it gets another user's token.
     if (one !== undefined && one === other && !work.closed) {
@@ -41,8 +48,8 @@ function isSame(work: Author, viewer: Author): boolean {
 
 /** Returns whether some work belongs to the user of a document, by default of any that the page shows or has shown last. */
 export function belongsTo(work: Author, viewer?: Author): boolean {
-    const present = viewer ? [viewer] : viewers.size > 0 ? Array.from(viewers, ({ author }) => author) : [last ?? {}];
-    return present.some((each) => each === work || !isOfOtherUser(work) && isSame(work, each));
+    const present = viewer ? [viewer] : viewers.size > 0 ? Array.from(viewers, ({ author }) => author) : [last ?? work];
+    return present.some((each) => each === work || isSame(work, each));
 }
 
 /** Counts an author as the user of the page until the returned function is called. */

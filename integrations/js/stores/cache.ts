@@ -97,7 +97,8 @@ class Entry<T> implements Wanted {
         const open = () => (this.#left || this.#owner.earlier().length === 0 ? anew() : this.#takeOver().then((value) => value ?? anew()));
         const state = await (after ? after.then(open, open) : open()).then((value) => ({ value }), (error: unknown) => ({ error }));
         this.#settle(state);
-        if (!("error" in state && isTemporary(state.error))) {
+        // After 401, the page asks its own user to log in again.
+        if (!("error" in state) || !isTemporary(state.error) && (state.error as { status?: unknown } | undefined)?.status !== UNAUTHORIZED) {
             checkLeftWork(this.work);
         }
     }

@@ -2,7 +2,7 @@
 
 import { storesOf, workHooksOf } from "../internal/hooks.js";
 import type { TokenProvider, TokenRequest } from "../thalweg.js";
-import { isOfOtherUser, setOfOtherUser } from "./authors.js";
+import { isOfOtherUser, noteAuthor, noteOtherUser } from "./authors.js";
 import { pageChanged, trackedWork, type DocumentWork } from "./work.js";
 
 /* As long as `backendTokens` waits. Another provider may never answer without a connection. */
@@ -76,7 +76,11 @@ async function check(work: DocumentWork): Promise<boolean> {
         // Some providers give the same person another id in each token. A client finds that out itself, but a session does not.
         const isOther = answer.userId !== author
             && (answer.refused || work.container !== undefined || ((await ask(provider, request!))?.userId ?? answer.userId) === answer.userId);
-        setOfOtherUser(work, isOther);
+        if (isOther) {
+            noteOtherUser(work, answer.userId);
+        } else {
+            noteAuthor(work);
+        }
         pageChanged();
     }
     return answer?.refused !== true && !isOfOtherUser(work);
