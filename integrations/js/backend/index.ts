@@ -1,6 +1,7 @@
 // Connects pages to the routes of their backend, such as those of the Spring Boot starter.
 
 import { setMultiTenant } from "../internal/hooks.js";
+import { noteGivenLanguage } from "../internal/language.js";
 import { giveBackend, JSON_HEADERS } from "../internal/starter.js";
 import type { TokenProvider } from "../thalweg.js";
 
@@ -12,7 +13,15 @@ export interface BackendRequestOptions {
     readonly fetch?: (url: string, init: RequestInit) => Promise<Response>;
 }
 
-export interface BackendTenantOptions extends BackendRequestOptions {
+export interface BackendTokenOptions extends BackendRequestOptions {
+    /**
+     * The page's language, such as `de-CH`. A `RowLink` then words the messages of Bean Validation in it, and the elements translate the
+     * link's own reasons. A preloaded token needs it as the parameter `language`, after `document`.
+     */
+    readonly language?: string | undefined;
+}
+
+export interface BackendTenantOptions extends BackendTokenOptions {
     /**
      * The tenant whose documents the page shows. By default, the backend names that of the user. If the backend has several
      * tenants, a page needs this option to start while the backend is unreachable.
@@ -108,14 +117,17 @@ export async function backendOptions(base = "/thalweg", options: BackendTenantOp
  *
  * @param base the URL below which the backend has the route `token`; absolute outside of browsers
  */
-export function backendTokens(base = "/thalweg", options: BackendRequestOptions = {}): TokenProvider {
+export function backendTokens(base = "/thalweg", options: BackendTokenOptions = {}): TokenProvider {
     const url = route(base, "token");
+    const { language = "" } = options;
+    if (typeof language !== "string") throw new TypeError(`language must be a string, was ${String(language)}`);
+    if (language) noteGivenLanguage();
     return {
         async fetchToken({ tenantId: requested, documentId, anyTenant }) {
             const tenantId = anyTenant ? undefined : requested;
             // Such a token could create any document. After this refusal, `open` asks for that of its id.
             if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
-            const plain = `${url}?document=${encodeURIComponent(documentId)}`;
+            const plain = `${url}?document=${encodeURIComponent(documentId)}${language && `&language=${encodeURIComponent(language)}`}`;
             const fits = (body: Body) => !tenantId || (tenantOf(String(body.token)) ?? tenantId) === tenantId;
             const named = tenantId ? `${plain}&tenant=${encodeURIComponent(tenantId)}` : plain;
             const { token } = await get(named, options, TIMEOUT_MILLIS, { url: plain, fits });

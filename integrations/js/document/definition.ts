@@ -85,7 +85,8 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             if (!name || !isRecent()) {
                 throw new Error(name ? "Thalweg does not support this browser" : "thalweg-document needs the attribute name");
             }
-            const ask = () => request(name, tenant, importSchema);
+            const language = (this.closest("[lang]") ?? document.documentElement).getAttribute("lang") ?? undefined;
+            const ask = () => request(name, tenant, language, importSchema);
             const first = ask();
             preloadContents(name, tenant, first);
             const element = load("document/element.js");

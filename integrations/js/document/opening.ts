@@ -35,6 +35,8 @@ interface Connection {
     readonly client: ThalwegClient;
     /** The tokens that have been fetched for the documents that are being opened. */
     readonly tokens: Map<string, string>;
+    /** Fetches all other tokens. */
+    backend: TokenProvider;
 }
 
 /* Each edit of a text writes its whole column. */
@@ -53,12 +55,14 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
     if (!connection) {
         const tokens = new Map<string, string>();
         const tokenProvider: TokenProvider = { fetchToken(request) {
-            return (request.refresh ? undefined : tokens.get(request.documentId)) ?? options.tokenProvider.fetchToken(request);
+            return (request.refresh ? undefined : tokens.get(request.documentId)) ?? connection!.backend.fetchToken(request);
         } };
         const client = new Client({ ...options, tokenProvider });
         // The cache calls `open`, but only the link may create a document.
-        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens });
+        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens, backend: options.tokenProvider });
     }
+    // With Turbo and htmx, a page can also change its language.
+    connection.backend = options.tokenProvider;
     return connection;
 }
 

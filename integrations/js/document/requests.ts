@@ -73,12 +73,14 @@ function fetched(url: string): () => Promise<Linked> {
 }
 
 /** Rejects like `backendOptions`, with `status` and `retryable`. */
-export async function request(name: string, tenant: string | undefined, importSchema: ImportSchema | undefined): Promise<Responses> {
+export async function request(name: string, tenant: string | undefined, language: string | undefined,
+    importSchema: ImportSchema | undefined): Promise<Responses> {
     const backend = starterPath();
     const fetch = givenBackend()?.fetch;
+    const given = { language, ...fetch && { fetch } };
     const url = `${backend}/schema?${new URLSearchParams({ document: name, ...tenant && { tenant } })}`;
-    const token = Promise.resolve(backendTokens(backend, fetch && { fetch }).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false }));
-    const options = backendOptions(backend, { tenant, ...fetch && { fetch } });
+    const token = Promise.resolve(backendTokens(backend, given).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false }));
+    const options = backendOptions(backend, { tenant, ...given });
     const linked = importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`);
     options.catch(() => {});
     // The token's refusal is the one that explains most.

@@ -7,6 +7,7 @@ import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { pageChanged, workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
+import { linkReason } from "../link-reasons.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
@@ -35,7 +36,7 @@ export function closingText({ status, reason }: NonNullable<Status["closed"]>, t
     // The starter words this for users if a linked row is missing or unreadable.
     const row = status === 403 && /This record .+/.exec(reason);
     if (row) {
-        return `${row[0]}.`;
+        return linkReason(row[0], texts) ?? `${row[0]}.`;
     }
     // Deleting a document also revokes its tokens, so the status does not tell which has happened.
     return status === 403 || status === 404 ? texts.reasonNoAccess
