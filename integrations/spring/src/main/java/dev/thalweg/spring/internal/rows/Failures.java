@@ -46,7 +46,7 @@ final class Failures {
         return causes(failure).anyMatch(cause -> switch (cause) {
             // MariaDB's driver calls every unknown state transient, also that of a trigger.
             case SQLException sql when sql.getSQLState() != null ->
-                    TRANSIENT_STATES.stream().anyMatch(sql.getSQLState()::startsWith)
+                    TRANSIENT_STATES.stream().anyMatch(sql.getSQLState()::startsWith) || isOutdatedPlan(sql)
                             || (sql.getSQLState().equals("HY000") && TRANSIENT_CODES.contains(sql.getErrorCode()));
             default -> cause instanceof SQLTransientException || cause instanceof SQLRecoverableException
                     || cause instanceof ConcurrencyFailureException || cause instanceof QueryTimeoutException
@@ -57,6 +57,11 @@ final class Failures {
                     || (cause.getClass().getName().equals("org.hibernate.TransactionException")
                             && cause.getCause() == null);
         });
+    }
+
+    /* In PostgreSQL, each prepared query fails once after a migration has changed the type of one of its columns. */
+    private static boolean isOutdatedPlan(SQLException failure) {
+        return "0A000".equals(failure.getSQLState()) && String.valueOf(failure.getMessage()).contains("cached plan");
     }
 
     /** Returns whether a concurrent transaction has won, so that another attempt need not wait. */
