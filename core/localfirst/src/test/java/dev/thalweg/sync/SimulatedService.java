@@ -18,6 +18,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.platform.Timeouts;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.platform.internal.WakeUps;
 import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.sync.internal.HubConnection;
@@ -55,6 +56,7 @@ final class SimulatedService {
     int maxBody = Integer.MAX_VALUE;
     /** All connections that were ever opened. */
     final List<Line> lines = new ArrayList<>();
+    final List<WakeUps.Listener> sleepers = new ArrayList<>();
     final List<Http.Request> requests = new ArrayList<>();
     private final List<Alarm> alarms = new ArrayList<>();
     private double now = 1_000_000_000;
@@ -129,7 +131,13 @@ final class SimulatedService {
      * @param ahead how far its clock is ahead, in milliseconds
      */
     Platform machine(double ahead) {
-        Timers timers = new Timers() {
+        class Clock implements Timers, WakeUps {
+            @Override
+            public Subscription onWakeUp(WakeUps.Listener listener) {
+                sleepers.add(listener);
+                return () -> sleepers.remove(listener);
+            }
+
             @Override
             public double now() {
                 return now + ahead;
@@ -139,7 +147,7 @@ final class SimulatedService {
             public Subscription schedule(double delayMillis, Runnable task) {
                 return after(delayMillis, task);
             }
-        };
+        }
         Ids ids = new Ids() {
             @Override
             public String uuid() {
@@ -151,7 +159,7 @@ final class SimulatedService {
                 return 0.5;
             }
         };
-        return new Platform(timers, ids, Line::new, this::send);
+        return new Platform(new Clock(), ids, Line::new, this::send);
     }
 
     private void send(Http.Request request, Outcome<Http.Response> outcome) {

@@ -17,6 +17,7 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import dev.thalweg.platform.internal.WakeUps;
 import dev.thalweg.replication.StreamExtent;
 import dev.thalweg.sync.internal.Frames;
 import java.util.ArrayList;
@@ -349,6 +350,19 @@ class SyncSocketTest {
         service.pass(15_000);
         assertThat(service.lines).hasSize(2);
         assertThat(ada.session.acknowledgedEvents()).isEqualTo(3);
+    }
+
+    @Test
+    void aWakeUpFindsALostConnectionAndKeepsAWorkingOne() {
+        Typist ada = new Typist("ada");
+        Typist bob = new Typist("bob");
+        service.lines.get(0).lost = true;
+        bob.type("abc");
+        service.sleepers.forEach(WakeUps.Listener::wokeUp);
+        service.pass(10_000);
+        assertThat(ada.text.text()).isEqualTo("abc");
+        assertThat(service.lines).hasSize(3);
+        assertThat(service.sleepers).hasSize(2);
     }
 
     @Test
