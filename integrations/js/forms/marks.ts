@@ -131,7 +131,11 @@ export class Note {
             if (!own) {
                 setAttribute(this.#element, "role", this.kind === "error" ? "alert" : "");
                 this.insert(this.#element);
-                this.#endOverlay = this.kind === "editor" ? overlay(this.#element as HTMLElement, this.controls.at(-1)!) : undefined;
+            }
+            if (!own && this.kind === "editor") {
+                // Its place depends on its size.
+                this.#element.textContent = text;
+                this.#endOverlay = overlay(this.#element as HTMLElement, this.controls.at(-1)!);
             }
         }
         if (this.#element && this.#element.textContent !== text) {

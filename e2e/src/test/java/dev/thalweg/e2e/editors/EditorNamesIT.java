@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.e2e.support.WebDriver;
 import dev.thalweg.protocol.Scopes;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the name of a user who is in a field appears. */
 @Tag("interop")
@@ -50,6 +53,24 @@ class EditorNamesIT extends OrderForms {
         style(ada, "form { width: 300px; height: 200px; overflow: auto } label, textarea { display: block; width: 90% } ul { height: 900px }");
         ada.evaluate("document.forms[0].scrollTop = 40");
         ada.waitForCondition(() -> control(ada, "notes").evaluate(IS_ON_THE_EDGE).equals(true));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"geckodriver", "WebKitWebDriver"})
+    void aNameMovesNoControlInOtherBrowsers(String program) throws Exception {
+        Page bob = open("plain", "Bob", Scopes.ALL);
+        try (WebDriver ada = WebDriver.start(program)) {
+            ada.open(address("plain") + "?url=" + service.address() + "&id=" + id + "&token=" + token("Ada", Scopes.ALL));
+            bob.waitForCondition(() -> ada.evaluate("String(!!window.order)").equals("true"));
+            ada.evaluate("document.head.appendChild(document.createElement('style')).textContent = '" + LAYOUTS.get(1) + "'");
+            String places = ada.evaluate(PLACES);
+
+            control(bob, "notes").focus();
+
+            bob.waitForCondition(() -> ada.evaluate("String(!!document.querySelector('.thalweg-editor'))").equals("true"));
+            assertEquals(places, ada.evaluate(PLACES));
+            assertEquals("true", ada.evaluate("String((" + IS_ON_THE_EDGE + ")(document.forms[0].notes))"));
+        }
     }
 
     @Test
