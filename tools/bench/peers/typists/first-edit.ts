@@ -15,6 +15,8 @@ import { initialContent } from "./prose.ts";
 import { startService } from "./service.ts";
 import { repository, settings } from "./settings.ts";
 import { TENANT, token } from "./tokens.ts";
+import { starterViewer, yjsViewer } from "./viewers.ts";
+import { LIST_PATH, warmViews } from "./views.ts";
 
 const NETWORKS = [{ megabits: 1.6, roundTrip: 150, slowdown: 4 }, { megabits: 20, roundTrip: 40, slowdown: 1 }];
 const ALL_PAGES: { title: string; id: string; product: "yjs" | "thalweg" | "starter"; rendered?: boolean }[] = [
@@ -75,6 +77,8 @@ const origin = createServer({ keepAliveTimeout: 60_000 }, async (request, respon
   if (pathname.endsWith(".html")) {
     response.writeHead(200, { "Content-Type": "text/html", "Content-Encoding": "br", "Cache-Control": "no-store" })
       .end(await render(Number.parseInt(pathname.slice(1)), searchParams.get("entry")));
+  } else if (pathname === LIST_PATH) {
+    response.writeHead(200, { "Content-Type": "text/html" }).end('<!doctype html><link rel="icon" href="data:,">');
   } else if (files.has(pathname)) {
     response.writeHead(200, { "Content-Type": "text/javascript", "Content-Encoding": "br", "Cache-Control": "max-age=31536000, immutable" })
       .end(files.get(pathname));
@@ -145,7 +149,7 @@ const seconds = (millis: number) => (millis / 1000).toFixed(2);
 const MOMENTS = ["visible", "typing", "stored"] as const;
 const tables: string[] = [];
 let entry = 1000;
-for (const { megabits, roundTrip, slowdown } of NETWORKS) {
+for (const { megabits, roundTrip, slowdown } of settings.rounds > 0 ? NETWORKS : []) {
   const link = await startLink(port, megabits, roundTrip);
   const results = PAGES.map(() => ({ first: [] as Times[], again: [] as Times[], bytes: [] as number[], early: [] as number[], requests: [] as number[] }));
   for (let round = 1; round <= settings.rounds; round++) {
@@ -181,6 +185,16 @@ for (const { megabits, roundTrip, slowdown } of NETWORKS) {
   tables.push([`| ${megabits} Mbit/s, ${roundTrip} ms, ${100 / slowdown} % of the CPU | until bound: requests | kB | until stored: kB `
     + "| first visit: visible, s | accepts typing, s | stored, s | next visit: visible, s | accepts typing, s | stored, s |",
   `| --- |${" --: |".repeat(9)}`, ...rows].join("\n"));
+}
+// The pages with the tag, and those of Yjs that are like them.
+const viewed = PAGES.map((page, index) => ({ ...page, path: `/${index}.html` }))
+  .filter(({ id, product, rendered }) => id in ROWS && product !== "thalweg" && !rendered);
+if (settings.viewRounds > 0 && viewed.length > 0) {
+  tables.push(await warmViews(await Promise.all(viewed.map(async ({ title, id, product, path }) => ({
+    title, id, product, path,
+    view: product === "yjs" ? yjsViewer(hocuspocus.port, id) : await starterViewer(starter, `${id}-${ROWS[id]}`),
+    stored: async () => JSON.stringify(await backends[product](id)),
+  }))), port, newPage, () => ++entry));
 }
 console.log(tables.join("\n\n"));
 await browser.close();

@@ -7,7 +7,7 @@ const BURST = INITIAL_WINDOW / 2;
 
 const at = (time: number, task: () => void) => setTimeout(task, Math.max(0, time - performance.now()));
 
-interface Link {
+export interface Link {
   port: number;
   /** Those that it has begun to send to clients. */
   bytes: number;

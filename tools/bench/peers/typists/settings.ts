@@ -25,6 +25,8 @@ const { values } = parseArgs({
     rounds: { type: "string", default: "3" },
     // For first-edit.ts.
     only: { type: "string", default: "" },
+    "view-rounds": { type: "string", default: "7" },
+    views: { type: "string", default: "1000" },
     // For text-return.ts.
     keys: { type: "string", default: "100+3000,5000+5000" },
     // For contract.ts.
@@ -56,6 +58,8 @@ export const settings = {
   keys: values.keys.split(","),
   rounds: Number(values.rounds),
   only: new RegExp(values.only),
+  viewRounds: Number(values["view-rounds"]),
+  views: Number(values.views),
   pages: Number(values.pages),
   threads: Number(values.threads),
   photos: Number(values.photos),
