@@ -76,6 +76,7 @@ await ada.locator("thalweg-threads").getByText("Yes, it is").waitFor();
 await ada.screenshot({ path: `${screenshots}/shared-page.png`, fullPage: true, animations: "disabled" });
 
 const elsewhere = await logIn("bob");
+elsewhere.on("websocket", () => errors.push("the logout has disconnected the user's other session"));
 const logout = await (await bob.request.get(`${url}/logout`)).text();
 await bob.request.post(`${url}/logout`, { form: { _csrf: logout.match(/name="_csrf"[^>]* value="([^"]+)"/)[1] } });
 await bob.locator("thalweg-status").getByText("Your session has ended").first().waitFor();
