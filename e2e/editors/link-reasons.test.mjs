@@ -1,0 +1,49 @@
+// The translations of the reasons that a RowLink writes.
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync } from "node:fs";
+import { test } from "node:test";
+import { JSDOM } from "jsdom";
+import { backendTokens } from "thalweg/backend";
+import { messages } from "thalweg/elements";
+import { formText } from "./node_modules/thalweg/elements/forms.js";
+
+const SOURCES = "../../integrations/spring/src/main/java/dev/thalweg/spring/internal/rows";
+const TOO_LONG = "This value is too long";
+
+const shown = (reason, lang) => formText({ reason, code: "row-invalid-value" }, new JSDOM(`<html lang="${lang}">`).window.document.documentElement);
+
+test("a page that has named no language keeps the link's sentences", () => {
+    assert.equal(shown(TOO_LONG, "de"), TOO_LONG);
+});
+
+test("the option language is sent with each request for a token", async () => {
+    const urls = [];
+    const fetch = async (url) => (urls.push(url), Response.json({ token: "signed" }));
+    await backendTokens("http://shop.test/thalweg", { fetch, language: "de-CH" }).fetchToken({ tenantId: "acme", documentId: "part-1" });
+    assert.deepEqual(urls, ["http://shop.test/thalweg/token?document=part-1&language=de-CH&tenant=acme"]);
+    assert.throws(() => backendTokens("http://shop.test/thalweg", { language: 7 }), /language must be a string, was 7/);
+});
+
+test("each complete sentence in the link's sources has a translation", () => {
+    const sentences = readdirSync(SOURCES).flatMap((file) => [...readFileSync(`${SOURCES}/${file}`, "utf8")
+        .matchAll(/(?:Rejected\.[A-Z_]+|Field|\.field\)),\s+"([A-Z][^"]+)"\)|(?:->|return) "([A-Z][^"]+)";/g)].map((match) => match[1] ?? match[2]));
+    assert.ok(sentences.length > 20, `only ${sentences.length} sentences were found`);
+    assert.deepEqual(sentences.filter((each) => shown(each, "de") === each), []);
+});
+
+test("so have the sentences with names and values", () => {
+    assert.deepEqual(["lines.price cannot be changed here", "lines.total cannot be set here", "Rows of lines cannot be deleted here",
+        "'1e3' is not a whole number from -9223372036854775808 to 9223372036854775807 without leading zeros",
+        "+12000-01-01 is not in the years 1 to 9999", "This text cannot be edited here, because it would lose <figure>",
+        "This record cannot be read, because city is empty in the database", "This record does not exist or has been deleted",
+        "This version cannot be restored, because that would delete rows of lines", "This version cannot be restored, because that would empty body",
+    ].filter((each) => shown(each, "de") === each), []);
+    assert.match(shown("This change cannot be saved, because it would also change or move the template tag {{#if due}}", "de"), /^Diese .+: \{\{#if due\}\}$/);
+});
+
+test("English stays exact, a page can add a language, and the reasons of hooks stay", () => {
+    assert.equal(shown("lines.price cannot be changed here", "en"), "lines.price cannot be changed here");
+    messages.fr = { linkTooLong: "Cette valeur est trop longue." };
+    assert.deepEqual([shown(TOO_LONG, "fr-CA"), shown("This choice is not available", "fr")], ["Cette valeur est trop longue.", "This choice is not available"]);
+    assert.deepEqual(["Paid invoices cannot be changed here", "This value is too long for a label"].filter((each) => shown(each, "de") !== each), []);
+});
