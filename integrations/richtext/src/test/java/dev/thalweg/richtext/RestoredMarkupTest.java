@@ -60,6 +60,14 @@ class RestoredMarkupTest {
     }
 
     @Test
+    void aCutAndItsPasteAreUndoneAtOnceAfterAColleagueHasTyped() {
+        column.replace(ADA, "Costs 120 euros", "Costs euros");
+        column.replace(ADA, "Quiet motor", "Quiet 120 motor");
+        column.replace(BOB, "Garden", "Pond");
+        assertThat(column.set(ADA, first.replace("Garden", "Pond"))).isEqualTo(PAGE.replace("Garden", "Pond"));
+    }
+
+    @Test
     void anotherUserGetsNoRemovedMarkup() {
         column.replace(ADA, "<p>Mind the seal</p>", "");
         assertThat(column.set(BOB, first)).contains("Mind the seal").doesNotContain("onclick", "term");

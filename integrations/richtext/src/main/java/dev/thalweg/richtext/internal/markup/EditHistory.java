@@ -142,8 +142,10 @@ public final class EditHistory {
     /* Returns the reversals at the place of an edit, if they bring the export nearer to what the edit has made of it. */
     private static List<Reversal> inPlace(List<Reversal> reversals, String before, String after, Splice edit) {
         List<Reversal> here = reversals.stream().filter(each -> each.export.touches(edit)).toList();
-        return here.isEmpty() || distance(Splice.ofWords(apply(here.stream().map(Reversal::export).toList(), before),
-                after)) >= distance(edit) ? List.of() : here;
+        String reverted = apply(here.stream().map(Reversal::export).toList(), before);
+        // The undo of a move gains and loses no terms.
+        return !here.isEmpty() && (reverted.equals(after) || distance(Splice.ofWords(reverted, after)) < distance(edit))
+                ? here : List.of();
     }
 
     /* Returns the reversals of a user's latest bursts, if together they change the length as an edit does. */
