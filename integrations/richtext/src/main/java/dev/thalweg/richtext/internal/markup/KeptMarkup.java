@@ -85,7 +85,7 @@ public final class KeptMarkup {
             Revised near = reviseExcerpt(lines, earlier, before, after, boundaries, rewriter(earlier)::unchanged);
             return withLineEnds(column, near == null ? new Revised(earlier, Boundaries.NONE, null) : near);
         }
-        EditHistory.Reverted reverted = history.revert(user, lines, before, after);
+        Reversals.Reverted reverted = new Reversals(history, user).revert(lines, before, after);
         if (reverted == null) {
             return null;
         }

@@ -35,7 +35,7 @@
  * cut. If the result does not fit between the other pieces, the steps run again on the whole column, within the
  * {@code ColumnLimits}.
  *
- * <p>If a burst <b>brings back</b> what its user has removed, {@code EditHistory} first reverts that removal in the column.
+ * <p>If a burst <b>brings back</b> what its user has removed, {@code Reversals} first reverts that removal in the column.
  * The steps then find the content with its markup. The restore of a version does the same for the removals of all users.
  *
  * <h2>Terms</h2>
