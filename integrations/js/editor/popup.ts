@@ -6,7 +6,7 @@ import type { EditorMessages } from "../elements/messages/editor.js";
 import type { Messages } from "../elements/messages/index.js";
 import { randomId } from "../internal/hash.js";
 import { followTarget, selected } from "./target.js";
-import { labelOf, type Action, type Menu, type Question } from "./tools.js";
+import { labelOf, type Action, type Menu, type Question } from "./kinds.js";
 
 const HIGHLIGHT = "thalweg-editor-selection";
 

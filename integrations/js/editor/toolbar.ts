@@ -7,7 +7,9 @@ import { insertImages } from "../images/prosemirror.js";
 import { CHEVRON } from "./icons.js";
 import { moveFocus, perform, Popup, type Texts } from "./popup.js";
 import { leaveFullScreen } from "./screen.js";
-import { labelOf, LINK, toolsOf, type Tool } from "./tools.js";
+import { labelOf, type Tool } from "./kinds.js";
+import { LINK } from "./questions.js";
+import { toolsOf } from "./tools.js";
 
 const isApple = () => /Mac|iP/.test(navigator.platform);
 
