@@ -91,7 +91,7 @@ final class LinkedTexts {
                 texts.stream().filter(known::isOversized).sorted().map(name -> TOO_LARGE + name)).toList();
     }
 
-    List<String> without(Set<String> texts, List<String> scopes) {
+    private List<String> without(Set<String> texts, List<String> scopes) {
         return texts.isEmpty() ? scopes : scopes.stream()
                 .flatMap(scope -> scope.equals(Scopes.WRITE) ? parts.stream().map(part -> WriteScopes.PART + part)
                         : Stream.of(scope))

@@ -115,11 +115,6 @@ final class TextColumns {
      * @throws Outdated if it would revert a change of other code
      */
     @Nullable
-    String edited(Table.Text text, String before, String after, String value) {
-        return edited(text, before, after, value, false);
-    }
-
-    @Nullable
     String edited(Table.Text text, String before, String after, String value, boolean restores) {
         Pair pair = agreeing(text, before, value);
         if (pair == null) {
