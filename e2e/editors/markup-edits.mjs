@@ -28,14 +28,23 @@ function generator(seed) {
     };
 }
 
-/* Each edit has the most characters that are selected for it. */
-function edits(editor, random) {
+/* Each edit has the most characters that are selected for it. A move calls `record` between its cut and its paste. */
+function edits(editor, random, record, moves) {
     const any = (values) => values[random(values.length)];
     const type = (text) => editor.view.dispatch(editor.state.tr.insertText(text));
     const command = (name, length, ...parameters) => [name, length, () => editor.commands[name](...parameters)];
     const key = (name, length) => [name, length, () => input.press(editor, name)];
     const typing = ["type", 0, () => type(any(["ж", " жж", "ж ", " ", "😀"]))];
-    return [typing, typing, typing, typing, ["replace", 9, () => type("жж")], ["markup", 2, () => type(any(HOSTILE))],
+    const move = ["move", 60, async () => {
+        if (random(2) === 0) {
+            selectBlocks(editor, random);
+        }
+        await input.press(editor, "Control+x");
+        record("cut");
+        select(editor, random, 0);
+        await input.press(editor, "Control+v");
+    }];
+    return [...Array(moves).fill(move), typing, typing, typing, typing, ["replace", 9, () => type("жж")], ["markup", 2, () => type(any(HOSTILE))],
         key("Enter", 0), key("Enter", 0), key("Enter", 0), key("Backspace", 0), key("Backspace", 0), key("Delete", 0),
         command("deleteSelection", 8), command("deleteSelection", 60), command("setHardBreak", 0), command("undo", 0),
         command("toggleBold", 25), command("toggleItalic", 8), command("unsetAllMarks", 20), command("setColor", 12, "#008000"),
@@ -62,6 +71,16 @@ function select({ state, view }, random, length) {
     view.dispatch(state.tr.setSelection(TextSelection.between(at(from), at(from + (length && 1 + random(length))))));
 }
 
+/* Selects from the start of a block to the end of the same or a later one, or to the start of the next. */
+function selectBlocks({ state: { doc, selection, tr }, view }, random) {
+    const edges = [];
+    doc.nodesBetween(selection.from, doc.content.size, (node, position) =>
+        void (node.isTextblock && edges.push(position + 1, position + 1 + node.content.size)));
+    if (edges.length > 0) {
+        view.dispatch(tr.setSelection(TextSelection.create(doc, edges[0], edges[1 + random(Math.min(edges.length - 1, 12))])));
+    }
+}
+
 /* Returns the texts of the top-level blocks that are equal at both ends of two documents. */
 function untouched(before, after) {
     const count = (old, now) => Math.max(0, [...old, null].findIndex((node, i) => !node || !now[i]?.eq(node)));
@@ -71,7 +90,7 @@ function untouched(before, after) {
         .map((node) => node.textBetween(0, node.content.size, " ", " "));
 }
 
-async function chain({ name, contents }, seed) {
+async function chain({ name, contents, isTemplate }, seed) {
     const random = generator(seed);
     const text = new TextDocument("ada");
     text.collaborative().apply(contents);
@@ -84,18 +103,23 @@ async function chain({ name, contents }, seed) {
     });
     await new Promise((resolve) => editor.on("create", resolve));
     const steps = [];
+    let { doc } = editor.state;
+    function record(edit, inWords = false) {
+        steps.push({ edit, inWords, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
+        doc = editor.state.doc;
+    }
     function undoAll() {
-        const { doc } = editor.state;
         for (let count = 0; count < 5 * EDITS && editor.can().undo(); count++) {
             editor.commands.undo();
         }
-        steps.push({ edit: "undo all", inWords: false, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
+        record("undo all");
     }
     for (let attempt = 0, made = 0; made < UNDONE_EDITS + EDITS && attempt < 10 * EDITS; attempt++) {
-        const all = edits(editor, random);
+        const all = edits(editor, random, record, isTemplate ? 30 : 3);
         const [edit, length, run] = all[random(all.length)];
         select(editor, random, length);
-        const { doc, selection } = editor.state;
+        const { doc: start, selection } = editor.state;
+        doc = start;
         try {
             await run();
         } catch (error) {
@@ -104,10 +128,10 @@ async function chain({ name, contents }, seed) {
                 throw error;
             }
         }
-        if (!editor.state.doc.eq(doc)) {
+        if (!editor.state.doc.eq(start) || doc !== start) {
             const inWords = edit === "type" && selection.empty
                 && Boolean(selection.$from.nodeBefore?.isText && selection.$from.nodeAfter?.isText);
-            steps.push({ edit, inWords, untouched: untouched(doc, editor.state.doc), contents: text.collaborative().contents() });
+            record(edit, inWords);
             if (++made <= UNDONE_EDITS) {
                 undoAll();
             }
@@ -120,7 +144,7 @@ async function chain({ name, contents }, seed) {
 
 const chains = [];
 for (const [index, text] of JSON.parse(readFileSync(process.argv[2], "utf8")).entries()) {
-    for (const seed of seeds(4)) {
+    for (const seed of seeds(text.isTemplate ? 12 : 4)) {
         chains.push(await chain(text, 1000 * seed + index));
     }
 }

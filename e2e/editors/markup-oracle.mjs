@@ -50,13 +50,13 @@ const TEMPLATE_TAG = /\{\{[^{}<]*}}|\{%[^%<]*%}|\$\{[^{}<]*}|<%[^%<]*%>|<\/?#[^<
 const betweenRows = (html) => html.match(/(?<=<(?:\/tr|table|tbody)[^>]*>[^<]*)\{\{[^{}<]*}}/g) ?? [];
 
 /* A tag that the editor still shows as one run of text, or has never shown, keeps its spelling and its place. */
-function* brokenTags({ before, after, previous, exported }) {
+function* brokenTags({ before, after, previous, exported, restored }) {
     const [was, is] = [previous, exported].map((html) => parse(html).nodes.filter(isShown).map((node) => node.data).join("\n"));
     for (const source of new Set(before.match(TEMPLATE_TAG))) {
         const shown = count(was, source) > 0;
         const kept = shown ? source : source.replace("</", "<").slice(0, -1);
         if ((shown || source.startsWith("</")) && count(is, kept) >= count(was, kept) && (count(after, source) < count(before, source)
-            || betweenRows(before).includes(source) && !betweenRows(after).includes(source))) {
+            || !restored && betweenRows(before).includes(source) && !betweenRows(after).includes(source))) {
             yield source;
         }
     }

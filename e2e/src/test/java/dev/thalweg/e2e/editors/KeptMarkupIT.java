@@ -10,6 +10,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.richtext.RichTextFormat;
+import dev.thalweg.richtext.internal.Attributes;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Applies seeded chains of Tiptap's edits to columns with markup of their own, and checks the results with another parser.
+ * The edits include cuts, pastes and restores. A template must still parse in its {@link TemplateEngine}.
  * {@code -Dthalweg.markup.values} names another folder with values. The edits are left in {@code e2e/target/markup}.
  */
 @Tag("interop")
@@ -41,7 +44,10 @@ class KeptMarkupIT {
     private static final KeptMarkup MARKUP = new KeptMarkup(RichTextFormat.forKeptMarkup());
     /* Some edits are inside a formula or raw text, or would break a template tag, and must be refused. */
     private static final int MAX_REFUSED_PERCENT = 3;
+    /* In the values of a template engine, half of the edits are moves, and a third of the text is tags. */
+    private static final int MAX_REFUSED_TEMPLATE_PERCENT = 15;
     private static final int MIN_UNDONE_PERCENT = 98;
+    private static final String RESTORE = "restore";
     private static final Pattern UNDONE = Pattern.compile("undone [a-z ]+: (\\d+) of (\\d+)");
     private static final Pattern WORD = Pattern.compile("(?<=[ >])\\p{L}{4,}(?=[ .,][^<>]*<|<)");
 
@@ -51,6 +57,8 @@ class KeptMarkupIT {
     private final Map<String, String> values = new TreeMap<>();
     private final List<JsonValue> applied = new ArrayList<>();
     private final List<JsonValue> refused = new ArrayList<>();
+    private final List<String> unparsable = new ArrayList<>();
+    private int parsedTemplates;
 
     @Test
     void editsKeepOtherMarkupAndAddNoCode() throws IOException, ProtocolException {
@@ -72,7 +80,9 @@ class KeptMarkupIT {
             play((JsonObject) chain);
         }
         write(folder.resolve("refused.json"), refused);
-        System.out.println(applied.size() + " edits were applied, and " + refused.size() + " refused");
+        System.out.println(applied.size() + " edits were applied, and " + refused.size() + " refused. Of templates, "
+                + count(applied, true) + " were applied, " + parsedTemplates + " parsed, and " + count(refused, true)
+                + " refused");
         List<String> report = node(project, "markup-oracle.mjs",
                 write(folder.resolve("edits.json"), applied).toString())
                 .lines().toList();
@@ -82,8 +92,21 @@ class KeptMarkupIT {
             assertThat(100 * Integer.parseInt(counts.group(1)))
                     .isGreaterThanOrEqualTo(MIN_UNDONE_PERCENT * Integer.parseInt(counts.group(2)));
         });
-        assertThat(refused.size()).as("refused edits").isLessThanOrEqualTo(applied.size() * MAX_REFUSED_PERCENT / 100);
+        assertThat(unparsable).isEmpty();
+        assertThat(count(refused, false)).as("refused edits")
+                .isLessThanOrEqualTo(count(applied, false) * MAX_REFUSED_PERCENT / 100);
+        assertThat(count(refused, true)).as("refused edits of templates")
+                .isLessThanOrEqualTo(count(applied, true) * MAX_REFUSED_TEMPLATE_PERCENT / 100);
+        assertThat(parsedTemplates).isGreaterThanOrEqualTo(count(applied, true) / 2);
         assertThat(applied).hasSizeGreaterThan(5 * values.size());
+    }
+
+    private static int count(List<JsonValue> edits, boolean ofTemplates) {
+        return (int) edits.stream().filter(edit -> engineOf((JsonObject) edit).isPresent() == ofTemplates).count();
+    }
+
+    private static Optional<TemplateEngine> engineOf(JsonObject edit) {
+        return TemplateEngine.of(Attributes.string(edit, "name", ""));
     }
 
     private static String node(Path project, String... arguments) throws IOException {
@@ -107,7 +130,8 @@ class KeptMarkupIT {
                 .<JsonValue>map(each -> JsonObject.builder().put("insert", each.text())
                         .put("attributes", each.attributes()).build())
                 .toList();
-        return JsonObject.builder().put("name", name).put("contents", new JsonArray(contents)).build();
+        return JsonObject.builder().put("name", name).put("contents", new JsonArray(contents))
+                .put("isTemplate", TemplateEngine.of(name).isPresent()).build();
     }
 
     private void play(JsonObject chain) throws ProtocolException {
@@ -117,6 +141,7 @@ class KeptMarkupIT {
         assertThat(boundaries).as("%s is editable", chain.string("name")).isNotNull();
         State first = new State(value, export, boundaries, EditHistory.EMPTY);
         State state = first;
+        List<State> versions = new ArrayList<>();
         int count = 0;
         for (JsonValue each : chain.array("steps").values()) {
             JsonObject step = (JsonObject) each;
@@ -129,10 +154,28 @@ class KeptMarkupIT {
                     .build();
             if (undo && state != null) {
                 undoAfterColleague(state, after, edit);
+                restore(state, versions, edit);
                 save(state, after, "ada", edit.with("undo", JsonValue.of("alone")));
+            }
+            if (undo) {
+                versions.clear();
+            } else if (state != null) {
+                versions.add(state);
             }
             // The edits after a refused one would not have been made.
             state = undo ? first : state == null ? null : save(state, after, "ada", edit);
+        }
+    }
+
+    /* Each earlier version gets a column that it has had, although the edits since were those of another user. */
+    private void restore(State state, List<State> versions, JsonObject edit) {
+        for (State version : versions) {
+            if (!version.export.equals(state.export)) {
+                State restored = save(state, version.export, RESTORE, edit.with("untouched", new JsonArray(List.of())));
+                assertThat(restored).as("a restore before %s", edit.get("name")).isNotNull();
+                assertThat(versions).as("a restore before %s", edit.get("name"))
+                        .anyMatch(each -> each.export.equals(version.export) && each.column.equals(restored.column));
+            }
         }
     }
 
@@ -153,7 +196,7 @@ class KeptMarkupIT {
     /* Returns null if the edit is refused. */
     private State save(State state, String after, String user, JsonObject description) {
         KeptMarkup.Revised restored = MARKUP.restore(state.column, state.export, after, state.boundaries, state.history,
-                user);
+                user.equals(RESTORE) ? null : user);
         KeptMarkup.Revised revised = restored != null ? restored
                 : MARKUP.apply(state.column, state.export, after, state.boundaries, state.history);
         JsonObject edit = description.with("before", JsonValue.of(state.column))
@@ -164,8 +207,20 @@ class KeptMarkupIT {
             return null;
         }
         applied.add(edit.with("after", JsonValue.of(revised.column())));
+        engineOf(edit).ifPresent(engine -> parse(engine, state.column, revised.column(), after, edit));
         return new State(revised.column(), after, revised.boundaries(),
                 state.history.with(user, state.column, revised.column(), state.export, after));
+    }
+
+    private void parse(TemplateEngine engine, String before, String column, String export, JsonObject edit) {
+        String first = Attributes.string(edit, "first", "");
+        assertThat(engine.parses(first)).isTrue();
+        String shown = export.replace("&lt;", "<").replace("&gt;", ">").replace("&quot;", "\"").replace("&amp;", "&");
+        if (engine.parses(column)) {
+            parsedTemplates++;
+        } else if (engine.parses(before) && engine.looksRight(shown, first)) {
+            unparsable.add(edit.get("name") + "\n" + before + "\nbecame\n" + column);
+        }
     }
 
     private static String export(JsonArray contents) throws ProtocolException {
