@@ -115,6 +115,18 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.freemarker</groupId>
+      <artifactId>freemarker</artifactId>
+      <version>2.3.35</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.velocity</groupId>
+      <artifactId>velocity-engine-core</artifactId>
+      <version>2.4.1</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <!-- The classes of the browser programs, whose results on the JVM are compared. Without transitive dependencies. -->
       <groupId>dev.thalweg</groupId>
       <artifactId>thalweg-web</artifactId>
