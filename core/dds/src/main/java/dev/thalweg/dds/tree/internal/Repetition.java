@@ -106,7 +106,7 @@ final class Repetition {
         timeline.showTrunk(timeline.end());
         // The cells that are not made any more, and the cells before them.
         Map<Cell, @Nullable Cell> anchors = new HashMap<>();
-        // Only the rebuild of a linked tree narrows a schema. It may have replaced nodes, whose edits would have no effect.
+        // Only the rebuild of a linked tree narrows a schema. Edits of the nodes and fields that it removes would have no effect.
         boolean rebuilt = !validated.nodes().isEmpty() && SchemaRules.missing(forest.schema.schema(), validated) != null;
         validated = forest.schema.schema();
         for (Commit commit : timeline.pending) {
@@ -114,7 +114,7 @@ final class Repetition {
                 validateSchema(commit);
             } else if (rebuilt && editsRemoved(commit)) {
                 commit.changes.forEach(change -> skipCells(change, anchors));
-                discard(commit, "another client has changed the schema, and has removed the node of this edit");
+                discard(commit, "another client has changed the schema, and has removed the place of this edit");
             } else {
                 commit.changes.forEach(change -> validate(commit, change, anchors, true));
             }
@@ -127,7 +127,8 @@ final class Repetition {
         for (Step step : commit.steps()) {
             Node node = step.target == null ? step.node : step.target.owner;
             // The nodes that the commit builds do not exist yet, and so count as deleted.
-            if (node != null && forest.status(node) == TreeNode.Status.REMOVED) {
+            if (node != null && (forest.status(node) == TreeNode.Status.REMOVED || step.target instanceof Slot slot
+                    && node.kind() == TreeNode.Kind.OBJECT && forest.fieldOf(node, slot.key) == null)) {
                 return true;
             }
         }
