@@ -41,12 +41,6 @@ final class EditWriter {
         this.polls = polls;
     }
 
-    /** Called before a batch is applied. */
-    void prepare(Replica.Batch batch) {
-        batch.replica().companion(Shown.class, replica -> new Shown(tree.read(replica.container(), null, Set.of()),
-                tree.conflicts(replica.container()).isEmpty()));
-    }
-
     /**
      * Called before a batch is applied. After a deployment, it lets the rebuild of a tree go first, because rules would
      * reject even the edits of unchanged fields.

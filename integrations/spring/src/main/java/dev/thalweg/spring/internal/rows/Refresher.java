@@ -194,6 +194,8 @@ final class Refresher {
                         deferred.discard();
                     }
                 });
+                // The merge fails with the same reason, which would otherwise be logged for each token of a deployment.
+                Subscription unusedRejections = draft.onRejectedEdit(rejected -> {});
                 waitFor(draft.mergeIfUnchanged());
             }
             log(Level.INFO, document, changes, "gets a new form from its row");
