@@ -16,10 +16,13 @@ import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeSchema;
+import dev.thalweg.dds.tree.internal.TreeRebuild;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.NamedVersion;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.StoredEdit;
+import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.jvm.tree.TypeName;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.storage.Version;
@@ -37,6 +40,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The changes after a named version, when retention has deleted their operations. */
 class ComparedVersionsTest {
+    @TypeName("Product")
+    record First(String name, int weight, String note) {}
+
+    @TypeName("Product")
+    record Second(String name, String weight, boolean featured) {}
+
     private static int edit(SharedDocument<Container> document, Consumer<Container> edit) {
         document.edit(edit);
         get(document.synced());
@@ -112,6 +121,29 @@ class ComparedVersionsTest {
             assertFails(plan.ada.changes("plan", draft.sequenceNumber(), draft.sequenceNumber() + 1), 410,
                     "oldest available point");
             assertFails(plan.ada.pointAt("plan", Instant.now().minusSeconds(3600)), 410, "oldest available point");
+        }
+    }
+
+    @Test
+    void showTheValuesOfARebuiltTree() throws Exception {
+        var type = DocumentType.of(ContainerSchema.builder().object("form", SharedTree.TYPE).build());
+        var first = TreeTypes.of("shop", First.class);
+        var second = TreeTypes.of("shop", Second.class);
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            int from;
+            int to;
+            try (SharedDocument<Container> document = get(plan.ada.open("plan", type))) {
+                from = edit(document, container -> container.object("form", SharedTree.TYPE).initialize(first.schema(),
+                        first.content(new First("Pump", 7, "fragile"))));
+                to = edit(document, container -> TreeRebuild.apply(container.object("form", SharedTree.TYPE),
+                        second.schema(), second.content(new Second("Pump", "7.5", true))));
+            }
+            get(plan.ada.saveVersion("plan", "First", from));
+            get(plan.ada.saveVersion("plan", "Second", to));
+            forget(plan, to);
+            assertThat(describe(get(plan.ada.changes("plan", from, to)))).filteredOn(each -> !each.contains("SCHEMA"))
+                    .containsExactlyInAnyOrder(":SET form[weight] 7 \"7.5\"", ":SET form[featured] null true",
+                            ":REMOVE form[note] \"fragile\" null");
         }
     }
 
