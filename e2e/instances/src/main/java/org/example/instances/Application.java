@@ -11,6 +11,7 @@ import dev.thalweg.spring.AccessRevoker;
 import dev.thalweg.spring.EmbeddedServiceCustomizer;
 import java.io.IOException;
 import org.example.organizations.Organizations;
+import org.example.products.Products;
 import org.example.releases.Deployment;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -39,6 +40,10 @@ class Application {
     public static void main(String[] args) throws IOException {
         if (args.length > 0 && args[0].equals("releases")) {
             Deployment.run(args);
+            return;
+        }
+        if (args.length > 0 && args[0].equals("products")) {
+            Deployment.run(Products.Access.class, Products.RELEASES, args);
             return;
         }
         boolean organizations = args.length > 0 && args[0].equals("organizations");

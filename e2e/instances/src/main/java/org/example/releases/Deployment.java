@@ -23,6 +23,11 @@ public final class Deployment {
 
     /** @param settings those of all instances */
     public static void run(String[] settings) throws IOException {
+        run(Requests.class, RELEASES, settings);
+    }
+
+    /** Does the same for another application, which has some beans in all its releases. */
+    public static void run(Class<?> shared, List<Class<?>> releases, String[] settings) throws IOException {
         Map<String, ConfigurableApplicationContext> instances = new HashMap<>();
         var input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -31,7 +36,7 @@ public final class Deployment {
             if (previous != null) {
                 previous.close();
             }
-            instances.put(words[1], new SpringApplication(Requests.class, RELEASES.get(Integer.parseInt(words[0]) - 1))
+            instances.put(words[1], new SpringApplication(shared, releases.get(Integer.parseInt(words[0]) - 1))
                     .run(Stream.concat(Stream.of(settings),
                             Stream.of("--server.port=" + words[1], "--thalweg.embedded.cluster.port=" + words[2]))
                             .toArray(String[]::new)));
