@@ -14,17 +14,17 @@ import org.springframework.web.server.ResponseStatusException;
 
 /** Ordinary pages, which read and write the entities. */
 @Controller
-record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, Access access) {
+record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, Permissions permissions) {
     @GetMapping("/")
     String list(Model model, Authentication user) {
         model.addAttribute("customers", customers.findAll(Sort.by("id")).stream()
-                .filter(customer -> access.roleOf(user, customer.getId()).isPresent()).toList());
+                .filter(customer -> permissions.roleOf(user, customer.getId()).isPresent()).toList());
         return "list";
     }
 
     @GetMapping("/customers/{id}")
     String customer(@PathVariable long id, Model model, Authentication user) {
-        access.requireReader(user, id);
+        permissions.requireReader(user, id);
         model.addAttribute("labels", labels.findAll(Sort.by("id")));
         Customer customer = customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         model.addAttribute("customer", customer);
@@ -36,7 +36,7 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, 
 
     @PostMapping("/customers/{id}/delete")
     String delete(@PathVariable long id, Authentication user) {
-        access.requireEditor(user, id);
+        permissions.requireEditor(user, id);
         customers.deleteById(id);
         // The document has the comments and all earlier values.
         forms.deleteDocument(id);

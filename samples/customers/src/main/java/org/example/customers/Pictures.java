@@ -15,11 +15,11 @@ import org.springframework.web.servlet.support.ServletUriComponentsBuilder;
 /** Stores the pictures of a description. They are deleted with their customer. */
 @RestController
 @RequestMapping("/customers/{customer}/pictures")
-record Pictures(JdbcClient sql, Access access) {
+record Pictures(JdbcClient sql, Permissions permissions) {
     @PostMapping
     ResponseEntity<Void> add(@PathVariable long customer, @RequestParam MultipartFile file, Authentication user)
             throws IOException {
-        access.requireEditor(user, customer);
+        permissions.requireEditor(user, customer);
         // The name and the declared type prove nothing, and an SVG file could run a script.
         byte[] content = file.getBytes();
         String type = URLConnection.guessContentTypeFromStream(new ByteArrayInputStream(content));
@@ -35,7 +35,7 @@ record Pictures(JdbcClient sql, Access access) {
 
     @GetMapping("/{id}")
     ResponseEntity<byte[]> get(@PathVariable long customer, @PathVariable UUID id, Authentication user) {
-        access.requireReader(user, customer);
+        permissions.requireReader(user, customer);
         return sql.sql("select type, content from picture where id = ? and customer_id = ?").params(id, customer)
                 .query((row, number) -> ResponseEntity.ok().contentType(MediaType.valueOf(row.getString("type")))
                         .body(row.getBytes("content")))

@@ -9,7 +9,7 @@ import org.springframework.stereotype.Component;
 
 /** Gives the controllers the same rights as the form. Thalweg checks only the requests to its own routes. */
 @Component
-record Access(DocumentAuthorizer authorizer) {
+record Permissions(DocumentAuthorizer authorizer) {
     Optional<DocumentRole> roleOf(Authentication user, long customer) {
         return authorizer.roleOf(user, "customer-" + customer);
     }
