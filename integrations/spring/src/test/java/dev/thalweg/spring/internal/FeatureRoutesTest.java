@@ -137,6 +137,12 @@ class FeatureRoutesTest {
             assertThat(schema.headers().firstValue("Cache-Control")).hasValue("no-store");
             assertThat(schema.body()).contains("\"tree\":\"note\",\"fields\":[\"title\",\"body\"]",
                     "\"comments\":true,\"full\":false", "class Note extends").doesNotContain("import", "export class");
+            assertThat(json(get(port, "ada", SCHEMA + "note-1&format=json").body()).object("schema").object("types")
+                    .has("app.Note")).isTrue();
+            assertThat(get(port, "ada", SCHEMA + "note-1&format=xml").statusCode()).isEqualTo(400);
+            assertThat(get(port, "eve", SCHEMA + "note-1&format=json").statusCode()).isEqualTo(403);
+            assertThat(json(get(port, "eve", "/app/thalweg/token?document=note-1").body()).string("userId"))
+                    .isEqualTo("eve");
             assertThat(context.getBean(Notes.class).loads).hasValue(0);
 
             assertThat(get(port, "ada", SCHEMA + "other-1").statusCode()).isEqualTo(404);
