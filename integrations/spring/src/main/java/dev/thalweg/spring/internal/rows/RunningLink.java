@@ -64,7 +64,8 @@ final class RunningLink implements LinkDefinition.Running {
         DocumentKey document = document(tenantId, documentId);
         try {
             requireValidId(document);
-            Refresher.Result result = refresher.refresh(polls.form(document), true);
+            OpenForm refreshed = polls.form(document);
+            Refresher.Result result = refresher.refresh(refreshed, true);
             problems.clear(document);
             // The refresh may have loaded the document.
             OpenForm form = polls.form(document);
@@ -73,7 +74,7 @@ final class RunningLink implements LinkDefinition.Running {
                 case Refresher.Skipped skipped -> texts.without(form.uneditable(), scopes, form.texts());
                 case Refresher.Current current -> {
                     form.tokenIssued(current.uneditable());
-                    yield texts.without(current.uneditable(), scopes, form.texts());
+                    yield texts.without(current.uneditable(), scopes, refreshed.texts());
                 }
             };
         } catch (RuntimeException e) {
