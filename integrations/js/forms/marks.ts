@@ -1,11 +1,11 @@
 // What a form adds to the page: texts next to controls, and the attribute `disabled`.
 
-import { acceptClick } from "../internal/clicks.js";
+import { button } from "../internal/dialogs.js";
 import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
+import { addLook } from "../internal/look.js";
 import { overlay } from "../internal/overlay.js";
 import type { ReturnedValue } from "../stores/typed.js";
-import { addLook } from "./look.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
 
@@ -62,24 +62,6 @@ export function setAttribute(element: Element, name: string, value: string): voi
     } else {
         element.setAttribute(name, value);
     }
-}
-
-export function button(label: string, action: (pressed: HTMLElement) => void): HTMLElement {
-    const element = Object.assign(document.createElement("button"), { type: "button", textContent: label });
-    element.addEventListener("click", (event) => acceptClick(event, element) && action(element));
-    return element;
-}
-
-/** Returns a dialog that a message names. It is not in the page yet. */
-export function createDialog(className: string, message: Element): HTMLDialogElement {
-    const dialog = Object.assign(document.createElement("dialog"), { className });
-    dialog.setAttribute("role", "alertdialog");
-    dialog.setAttribute("aria-labelledby", message.id);
-    // Back would otherwise restore a copy that nothing closes.
-    dialog.setAttribute("data-turbo-temporary", "");
-    dialog.append(message);
-    addLook(document.documentElement);
-    return dialog;
 }
 
 /** Returns the element that gives a value back to its author. */
