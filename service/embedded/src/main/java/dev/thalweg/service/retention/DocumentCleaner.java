@@ -71,7 +71,7 @@ final class DocumentCleaner {
         for (Version each = summaries.next(); each != null; each = summaries.next()) {
             kept.add(each.id());
             oldest = each;
-            if (each.commit().seconds() * 1000 <= now - retentionMillis && !UneditedSummary.marks(each.commit())) {
+            if (!UneditedSummary.marks(each.commit()) && each.commit().seconds() * 1000 <= now - retentionMillis) {
                 break;
             }
         }
