@@ -21,7 +21,9 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.storage.DocumentKey;
+import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.Version;
+import dev.thalweg.server.storage.internal.LogRewrite;
 import dev.thalweg.server.storage.internal.UneditedSummary;
 import dev.thalweg.service.copy.internal.DocumentReader;
 import dev.thalweg.service.postgres.TestDatabase;
@@ -111,6 +113,17 @@ class ViewsTest {
             assertThat(get(plan.ada.versions("plan"))).hasSize(versions.size() + 1).endsWith(versions.getLast());
             until(() -> events.size() == 2);
             assertThat(new DocumentReader(plan.store, PLAN).verify()).isEmpty();
+        }
+    }
+
+    @Test
+    void theHistoryDoesNotReadTheViewsThatASummaryCovers() throws Exception {
+        try (VersionedPlan plan = new VersionedPlan(at(null))) {
+            int edited = plan.write("Offer");
+            viewUntilSummary(plan);
+            List<LoggedMessage> unreadable = List.of(new LoggedMessage(edited + VIEWS_PER_SUMMARY, true, "no JSON"));
+            until(() -> ((LogRewrite.Store) plan.store).rewrite(new LogRewrite(PLAN, head(plan), unreadable, null)));
+            assertThat(get(plan.ada.history("plan")).periods().getFirst().sequenceNumber()).isEqualTo(edited);
         }
     }
 
