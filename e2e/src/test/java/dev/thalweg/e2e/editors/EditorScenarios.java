@@ -525,7 +525,7 @@ abstract class EditorScenarios {
     }
 
     /** @param tools null for the default ones */
-    private void open(String html, String tools) throws Exception {
+    void open(String html, String tools) throws Exception {
         String id = UUID.randomUUID().toString();
         document = backend.open(id, TYPE, body -> RichTexts.setHtml(body.collaborative(), html)).join();
         document.synced().join();

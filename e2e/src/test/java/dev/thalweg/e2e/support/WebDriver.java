@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 /** A WebDriver server for the installed Firefox or WebKit. Playwright controls only its own builds of these. */
 public final class WebDriver implements BrowserControl, AutoCloseable {
     private static final Map<String, String> KEYS = Map.ofEntries(Map.entry("Tab", "\uE004"),
-            Map.entry("Enter", "\uE006"),
+            Map.entry("Backspace", "\uE003"), Map.entry("Enter", "\uE006"),
             Map.entry("Shift", "\uE008"), Map.entry("Control", "\uE009"), Map.entry("Alt", "\uE00A"),
             Map.entry("Escape", "\uE00C"), Map.entry("End", "\uE010"), Map.entry("Home", "\uE011"),
             Map.entry("ArrowLeft", "\uE012"), Map.entry("ArrowRight", "\uE014"), Map.entry("ArrowDown", "\uE015"),
