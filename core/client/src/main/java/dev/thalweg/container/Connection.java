@@ -418,7 +418,8 @@ final class Connection {
         } else if (code == 401 || code == 403) {
             boolean first = !refreshToken;
             refreshToken = true;
-            refusedTokens += failure.retryable() ? 0 : 1;
+            // A revoked token and then no login mean a logout, which a page must show without further attempts.
+            refusedTokens = code == 403 ? RetryPolicy.MAX_TOKENS - 1 : refusedTokens + (failure.retryable() ? 0 : 1);
             if (refusedTokens >= RetryPolicy.MAX_TOKENS || code == 403 && !failure.retryable()) {
                 close(failure);
             } else {

@@ -342,6 +342,18 @@ class ReconnectTest {
     }
 
     @Test
+    void aMissingLoginAfterARevocationClosesAtOnce() {
+        Peer a = rig.create();
+        a.link.failNextConnect(Failure.temporary(403, "Access was revoked"));
+        a.link.failNextConnect(Failure.permanent(401, "no login"));
+        a.link.cut();
+        a.link.restore();
+        rig.service.advance(60_000);
+        assertThat(a.events(ContainerEvent.Closed.class)).extracting(closed -> closed.failure().code())
+                .containsExactly(401);
+    }
+
+    @Test
     void onlyRejectedNewTokensAndMissingDocumentArePermanent() {
         Peer a = rig.create();
         for (Failure failure : List.of(Failure.temporary(0, "there is no token"), Failure.temporary(404, "a proxy"),
