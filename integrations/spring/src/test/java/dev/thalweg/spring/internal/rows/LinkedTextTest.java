@@ -16,6 +16,7 @@ import dev.thalweg.jvm.Author;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.schema.DocumentType;
@@ -375,6 +376,8 @@ class LinkedTextTest {
         String deep = "<div>".repeat(300) + "Deep <b>pump</b>" + "</div>".repeat(300);
         Catalog.insert(sql, ++key, "", deep);
         for (String prefix : List.of("kept-", "article-", "simplified-")) {
+            assertThat(application.getBean(RowLinks.class).prepare(null, prefix + key, Scopes.ALL, false))
+                    .contains("part:too-large:body").doesNotContain("part:write:body");
             var ada = open(user, prefix + key);
             assertThat(texts(ada)).isEqualTo("|Deep pump");
             assertThat(ada.canEdit("body")).isFalse();
