@@ -18,7 +18,7 @@ final class DocumentChecks {
     sealed interface Result {}
 
     /** The user may read it on this page. */
-    record Readable(Inbox.Page page) implements Result {}
+    record Visible(Inbox.Page page) implements Result {}
 
     /** Why the user sees nothing of it. */
     enum Hidden implements Result {
@@ -69,7 +69,7 @@ final class DocumentChecks {
         try {
             var unused = application.tokens().decide(login, tenantId, source.storedId());
             return pages.computeIfAbsent(source.documentId(), id -> application.pages().apply(tenantId, id))
-                    .<Result>map(Readable::new).orElse(Hidden.WITHOUT_PAGE);
+                    .<Result>map(Visible::new).orElse(Hidden.WITHOUT_PAGE);
         } catch (Refusal refusal) {
             if (refusal.failure().code() != 403) {
                 throw refusal;

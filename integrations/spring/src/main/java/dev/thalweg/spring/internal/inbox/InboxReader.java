@@ -6,7 +6,7 @@ import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.DocumentTokens.Refusal;
 import dev.thalweg.spring.internal.inbox.DocumentChecks.Hidden;
-import dev.thalweg.spring.internal.inbox.DocumentChecks.Readable;
+import dev.thalweg.spring.internal.inbox.DocumentChecks.Visible;
 import dev.thalweg.spring.internal.inbox.InboxTable.Row;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
 import dev.thalweg.spring.internal.inbox.InboxTable.User;
@@ -65,7 +65,7 @@ final class InboxReader {
         for (List<Row> group : rows.stream()
                 .collect(Collectors.groupingBy(Key::of, LinkedHashMap::new, Collectors.toList())).values()) {
             if (groups.size() < limit
-                    && checks.check(group.getFirst().subject().source()) instanceof Readable(Inbox.Page page)) {
+                    && checks.check(group.getFirst().subject().source()) instanceof Visible(Inbox.Page page)) {
                 groups.add(new Group(page, group));
             }
         }
