@@ -11,6 +11,7 @@ function Application() {
     const [user, setUser] = useState();
     Object.assign(globalThis, {
         go: useNavigate(),
+        accessToken: async () => (await users.getUser()).access_token,
         logIn: (name) => logIn(name).then(() => setUser(name)),
         logOut: () => users.removeUser().then(() => setUser(undefined)),
     });

@@ -131,7 +131,7 @@ class SinglePageApplicationIT {
         DocumentElementIT.upload(ada);
         awaitRow(ada, id, "src=\"" + shop.address() + "/pictures/");
         await(ben, "document.querySelector('thalweg-editor img[src]')?.naturalWidth === 30");
-        String token = requests.get(0).response().text();
+        Object token = ada.evaluate("accessToken()");
         assertThat(requests).filteredOn(request -> request.method().equals("POST") && request.url().endsWith("/pictures"))
                 .singleElement().returns("Bearer " + token, request -> request.headerValue("Authorization"));
         assertThat(requests).noneMatch(request -> request.url().contains("/csrf"));
