@@ -39,10 +39,10 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class SessionLogins extends OncePerRequestFilter
         implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
     private static final String PREFIX = "thalweg.login.";
+    private static final ThreadLocal<@Nullable WatchedRequest> CURRENT = new ThreadLocal<>();
 
     private final String tenantId;
     private final Consumer<Revocation.Target> ended;
-    private final ThreadLocal<@Nullable WatchedRequest> current = new ThreadLocal<>();
 
     /** @param tenantId that of an application without a resolver */
     SessionLogins(String tenantId, Consumer<Revocation.Target> ended) {
@@ -54,11 +54,11 @@ final class SessionLogins extends OncePerRequestFilter
     protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
             throws IOException, ServletException {
         WatchedRequest watched = new WatchedRequest(request);
-        current.set(watched);
+        CURRENT.set(watched);
         try {
             chain.doFilter(watched, response);
         } finally {
-            current.remove();
+            CURRENT.remove();
             if (!watched.seen.isEmpty()) {
                 Map<String, String> gone = new HashMap<>(watched.seen);
                 gone.keySet().removeAll(loginsIn(request.getSession(false)).keySet());
@@ -69,7 +69,7 @@ final class SessionLogins extends OncePerRequestFilter
 
     @Override
     public @Nullable LoginId of(Grant grant) throws Refusal {
-        WatchedRequest request = current.get();
+        WatchedRequest request = CURRENT.get();
         HttpSession session = request == null ? null : request.getSession(false);
         if (request == null || !request.hadSession) {
             return null;
@@ -103,7 +103,7 @@ final class SessionLogins extends OncePerRequestFilter
     /* An application can keep the session at a logout. */
     @Override
     public void onApplicationEvent(LogoutSuccessEvent event) {
-        WatchedRequest request = current.get();
+        WatchedRequest request = CURRENT.get();
         HttpSession session = request == null ? null : request.getSession(false);
         if (session != null) {
             loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));

@@ -30,9 +30,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
 final class StaleCookieFilter extends OncePerRequestFilter implements ApplicationListener<LogoutSuccessEvent>, Ordered {
     /** After Spring Session's filter and before Spring Security's. As a listener, it precedes those of the application. */
     static final int ORDER = HIGHEST_PRECEDENCE + 60;
+    private static final ThreadLocal<@Nullable HttpServletRequest> CURRENT = new ThreadLocal<>();
 
     private final String path;
-    private final ThreadLocal<@Nullable HttpServletRequest> current = new ThreadLocal<>();
     /* The cookies of the last minute's logouts, by the ids of their sessions. */
     private final Map<String, Set<String>> stale = new ConcurrentHashMap<>();
 
@@ -45,18 +45,18 @@ final class StaleCookieFilter extends OncePerRequestFilter implements Applicatio
             throws IOException, ServletException {
         String uri = request.getAttribute(RequestDispatcher.ERROR_REQUEST_URI) instanceof String failed ? failed
                 : request.getRequestURI();
-        current.set(request);
+        CURRENT.set(request);
         try {
             chain.doFilter(uri.startsWith(request.getContextPath() + path + "/") ? new WithoutStaleCookies(request)
                     : request, response);
         } finally {
-            current.remove();
+            CURRENT.remove();
         }
     }
 
     @Override
     public void onApplicationEvent(LogoutSuccessEvent event) {
-        HttpServletRequest request = current.get();
+        HttpServletRequest request = CURRENT.get();
         String session = request == null ? null : request.getRequestedSessionId();
         if (request != null && session != null && request.getCookies() != null) {
             Set<String> cookies = Stream.of(request.getCookies()).map(StaleCookieFilter::text)
