@@ -181,11 +181,21 @@ test("the number of a counter-offer depends on what is accepted with it", async 
     assert.deepEqual([[offer, counterOffer], [counterOffer], []].map((accepted) => joinedNumbers(runs, counterOffer, accepted)), [["950"], ["305"], []]);
 });
 
-test("without the option, declining an offer that was retyped after Backspace joins the numbers, as its card says", async (t) => {
+test("without the option, an offer that is retyped after Backspace is replaced", async (t) => {
     const { ada, expect } = await withOffer(t, "90", false);
     await ada.at("90|");
     await ada.press("Backspace");
     await ada.press("Backspace");
+    await ada.type("45");
+    assert.deepEqual(listed(ada), ["reviewer -30 +45"]);
+    ada.suggestions.declineAll();
+    await expect(terms("30"), terms("30"));
+});
+
+test("declining a deletion joins its number with digits that were typed behind it, as its card says", async (t) => {
+    const { ada, reviewer, expect } = await withOffer(t, "", false);
+    await reviewer.press("Backspace");
+    await ada.at("30|");
     await ada.type("45");
     assert.deepEqual(joinedNumbers(runsOf.get(ada.suggestions), idOf(ada, "reviewer"), []), ["3045"]);
     ada.suggestions.declineAll();
