@@ -80,7 +80,8 @@ record RecordShape(String name, @Nullable String id, List<Component> components)
                                     ? null : change(each.inner, each.kind == Kind.GROUP ? -1 : depth - 1)));
                 }
             }
-            if (rarely() || rarely()) {
+            boolean grows = rarely();
+            if (grows || rarely()) {
                 components.add(component(depth));
             }
             return new RecordShape(rarely() ? shape.name + "x" : shape.name,
