@@ -5,6 +5,8 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.auth.internal.Authority;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.spring.internal.DocumentTokens.Grant;
@@ -23,10 +25,13 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.Ordered;
+import org.springframework.security.authentication.RememberMeAuthenticationToken;
 import org.springframework.security.authentication.event.LogoutSuccessEvent;
+import org.springframework.security.core.Authentication;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /** Gives the tokens of each session a login id, and reports the ids that a request has ended. */
@@ -41,12 +46,13 @@ final class SessionLogins extends OncePerRequestFilter
     private static final String PREFIX = "thalweg.login.";
     private static final ThreadLocal<@Nullable WatchedRequest> CURRENT = new ThreadLocal<>();
 
-    private final String tenantId;
+    private final ThalwegProperties properties;
+    private final Supplier<DocumentTokens> tokens;
     private final Consumer<Revocation.Target> ended;
 
-    /** @param tenantId that of an application without a resolver */
-    SessionLogins(String tenantId, Consumer<Revocation.Target> ended) {
-        this.tenantId = tenantId;
+    SessionLogins(ThalwegProperties properties, Supplier<DocumentTokens> tokens, Consumer<Revocation.Target> ended) {
+        this.properties = properties;
+        this.tokens = tokens;
         this.ended = ended;
     }
 
@@ -75,7 +81,8 @@ final class SessionLogins extends OncePerRequestFilter
             return null;
         }
         // As text, which every store of sessions can serialize.
-        String owner = JsonObject.builder().put("tenant", Objects.requireNonNullElse(grant.tenantId(), tenantId))
+        String owner = JsonObject.builder()
+                .put("tenant", Objects.requireNonNullElse(grant.tenantId(), properties.tenant()))
                 .put("user", Credential.user(grant.user())).build().toJson();
         // Also one that a logout has removed while the authorizer ran: the token must end with it.
         String id = request.seen.entrySet().stream().filter(login -> login.getValue().equals(owner))
@@ -100,13 +107,33 @@ final class SessionLogins extends OncePerRequestFilter
         }
     }
 
-    /* An application can keep the session at a logout. */
     @Override
     public void onApplicationEvent(LogoutSuccessEvent event) {
         WatchedRequest request = CURRENT.get();
         HttpSession session = request == null ? null : request.getSession(false);
+        // An application can keep the session at a logout.
         if (session != null) {
             loginsIn(session).keySet().forEach(id -> session.removeAttribute(PREFIX + id));
+        }
+        if (event.getAuthentication() instanceof RememberMeAuthenticationToken remembered) {
+            reportAllSessions(remembered);
+        }
+    }
+
+    /*
+     * Remember-me has replaced a session that was lost, as in a restart, and whose ids other tabs may still use. So all
+     * tokens of the user end, and the other devices get new ones.
+     */
+    private void reportAllSessions(Authentication user) {
+        try {
+            String tenant = tokens.get().tenant(user, null);
+            String id = Credential.user(tokens.get().user(user, tenant));
+            if (!id.equals(properties.user())) {
+                ended.accept(Authority.target(Objects.requireNonNullElse(tenant, properties.tenant()), id, null));
+            }
+        } catch (Refusal | RuntimeException e) {
+            // An authorizer need not know the users who open no documents, and the logout must succeed.
+            logger.debug("A logout ends only the tokens of its own session", SafeLog.failure(e));
         }
     }
 

@@ -89,8 +89,9 @@ public final class WebBeans {
 
     @Bean
     @Conditional(OnRevokeAtLogout.class)
-    SessionLogins thalwegLogins(ThalwegProperties properties, ObjectProvider<LoginRevoker> revoker) {
-        return new SessionLogins(properties.tenant(), login -> revoker.getObject().add(login));
+    SessionLogins thalwegLogins(ThalwegProperties properties, ObjectProvider<DocumentTokens> tokens,
+            ObjectProvider<LoginRevoker> revoker) {
+        return new SessionLogins(properties, tokens::getObject, login -> revoker.getObject().add(login));
     }
 
     @Bean

@@ -243,6 +243,24 @@ class LogoutsTest {
     }
 
     @Test
+    void aLogoutAfterRememberMeHasReplacedASessionEndsTheTokensOfTheLostOnes() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        Device phone = new Device(shop).logIn();
+        List<String> tokens = new ArrayList<>();
+        for (int restarts = 0; restarts < 2; restarts++) {
+            tokens.add(laptop.token());
+            laptop.cookies().remove("JSESSIONID");
+        }
+        laptop.get("/thalweg/service");
+
+        laptop.post("/logout", "");
+
+        tokens.forEach(laptop::awaitRevoked);
+        assertThat(laptop.askForToken().statusCode()).isEqualTo(401);
+        await().atMost(Duration.ofMinutes(1)).until(() -> phone.opens(phone.token()));
+    }
+
+    @Test
     void aLogoutHereOrAtTheIdentityProviderEndsTheTokensOfThatLogin() throws Exception {
         List<Device> devices = List.of(new Device(shop), new Device(shop), new Device(shop));
         List<String> codes = devices.stream().map(Device::logInAtProvider).toList();
