@@ -21,6 +21,7 @@ import { ReadableDisplay } from "./display.js";
 import { LinkLabels } from "./labels.js";
 import { FURTHER_NODES } from "./nodes.js";
 import { pasteProps } from "./paste.js";
+import { PastedLinks } from "./pasted-links.js";
 import { pictures, type Upload } from "./pictures.js";
 import { Toolbar } from "./toolbar.js";
 import type { EditorProperties } from "./types.js";
@@ -93,7 +94,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
             element,
             injectCSS: false,
             enableInputRules: TYPED_BLOCKS,
-            enablePasteRules: ["link"],
+            enablePasteRules: [PastedLinks.name],
             extensions: this.#extensions(container, text),
             editorProps: {
                 attributes: { "aria-multiline": "true", "tabindex": "0" },
@@ -140,6 +141,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
             ...FURTHER_NODES,
             ReadableDisplay,
             LinkLabels,
+            PastedLinks,
             Collaboration.configure({ text, container, suggestions, user: { name } }),
             ...(comments ? [CommentHighlights.configure({ comments, internal })] : []),
             ...(suggestions ? [SuggestionHighlights.configure({ suggestions })] : []),

@@ -271,6 +271,17 @@ abstract class EditorScenarios {
     }
 
     @Test
+    void aPastedLinkKeepsItsAddressIfItsLabelLooksLikeAnother() throws Exception {
+        open("<p></p>", null);
+        String link = "<a href=\"https://example.com/page?id=7\">%s</a>";
+        paste("<p>" + link.formatted("example.com") + " and example.org</p>", "<p>" + link.formatted("example.com")
+                + " and <a href=\"https://example.org\">example.org</a></p>");
+        ada.select("and");
+        ada.execute("element.dom.editor.view.pasteHTML(" + json(link.formatted("example.com")) + ")");
+        eventually(() -> assertThat(html()).contains(link.formatted("and")));
+    }
+
+    @Test
     void aPasteKeepsItsFormatsUnderThePolicyOfTheManual() throws Exception {
         open("<p></p>", null);
         String manual = Files.readString(Path.of("../docs/reference/document-element.md"));
