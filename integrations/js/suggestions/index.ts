@@ -124,7 +124,9 @@ export class Suggestions {
         this.#runs = texts.get(text) ?? new Runs(this.#text);
         texts.set(text, this.#runs);
         runsOf.set(this, this.#runs);
-        identitiesOf.set(this, () => ("id" in container && container.id && this.#user ? [this.#user.id, container.id, this.#part] : undefined));
+        // All strings behind the handles of a part have its name.
+        const isInitial = Object.values(container.initialObjects).includes(text);
+        identitiesOf.set(this, () => (isInitial && "id" in container && container.id && this.#user ? [this.#user.id, container.id, this.#part] : undefined));
         suggesters.set(this, {
             text: this.#text,
             string: text,
