@@ -107,7 +107,8 @@ final class SchemaDescription {
             case TreeContent.Elements array -> {
                 TreeType<?> element = composition(TypeScriptTrees.variant(declared, array.type())).children().get(0);
                 yield JsonObject.of("type", JsonValue.of(array.type()), "elements",
-                        new JsonArray(array.elements().stream().<JsonValue>map(each -> content(element, each)).toList()));
+                        new JsonArray(
+                                array.elements().stream().<JsonValue>map(each -> content(element, each)).toList()));
             }
             case TreeContent.Fields node -> {
                 TreeType<?> type = TypeScriptTrees.variant(declared, node.type());

@@ -44,7 +44,8 @@ public final class DocumentVersions {
         }
         // Asked for one, Thalweg's service names the summary to load, which need not be a version.
         services.service().open(documentId).versions(Math.max(2, count), Outcome.then(outcome,
-                versions -> outcome.succeeded(count == 1 && versions.size() > 1 ? List.of(versions.get(0)) : versions)));
+                versions -> outcome
+                        .succeeded(count == 1 && versions.size() > 1 ? List.of(versions.get(0)) : versions)));
     }
 
     /**

@@ -54,7 +54,8 @@ class ButtonsIT extends OrderForms {
     }
 
     private static void showButtons(Page page, String... values) {
-        page.evaluate("""
+        page.evaluate(
+                """
                 (values) => void (document.forms[0].innerHTML = values
                     .map((value) => `<button type="button" data-set="urgent" value="${value}">${value}</button>`).join(""))""",
                 values);

@@ -49,8 +49,10 @@ class EditorNamesIT extends OrderForms {
 
         control(bob, "notes").focus();
         assertThat(control(ada, "notes")).hasAttribute(EDITOR, "Bob");
-        ada.screenshot(new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/editor-name.png")));
-        style(ada, "form { width: 300px; height: 200px; overflow: auto } label, textarea { display: block; width: 90% } ul { height: 900px }");
+        ada.screenshot(
+                new Page.ScreenshotOptions().setPath(TestBrowser.output().resolve("screenshots/editor-name.png")));
+        style(ada,
+                "form { width: 300px; height: 200px; overflow: auto } label, textarea { display: block; width: 90% } ul { height: 900px }");
         ada.evaluate("document.forms[0].scrollTop = 40");
         ada.waitForCondition(() -> control(ada, "notes").evaluate(IS_ON_THE_EDGE).equals(true));
     }
@@ -60,14 +62,17 @@ class EditorNamesIT extends OrderForms {
     void aNameMovesNoControlInOtherBrowsers(String program) throws Exception {
         Page bob = open("plain", "Bob", Scopes.ALL);
         try (WebDriver ada = WebDriver.start(program)) {
-            ada.open(address("plain") + "?url=" + service.address() + "&id=" + id + "&token=" + token("Ada", Scopes.ALL));
+            ada.open(address("plain") + "?url=" + service.address() + "&id=" + id + "&token="
+                    + token("Ada", Scopes.ALL));
             bob.waitForCondition(() -> ada.evaluate("String(!!window.order)").equals("true"));
-            ada.evaluate("document.head.appendChild(document.createElement('style')).textContent = '" + LAYOUTS.get(1) + "'");
+            ada.evaluate("document.head.appendChild(document.createElement('style')).textContent = '" + LAYOUTS.get(1)
+                    + "'");
             String places = ada.evaluate(PLACES);
 
             control(bob, "notes").focus();
 
-            bob.waitForCondition(() -> ada.evaluate("String(!!document.querySelector('.thalweg-editor'))").equals("true"));
+            bob.waitForCondition(
+                    () -> ada.evaluate("String(!!document.querySelector('.thalweg-editor'))").equals("true"));
             assertEquals(places, ada.evaluate(PLACES));
             assertEquals("true", ada.evaluate("String((" + IS_ON_THE_EDGE + ")(document.forms[0].notes))"));
         }

@@ -289,8 +289,9 @@ abstract class EditorScenarios {
                 .collect(Collectors.joining("; "));
         assertThat(policy).startsWith("default-src 'self'");
         // The driver evaluates scripts, and the service has a port of its own.
-        ada.execute("document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'Content-Security-Policy',"
-                + " content: " + json(policy + "; script-src 'unsafe-eval'; connect-src *") + " }))");
+        ada.execute(
+                "document.head.append(Object.assign(document.createElement('meta'), { httpEquiv: 'Content-Security-Policy',"
+                        + " content: " + json(policy + "; script-src 'unsafe-eval'; connect-src *") + " }))");
         paste("<b style='font-weight:normal'><p><span style='font-weight:400'>Quiet </span>"
                 + "<span style='font-weight:700'>motor</span><span style='display:none'> at cost</span></p></b>",
                 "<p>Quiet <strong>motor</strong></p>");

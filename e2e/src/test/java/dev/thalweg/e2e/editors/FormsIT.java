@@ -513,7 +513,7 @@ class FormsIT extends OrderForms {
 
     @ParameterizedTest
     @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned", "selection",
-            "spellings"})
+        "spellings"})
     void statesAndReturnedWorkInNode(String name) throws IOException {
         ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }

@@ -27,7 +27,8 @@ class ScriptedValuesIT extends SavingForms {
     }
 
     private void assertNothingIsMarked() {
-        assertEquals(true, ada.evaluate("Promise.race([whenSaved(), new Promise((done) => setTimeout(done, 10_000))])"));
+        assertEquals(true,
+                ada.evaluate("Promise.race([whenSaved(), new Promise((done) => setTimeout(done, 10_000))])"));
         assertThat(errors()).hasCount(0);
         awaitSaved();
     }
@@ -106,7 +107,8 @@ class ScriptedValuesIT extends SavingForms {
     @Test
     void aReactionToAnotherUsersEditIsIgnored() throws IOException {
         ada.locator("h1").click();
-        ada.evaluate("controls.title.addEventListener('thalweg-update', () => setTimeout(() => (controls.budget.value = '9')))");
+        ada.evaluate(
+                "controls.title.addEventListener('thalweg-update', () => setTimeout(() => (controls.budget.value = '9')))");
         editElsewhere("order.title = 'Rakes'");
         assertThat(field("budget")).hasValue("9");
         ada.locator("h1").click();

@@ -20,7 +20,8 @@ enum TemplateEngine {
         @Override
         boolean parses(String source) {
             try {
-                return new Template("column", source, new Configuration(Configuration.VERSION_2_3_34)).getName() != null;
+                return new Template("column", source, new Configuration(Configuration.VERSION_2_3_34))
+                        .getName() != null;
             } catch (IOException syntaxError) {
                 return false;
             }

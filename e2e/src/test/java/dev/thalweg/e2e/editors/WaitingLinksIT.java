@@ -45,7 +45,8 @@ class WaitingLinksIT extends SavingForms {
 
     @Test
     void aLinkWaitsAndIsFollowedOnce() {
-        ada.evaluate("addEventListener('click', () => (sessionStorage.clicks = Number(sessionStorage.clicks ?? 0) + 1), true)");
+        ada.evaluate(
+                "addEventListener('click', () => (sessionStorage.clicks = Number(sessionStorage.clicks ?? 0) + 1), true)");
         typeOffline("Spades");
         ada.locator("#list").dblclick();
         assertThat(question()).containsText("The link will open");

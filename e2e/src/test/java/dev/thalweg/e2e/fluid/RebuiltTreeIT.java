@@ -72,7 +72,8 @@ class RebuiltTreeIT {
                 clients = process;
                 ask("read 1 Pump 7 Seal Valve", "read");
                 ask("edit 1", "edited");
-                rebuild(Second.class, new Second("Pump", "7.5", true, List.of(new Item("a", "Seal"), new Item("b", "Valve"))));
+                rebuild(Second.class,
+                        new Second("Pump", "7.5", true, List.of(new Item("a", "Seal"), new Item("b", "Valve"))));
                 ask("read 2 Pump \"7.5\" Seal Valve", "read");
                 summarize(id);
                 ask("read 2 Pump \"7.5\" Seal Valve", "read");
@@ -104,7 +105,8 @@ class RebuiltTreeIT {
         return get(machine.<String>ask(outcome -> {
             container = Container.create(services, OBJECTS);
             TypedTree.over(container.object("form", SharedTree.TYPE), TreeTypes.of("shop", First.class))
-                    .initialize(new First("Pump", 7, "fragile", List.of(new Part("a", "Seal"), new Part("b", "Valve"))));
+                    .initialize(
+                            new First("Pump", 7, "fragile", List.of(new Part("a", "Seal"), new Part("b", "Valve"))));
             container.attach(outcome);
         }));
     }

@@ -25,7 +25,8 @@ class DocumentLanguageIT {
             Page page = articles.user(browser, "ada");
             List<String> requests = new CopyOnWriteArrayList<>();
             page.onRequest(request -> requests.add(request.url()));
-            page.addInitScript("document.addEventListener('readystatechange', () => document.documentElement.lang = 'de')");
+            page.addInitScript(
+                    "document.addEventListener('readystatechange', () => document.documentElement.lang = 'de')");
             page.navigate(articles.address() + "/turbo/article?id=" + articles.create());
             Articles.awaitStart(page);
 

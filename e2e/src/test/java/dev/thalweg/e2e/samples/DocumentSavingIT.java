@@ -100,7 +100,8 @@ class DocumentSavingIT {
     private void keepTheValueOfAScript() throws Exception {
         open("plain", "");
         run("const next = Object.assign(document.createElement('button'), { id: 'next', textContent: 'Next' });"
-                + " next.onclick = () => setTimeout(() => (" + TITLE + ".value = 'Slow')); document.body.prepend(next)");
+                + " next.onclick = () => setTimeout(() => (" + TITLE
+                + ".value = 'Slow')); document.body.prepend(next)");
         click("#next");
         until("document.querySelector('.thalweg-answers') !== null && !(" + SAVED + ")");
         assertThat(articles.row(id)).startsWith("Floods");
@@ -190,8 +191,10 @@ class DocumentSavingIT {
     }
 
     private void click(String selector) {
-        String[] centre = ada.evaluate("(({ x, y, width, height }) => [x + width / 2, y + height / 2].map(Math.round).join())"
-                + "(document.querySelector('" + selector + "').getBoundingClientRect())").split(",", -1);
+        String[] centre = ada
+                .evaluate("(({ x, y, width, height }) => [x + width / 2, y + height / 2].map(Math.round).join())"
+                        + "(document.querySelector('" + selector + "').getBoundingClientRect())")
+                .split(",", -1);
         ada.click(Integer.parseInt(centre[0]), Integer.parseInt(centre[1]));
     }
 }

@@ -13,7 +13,8 @@ import java.util.List;
  * @param shown what the shared form opens with, or null for the same as the plain one
  * @param result what the shared form stores, {@link #REFUSED}, or null for the same as the plain one
  */
-record FormCase(String field, String control, String stored, String entry, String language, String shown, String result) {
+record FormCase(String field, String control, String stored, String entry, String language, String shown,
+        String result) {
     static final String NULL = "NULL";
     static final String REFUSED = "(refused)";
 

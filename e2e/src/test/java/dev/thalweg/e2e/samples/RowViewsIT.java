@@ -104,12 +104,15 @@ class RowViewsIT {
         Consumer<Route> ofAnotherUser = route -> {
             APIResponse response = route.fetch();
             Map<String, String> headers = new HashMap<>(response.headers());
-            String reader = new String(Base64.getDecoder().decode(headers.get("thalweg-reader")), StandardCharsets.UTF_8);
+            String reader = new String(Base64.getDecoder().decode(headers.get("thalweg-reader")),
+                    StandardCharsets.UTF_8);
             headers.put("thalweg-reader",
-                    Base64.getEncoder().encodeToString(reader.replace("\nada", "\nbob").getBytes(StandardCharsets.UTF_8)));
+                    Base64.getEncoder()
+                            .encodeToString(reader.replace("\nada", "\nbob").getBytes(StandardCharsets.UTF_8)));
             route.fulfill(new Route.FulfillOptions().setResponse(response).setHeaders(headers));
         };
-        Consumer<Route> ofOwnRoute = route -> route.fulfill(new Route.FulfillOptions().setBody("{\"token\":\"a.b.c\"}"));
+        Consumer<Route> ofOwnRoute = route -> route
+                .fulfill(new Route.FulfillOptions().setBody("{\"token\":\"a.b.c\"}"));
         for (Consumer<Route> response : List.<Consumer<Route>>of(ofAnotherUser, ofOwnRoute, Route::abort)) {
             page.route(RowViewsIT::isContents, response);
             viewAgain(page);
@@ -122,7 +125,8 @@ class RowViewsIT {
     @Test
     void aLongHistoryGetsItsChangesWhenItApproachesTheWindowOrGetsTheFocus() {
         Page page = afterFirstView();
-        page.addInitScript("""
+        page.addInitScript(
+                """
                 addEventListener("DOMContentLoaded", () => document.querySelector("thalweg-history").style.marginTop = "9000px")""");
         viewAgain(page);
         assertThat(page.locator("thalweg-history")).containsText("Droughts");

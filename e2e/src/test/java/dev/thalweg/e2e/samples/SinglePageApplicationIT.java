@@ -132,7 +132,8 @@ class SinglePageApplicationIT {
         awaitRow(ada, id, "src=\"" + shop.address() + "/pictures/");
         await(ben, "document.querySelector('thalweg-editor img[src]')?.naturalWidth === 30");
         Object token = ada.evaluate("accessToken()");
-        assertThat(requests).filteredOn(request -> request.method().equals("POST") && request.url().endsWith("/pictures"))
+        assertThat(requests)
+                .filteredOn(request -> request.method().equals("POST") && request.url().endsWith("/pictures"))
                 .singleElement().returns("Bearer " + token, request -> request.headerValue("Authorization"));
         assertThat(requests).noneMatch(request -> request.url().contains("/csrf"));
         assertThat(browser.console()).noneMatch(line -> line.startsWith("warning"));

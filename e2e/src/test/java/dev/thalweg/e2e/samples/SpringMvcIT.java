@@ -128,7 +128,8 @@ class SpringMvcIT {
     private void check(FormCase each, Outcome plain, Outcome shared) {
         String field = each.field();
         List<String> found = new ArrayList<>();
-        expect(found, "opens with", shared.opened.get(field), requireNonNullElse(each.shown(), plain.opened.get(field)));
+        expect(found, "opens with", shared.opened.get(field),
+                requireNonNullElse(each.shown(), plain.opened.get(field)));
         if (each.entry() != null) {
             expect(found, "stores", shared.result(field), requireNonNullElse(each.result(), plain.result(field)));
         }

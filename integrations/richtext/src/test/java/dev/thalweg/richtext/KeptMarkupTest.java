@@ -300,7 +300,8 @@ class KeptMarkupTest {
     void aValueIsRewrittenAsItsTextWouldBeExported() throws IOException {
         try (var files = Files.list(Path.of("../../e2e/editors/markup"))) {
             assertThat(files).isNotEmpty().allSatisfy(file -> assertThat(
-                    FORMAT.rewritten(Files.readString(file)).stripTrailing()).isEqualTo(export(Files.readString(file))));
+                    FORMAT.rewritten(Files.readString(file)).stripTrailing())
+                    .isEqualTo(export(Files.readString(file))));
         }
     }
 

@@ -48,7 +48,8 @@ class RemovedFormatsTest {
         "<p style=margin-left:5px>, 0", "<p style=margin-left:auto>, 0", "<p dir=rtl style=margin-left:40px>, 0",
         "<div style=padding-left:40px><p>, 0"})
     void onlyKeptMarkupHasTheIndentsOfOtherEditors(String start, int level) {
-        assertThat(export(start + "x").replaceAll("(?s).*ql-indent-(\\d).*|.+", "0$1")).isEqualTo(level == 0 ? "0" : "0" + level);
+        assertThat(export(start + "x").replaceAll("(?s).*ql-indent-(\\d).*|.+", "0$1"))
+                .isEqualTo(level == 0 ? "0" : "0" + level);
         assertThat(RichTextFormat.forColumns().rewritten(start + "x")).doesNotContain("indent");
     }
 

@@ -51,7 +51,8 @@ class SharedMapPropertiesTest {
             String name = "seed " + seed;
             session.play(step -> {
                 Client client = step.client();
-                Stream<Edit> edits = Stream.concat(session.log.stream().limit(client.received), client.pending.stream());
+                Stream<Edit> edits = Stream.concat(session.log.stream().limit(client.received),
+                        client.pending.stream());
                 assertThat(client.visible()).as(name).isEqualTo(applied(edits));
             });
         }
@@ -82,7 +83,8 @@ class SharedMapPropertiesTest {
         /** Edits for a while, and then continues until every client has received all edits. */
         void play(Consumer<Step> check) throws Exception {
             int edits = random.nextInt(1, 30);
-            while (edits > 0 || clients.stream().anyMatch(each -> each.received < log.size() || !each.pending.isEmpty())) {
+            while (edits > 0
+                    || clients.stream().anyMatch(each -> each.received < log.size() || !each.pending.isEmpty())) {
                 Client client = clients.get(random.nextInt(clients.size()));
                 Map<String, JsonValue> before = client.visible();
                 boolean acknowledges = false;

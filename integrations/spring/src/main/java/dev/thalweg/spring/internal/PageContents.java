@@ -51,7 +51,8 @@ final class PageContents {
                     service.tenant());
             // The token's request creates a missing document. Only the creator learns which of its texts are editable.
             if (service.address().startsWith("https:")
-                    || service.server().replicas().store().ref(new DocumentKey(tenant, documentId), documentId) == null) {
+                    || service.server().replicas().store().ref(new DocumentKey(tenant, documentId),
+                            documentId) == null) {
                 return null;
             }
             DocumentTokens.Grant grant = tokens.grant(user, tenantId, documentId, true);

@@ -108,7 +108,8 @@ class ChangedRecordTest {
     }
 
     private String select(String columns, int key) {
-        return sql.queryForObject("select concat_ws(' ', null, " + columns + ") from product where id = ?", String.class, key);
+        return sql.queryForObject("select concat_ws(' ', null, " + columns + ") from product where id = ?",
+                String.class, key);
     }
 
     @Test

@@ -93,7 +93,8 @@ class JournalAuthorityTest {
     }
 
     private static boolean rejectsSession(Authority node, String session) {
-        TokenClaims claims = new TokenClaims("plan", "acme", Scopes.ALL, JsonObject.of("id", JsonValue.of("ada")), 0, 1);
+        TokenClaims claims = new TokenClaims("plan", "acme", Scopes.ALL, JsonObject.of("id", JsonValue.of("ada")), 0,
+                1);
         return node.revocations()
                 .denied(Credential.ofToken(claims, new LoginId(session).addTo(claims.toJson()), new byte[1])) != null;
     }

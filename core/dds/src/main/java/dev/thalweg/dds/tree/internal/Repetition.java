@@ -107,7 +107,8 @@ final class Repetition {
         // The cells that are not made any more, and the cells before them.
         Map<Cell, @Nullable Cell> anchors = new HashMap<>();
         // Only the rebuild of a linked tree narrows a schema. Edits of the nodes and fields that it removes would have no effect.
-        boolean rebuilt = !validated.nodes().isEmpty() && SchemaRules.missing(forest.schema.schema(), validated) != null;
+        boolean rebuilt = !validated.nodes().isEmpty()
+                && SchemaRules.missing(forest.schema.schema(), validated) != null;
         validated = forest.schema.schema();
         for (Commit commit : timeline.pending) {
             if (Commit.changesSchema(commit.changes)) {

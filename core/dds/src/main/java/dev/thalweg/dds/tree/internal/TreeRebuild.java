@@ -121,7 +121,8 @@ public final class TreeRebuild {
     }
 
     private List<Object> identity(TreeContent.Fields object) {
-        return identity(object.type(), key -> object.fields().get(key) instanceof TreeContent.Json leaf ? leaf.value() : null);
+        return identity(object.type(),
+                key -> object.fields().get(key) instanceof TreeContent.Json leaf ? leaf.value() : null);
     }
 
     private List<Object> identity(String type, Function<String, @Nullable JsonValue> values) {

@@ -97,7 +97,8 @@ final class BlockContent {
         Leaf following = after == null ? null : after.leaf;
         // What stood before the next character stays there, such as the blank line before a paragraph of an old post.
         for (Leaf next = skipped.next(); next != null && afterSpace && isUnshownIn(next, current)
-                && !sharesInlineElement(next, following) && !leavesContinuedElement(next, from); next = skipped.next()) {
+                && !sharesInlineElement(next, following)
+                && !leavesContinuedElement(next, from); next = skipped.next()) {
             skipped.inside(next.index + 1, frames, !preservesSpace && !code, previous == null);
         }
         Leaf next = skipped.next();

@@ -53,7 +53,8 @@ final class EscapedTags {
     }
 
     private static Map<String, Long> counts(String html) {
-        return tags(TemplateSyntax.ALL, html).collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
+        return tags(TemplateSyntax.ALL, html)
+                .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
     }
 
     private static String unescape(String html) {

@@ -109,6 +109,7 @@ final class TemplateSections {
                 ends.add(section.end.token);
             }
         }
-        return ends.isEmpty() ? null : column.with(column.tokens.stream().filter(each -> !ends.contains(each)).toList());
+        return ends.isEmpty() ? null
+                : column.with(column.tokens.stream().filter(each -> !ends.contains(each)).toList());
     }
 }

@@ -114,9 +114,10 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     /** Deletes the rows of all users about a document. A shared one takes its internal one along. */
     void deleteDocument(String tenantId, Source source) {
         if (isStorable(source.documentId())) {
-            int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
-                    + (source.internal() ? " and internal = true" : "")).params(tenantId, source.documentId())
-                    .update());
+            int unused = database.run(caller,
+                    sql -> sql.sql("delete from thalweg_inbox where tenant_id = ? and document_id = ?"
+                            + (source.internal() ? " and internal = true" : "")).params(tenantId, source.documentId())
+                            .update());
         }
     }
 
@@ -128,7 +129,8 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
     }
 
     void deleteBefore(long time) {
-        int unused = database.run(caller, sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
+        int unused = database.run(caller,
+                sql -> sql.sql("delete from thalweg_inbox where received < ?").param(time).update());
     }
 
     List<Row> latest(User user, boolean unread) {
@@ -156,8 +158,9 @@ record InboxTable(InboxDatabase database, InboxPermits.Caller caller) {
 
     /** Returns the users who have a row whose reminder is due, or whose claim has expired. */
     List<User> due(long now) {
-        return database.run(caller, sql -> sql.sql("select distinct tenant_id, user_id from thalweg_inbox where remind_at <= ?")
-                .param(now).query((row, index) -> new User(row.getString(1), row.getString(2))).list());
+        return database.run(caller,
+                sql -> sql.sql("select distinct tenant_id, user_id from thalweg_inbox where remind_at <= ?")
+                        .param(now).query((row, index) -> new User(row.getString(1), row.getString(2))).list());
     }
 
     /**

@@ -161,7 +161,8 @@ public final class HtmlText implements TextFormat {
     @Override
     public boolean standsFor(String export, String value) {
         return normalize(value).equals(export)
-                || markup != null && LEFT_INDENT.matcher(value).find() && new HtmlText().normalize(value).equals(export);
+                || markup != null && LEFT_INDENT.matcher(value).find()
+                        && new HtmlText().normalize(value).equals(export);
     }
 
     @Override

@@ -93,7 +93,8 @@ final class Refresher {
         }
         State state = state(document);
         if (state != State.EDITABLE) {
-            return !opens ? new Skipped() : state == State.LOCKED ? openLocked(document) : create(document, form.texts());
+            return !opens ? new Skipped()
+                    : state == State.LOCKED ? openLocked(document) : create(document, form.texts());
         }
         try (ThalwegClient client = client(document)) {
             Result result = mergeRepeatedly(client, form);

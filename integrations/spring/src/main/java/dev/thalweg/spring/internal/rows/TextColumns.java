@@ -141,7 +141,8 @@ final class TextColumns {
             throw new Rejected(text.name(), Rejected.INVALID,
                     "This change cannot be saved, because it would also change formatting that this editor does not show");
         } else if (written.damage() != null && !text.simplifies()) {
-            throw new Rejected(text.name(), Rejected.INVALID, "This change cannot be saved, because " + written.damage());
+            throw new Rejected(text.name(), Rejected.INVALID,
+                    "This change cannot be saved, because " + written.damage());
         }
         note(text, after, written.value(), new Pair(written.next(), null));
         return written.value().equals(value) && !value.equals(after) ? null : written.value();

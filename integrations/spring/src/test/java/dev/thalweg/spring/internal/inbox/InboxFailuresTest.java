@@ -99,9 +99,11 @@ class InboxFailuresTest {
 
     /* Its reminder is due after the test. */
     private void notify(String user, String project) {
-        office.update("insert into thalweg_inbox values ('acme', '%s', '%s', '%s', false, '', '', 'decision', %d, true, %d, false)"
-                .formatted(user, UUID.randomUUID(), project, System.currentTimeMillis() + received.incrementAndGet(),
-                        Long.MAX_VALUE));
+        office.update(
+                "insert into thalweg_inbox values ('acme', '%s', '%s', '%s', false, '', '', 'decision', %d, true, %d, false)"
+                        .formatted(user, UUID.randomUUID(), project,
+                                System.currentTimeMillis() + received.incrementAndGet(),
+                                Long.MAX_VALUE));
     }
 
     private List<List<String>> reminded() {

@@ -61,7 +61,8 @@ class EntityTypesTest {
     static class WrongType {
         @Bean
         RowLink parts() {
-            return RowLink.of("part-", DocumentType.of(parts -> parts.tree("form", TreeTypes.of("depot", Minutes.class))),
+            return RowLink.of("part-",
+                    DocumentType.of(parts -> parts.tree("form", TreeTypes.of("depot", Minutes.class))),
                     Minutes.class, Depot.Part.class);
         }
     }

@@ -341,7 +341,8 @@ class LinkedTextTest {
         var ada = kept("<p>Dear ${name!\"reader\"},</p>\n<p>Regards</p>");
         setBody(ada, "<p>Dear ,</p><p>Regards</p>");
         assertThat(rejection(ada,
-                page -> RichTexts.setHtml(page.body().collaborative(), "<p>Dear ,</p><p>Regards ${name!\"reader\"}</p>")))
+                page -> RichTexts.setHtml(page.body().collaborative(),
+                        "<p>Dear ,</p><p>Regards ${name!\"reader\"}</p>")))
                 .contains("the template tag ${name!\"reader\"} would no longer work");
         assertThat(rejection(kept("<p><#if a>one</#if></p>"), page -> page.body().removeText(1, 8)))
                 .contains("it would leave the template tag </#if> without the tag that begins its section");

@@ -10,6 +10,7 @@ import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.internal.SchemaConflicts;
+import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -23,7 +24,6 @@ import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TreeType;
-import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.ThalwegAutoConfiguration;
@@ -138,7 +138,8 @@ class RandomRecordsTest {
                     try {
                         step.accept(each);
                     } catch (RuntimeException | AssertionError e) {
-                        throw new AssertionError("seed " + each.seed + " in version " + version + ":\n" + each.source(), e);
+                        throw new AssertionError("seed " + each.seed + " in version " + version + ":\n" + each.source(),
+                                e);
                     }
                 }
             }
@@ -217,7 +218,8 @@ class RandomRecordsTest {
             }
         }
 
-        private void editValue(TreeNode node, @Nullable TreeNode child, String row, Component component, boolean isKept) {
+        private void editValue(TreeNode node, @Nullable TreeNode child, String row, Component component,
+                boolean isKept) {
             Kind kind = component.kind();
             // Flags and enums show only whether it is odd.
             number += 2;
@@ -255,8 +257,9 @@ class RandomRecordsTest {
         }
 
         private boolean hasAll(String row, RecordShape shape, int value) {
-            return shape.components().stream().allMatch(each -> each.kind() == Kind.GROUP ? hasAll(row, each.inner(), value)
-                    : !each.kind().isSingle() || isSame(each.kind(), table.get(row, each), value));
+            return shape.components().stream()
+                    .allMatch(each -> each.kind() == Kind.GROUP ? hasAll(row, each.inner(), value)
+                            : !each.kind().isSingle() || isSame(each.kind(), table.get(row, each), value));
         }
 
         void reconnect() {
@@ -289,7 +292,8 @@ class RandomRecordsTest {
 
             assertThat(link.prepare(ShapedTable.ROOT)).isPresent();
             String expected = withoutIdentifiers(queries.record());
-            soon().ignoreExceptions().untilAsserted(() -> assertThat(page.<String>read(this::shown)).isEqualTo(expected));
+            soon().ignoreExceptions()
+                    .untilAsserted(() -> assertThat(page.<String>read(this::shown)).isEqualTo(expected));
             assertThat(result(client.read(page.id(), PAGE, this::shown))).isEqualTo(expected);
         }
 
@@ -305,7 +309,8 @@ class RandomRecordsTest {
     }
 
     private static boolean isSame(Kind kind, @Nullable Object stored, int value) {
-        return stored instanceof Integer number && ShapedTable.value(kind, number).equals(ShapedTable.value(kind, value));
+        return stored instanceof Integer number
+                && ShapedTable.value(kind, number).equals(ShapedTable.value(kind, value));
     }
 
     private static JsonValue json(Kind kind, int number) {
