@@ -63,7 +63,7 @@ class SpringMvcIT {
     private final Map<String, Page> pages = new HashMap<>();
     private final List<String> differences = new ArrayList<>();
 
-    /** What the controls of a form have shown, and what became of the entries. All maps have the fields as keys. */
+    /** What the controls of a form have shown, and the results of the entries. All maps have the fields as keys. */
     private record Outcome(Map<?, ?> opened, Map<?, ?> left, JsonObject before, JsonObject after, Set<String> refused) {
         String result(String field) {
             return refused.contains(field) ? REFUSED : after.get(field).getAsString();
