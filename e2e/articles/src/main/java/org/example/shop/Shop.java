@@ -108,7 +108,7 @@ class Shop {
     }
 
     @Bean
-    SecurityFilterChain api(HttpSecurity http, @Value("${shop.origin}") String origin) {
+    SecurityFilterChain api(HttpSecurity http, @Value("${shop.origin}") String origin) throws Exception {
         CorsConfiguration rules = new CorsConfiguration();
         rules.setAllowedOrigins(List.of(origin));
         rules.setAllowedMethods(List.of("GET", "POST"));

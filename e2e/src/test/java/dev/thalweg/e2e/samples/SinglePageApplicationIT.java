@@ -106,9 +106,9 @@ class SinglePageApplicationIT {
     @Test
     void theGuideHasTheSecurityRulesOfTheTestedBackend() throws IOException {
         String rules = Files.readString(ROOT.resolve("docs/single-page-applications.md"))
-                .replaceFirst("(?s).*?```java\n(.*?)```.*", "$1");
+                .replaceFirst("(?s).*?class Security \\{\n(.*?)}\n```.*", "$1");
         assertThat(ROOT.resolve("e2e/articles/src/main/java/org/example/shop/Shop.java")).content()
-                .contains(rules.indent(4));
+                .contains(rules);
     }
 
     @Test

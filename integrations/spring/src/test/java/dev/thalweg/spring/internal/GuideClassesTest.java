@@ -22,7 +22,7 @@ class GuideClassesTest {
     @ParameterizedTest
     @ValueSource(strings = {"agents.md", "comments.md", "forms.md", "internal-notes.md", "many-documents.md",
         "operating/object-storage.md", "quotas.md", "tenants.md", "word.md", "existing-application.md",
-        "linked-texts.md", "reference/linked-rows.md", "mcp-login.md"})
+        "linked-texts.md", "reference/linked-rows.md", "mcp-login.md", "single-page-applications.md"})
     void compile(String guide, @TempDir Path folder) throws IOException {
         String text = Files.readString(Path.of(System.getProperty("thalweg.root"), "docs", guide));
         List<String> blocks = BLOCK.matcher(text).results().map(block -> block.group(1)).toList();
