@@ -7,6 +7,9 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
+import dev.thalweg.server.storage.DocumentStore;
+import dev.thalweg.server.storage.MemoryStore;
+import java.lang.reflect.Proxy;
 import java.net.URLEncoder;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -15,6 +18,7 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +61,23 @@ class RestTest extends OneDocument {
                 "do not match");
         refused(server.post("/documents/tinylicious", TestTokens.of("", List.of(Scopes.READ)), body), 403,
                 "doc:write");
+    }
+
+    @Test
+    void aDocumentThatAppearsAfterTheFirstCheckIsAConflict() throws Exception {
+        MemoryStore store = new MemoryStore();
+        AtomicBoolean hidden = new AtomicBoolean();
+        DocumentStore late = (DocumentStore) Proxy.newProxyInstance(getClass().getClassLoader(),
+                new Class<?>[] {DocumentStore.class}, (proxy, method, arguments) -> {
+                    boolean hides = method.getName().equals("header") && hidden.getAndSet(false);
+                    return hides ? null : method.invoke(store, arguments);
+                });
+        try (TestServer racing = TestServer.start(late, ServerLimits.DEFAULT)) {
+            racing.create("shared");
+            hidden.set(true);
+            refused(racing.post("/documents/tinylicious", TestTokens.of("", Scopes.ALL),
+                    "{\"id\":\"shared\",\"summary\":{\"type\":\"tree\",\"entries\":[]}}"), 409, "exists already");
+        }
     }
 
     @Test

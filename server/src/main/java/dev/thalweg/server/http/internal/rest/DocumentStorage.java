@@ -140,8 +140,14 @@ public final class DocumentStorage {
         double now = now();
         StagedObjects objects = new StagedObjects(store, key);
         SummaryStore summaries = new SummaryStore(objects);
-        Scribe scribe = Scribe.create(summaries, key.documentId(), summary, state, now,
-                Authors.creator(author.user()));
+        Scribe scribe;
+        try {
+            scribe = Scribe.create(summaries, key.documentId(), summary, state, now, Authors.creator(author.user()));
+        } catch (IllegalArgumentException e) {
+            // Another request may have created it since the first check.
+            requireMissing(key);
+            throw e;
+        }
         if (rules != null && rules.applies(key)) {
             // It is read back, because storing can change it, for example by resolving references.
             StoredSummary first = new StoredSummary(scribe.latest(),
