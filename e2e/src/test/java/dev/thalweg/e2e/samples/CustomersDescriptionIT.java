@@ -157,10 +157,13 @@ class CustomersDescriptionIT {
         ada.keyboard().press("Enter");
         assertThat(button(ada, "Discard my value")).isVisible();
         assertThat(ada.locator(".thalweg-editor")).hasText("bob");
-        ada.screenshot(new Page.ScreenshotOptions().setFullPage(true)
+        // A screenshot of the whole page would resize and scroll it, and could move the button during the click.
+        ada.screenshot(new Page.ScreenshotOptions()
                 .setPath(TestBrowser.output().resolve("screenshots/customers-" + field + "-" + width + ".png")));
         assertThat(ada.evaluate(COVERED_BUTTONS)).as("at %s, in %d pixels", field, width).isEqualTo("");
         button(ada, "Discard my value").click();
+        assertThat(control(ada, field)).hasValue("bob" + width + "@aire.example");
+        awaitSaved(ada);
     }
 
     private Page logIn(String address, String user) {
