@@ -10,11 +10,12 @@ import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.TenantResolver;
-import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.annotation.Bean;
@@ -34,6 +35,9 @@ class Application {
 
     record SourceRow(@Identifier String id, String label) {}
 
+    /** The rows whose edits wait in the hook until a test releases them. */
+    static final Map<Long, CompletableFuture<Void>> HELD = new ConcurrentHashMap<>();
+
     static volatile String tenant = "north";
 
     public static void main(String[] arguments) {
@@ -52,10 +56,7 @@ class Application {
                     if (article.title.equals("Forbidden")) {
                         throw write.rejection("title", "Choose another title");
                     }
-                    if (article.title.startsWith("Slow")) {
-                        // Long enough for any request to overtake the edit.
-                        LockSupport.parkNanos(Duration.ofMillis(500).toNanos());
-                    }
+                    HELD.getOrDefault(article.id, CompletableFuture.completedFuture(null)).join();
                 });
     }
 

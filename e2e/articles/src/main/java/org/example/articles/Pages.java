@@ -10,6 +10,7 @@ import java.net.URI;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.springframework.beans.factory.ObjectProvider;
@@ -124,6 +125,16 @@ class Pages {
     @GetMapping("/rows/{id}/sent")
     String sent(@PathVariable long id) {
         return String.join("\n", sent.getOrDefault(id, List.of()));
+    }
+
+    @GetMapping("/rows/{id}/hold")
+    void hold(@PathVariable long id) {
+        Application.HELD.put(id, new CompletableFuture<>());
+    }
+
+    @GetMapping("/rows/{id}/release")
+    void release(@PathVariable long id) {
+        Application.HELD.remove(id).complete(null);
     }
 
     @GetMapping("/rows/tenant/{id}")

@@ -68,6 +68,15 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
         return get("/rows/" + id);
     }
 
+    /** Keeps the edits of a row in its hook, so that any request can overtake them. */
+    void hold(String id) {
+        get("/rows/" + id + "/hold");
+    }
+
+    void release(String id) {
+        get("/rows/" + id + "/release");
+    }
+
     void awaitRow(Page page, String id, String part) {
         page.waitForCondition(() -> row(id).contains(part));
     }
@@ -108,6 +117,10 @@ record Articles(ChildProcess process, String address) implements AutoCloseable {
         page.waitForURL(url -> url.contains("/article?"));
         await(page, STARTED);
         assertThat(status(page)).hasAttribute("data-thalweg-state", Pattern.compile("saved|read-only"));
+    }
+
+    static void awaitSaving(Page page) {
+        assertThat(status(page)).hasAttribute("data-thalweg-state", "saving");
     }
 
     static void awaitSockets(Page page, int count) {

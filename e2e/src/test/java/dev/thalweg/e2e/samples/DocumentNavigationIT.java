@@ -94,9 +94,13 @@ class DocumentNavigationIT {
         page.locator("dialog").getByText("Cancel").click();
         assertThat(sent()).isEmpty();
 
+        articles.hold(id);
         rename(page, "Slow news");
         write(page, " again");
         button(page, "Send").click();
+        Articles.awaitSaving(page);
+        assertThat(sent()).isEmpty();
+        articles.release(id);
         assertThat(page.locator("h1")).hasText("All articles");
         assertThat(sent()).isEqualTo("printer: Slow news||<p>The river rose again</p>|");
     }

@@ -110,11 +110,14 @@ class DocumentSavingIT {
         assertThat(articles.row(id)).startsWith("Slow|");
     }
 
-    /* The hook takes long for this title. WebDriver would accept the browser's question unseen, so the page records that. */
+    /* WebDriver would accept the browser's question unseen, so the page records that. */
     private void followALink() {
         run("addEventListener('beforeunload', (event) => (sessionStorage.asked = event.defaultPrevented))");
+        articles.hold(id);
         append("s");
         click("#list");
+        until("document.querySelector('thalweg-status').dataset.thalwegState === 'saving'");
+        articles.release(id);
         until("document.querySelector('h1') !== null");
         assertThat(articles.row(id)).startsWith("Slows|");
         assertThat(ada.evaluate("sessionStorage.asked")).isEqualTo("false");
@@ -159,8 +162,13 @@ class DocumentSavingIT {
     @Test
     void theTagWaitsForTheValueThatIsBeingTyped() {
         Page page = articles.open(browser, "ada", "plain", id);
+        articles.hold(id);
         title(page).fill("Slow news");
-        assertThat(page.evaluate("document.querySelector('thalweg-document').whenSaved()")).isEqualTo(true);
+        page.evaluate("void (globalThis.waited = document.querySelector('thalweg-document').whenSaved())");
+        Articles.awaitSaving(page);
+        assertThat(page.evaluate("Promise.race([waited, 'pending'])")).isEqualTo("pending");
+        articles.release(id);
+        assertThat(page.evaluate("waited")).isEqualTo(true);
         assertThat(articles.row(id)).startsWith("Slow news|");
     }
 

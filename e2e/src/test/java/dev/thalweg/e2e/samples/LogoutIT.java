@@ -130,9 +130,12 @@ class LogoutIT {
     void aLogoutFormInThePageWaitsForItsEdits() {
         Page laptop = device(second);
         laptop.evaluate("document.getElementById('send').action = '/press/logout'");
+        List.of(first, second).forEach(instance -> instance.hold(id));
         title(laptop).fill("Slow to save");
 
         laptop.locator("#send button").click();
+        Articles.awaitSaving(laptop);
+        List.of(first, second).forEach(instance -> instance.release(id));
         laptop.waitForURL("**/login?logout");
 
         assertThat(first.row(id)).startsWith("Slow to save|");
