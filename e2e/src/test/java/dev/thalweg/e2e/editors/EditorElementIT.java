@@ -14,21 +14,12 @@ import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.ForcedColors;
-import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.support.Axe;
-import dev.thalweg.e2e.support.EditorPages;
-import dev.thalweg.e2e.support.StaticServer;
 import dev.thalweg.e2e.support.TestBrowser;
-import dev.thalweg.embedded.EmbeddedService;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
-import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTexts;
-import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -45,8 +36,6 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 /** {@code thalweg-editor} from the npm package. The backend exports what users have written. */
 @Tag("interop")
 class EditorElementIT {
-    private static final String TENANT = "tinylicious";
-    private static final String KEY = "a key for tests, with at least 32 bytes";
     private static final String SHORT = "<p>Quiet motor</p><p>Steel housing</p>";
     private static final String LONG = """
             <h2>Garden pump</h2><p style="text-align: center">It lifts <b>4 m<sup>3</sup></b> an hour,
@@ -58,15 +47,8 @@ class EditorElementIT {
     private static final String PICTURE = "<svg xmlns='http://www.w3.org/2000/svg' width='240' height='80'>"
             + "<rect width='240' height='80' fill='steelblue'/></svg>";
     private static final byte[] PNG_SIGNATURE = {(byte) 0x89, 'P', 'N', 'G'};
-    private static final DocumentType<SharedString> TYPE = DocumentType.of(parts -> {
-        parts.object("fields", SharedMap.TYPE);
-        parts.object("comments", SharedMap.TYPE);
-        return parts.object("body", SharedString.TYPE);
-    });
 
-    private static EmbeddedService service;
-    private static ThalwegClient backend;
-    private static StaticServer pages;
+    private static EditorBackend backend;
 
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
@@ -77,17 +59,13 @@ class EditorElementIT {
 
     @BeforeAll
     static void start() throws Exception {
-        service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0).start();
-        backend = service.client("backend");
-        pages = EditorPages.serve("editor");
+        backend = EditorBackend.start();
     }
 
     @AfterAll
     static void stop() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {pages, service}) {
-            if (each != null) {
-                each.close();
-            }
+        if (backend != null) {
+            backend.stop();
         }
     }
 
@@ -278,9 +256,9 @@ class EditorElementIT {
         page.route("**/upload", route -> {
             posted.add(route.request().url());
             route.fulfill(new Route.FulfillOptions().setStatus(posted.size() == 1 ? 401 : 201)
-                    .setHeaders(Map.of("Location", pages.address("/pictures/posted.png"))));
+                    .setHeaders(Map.of("Location", backend.pages().address("/pictures/posted.png"))));
         });
-        page.evaluate("url => element.setAttribute('upload', url)", service.address() + "/upload");
+        page.evaluate("url => element.setAttribute('upload', url)", backend.service().address() + "/upload");
         caretBehind("motor");
         transfer("paste", "");
         answer(0, "reject(new Error('The property wins.'))");
@@ -365,7 +343,7 @@ class EditorElementIT {
                 + link.formatted(3, " data-target=\"_blank\" data-rel=\"noopener noreferrer nofollow\"", "Fixlter")
                 + "<p><a href=\"lid.html\">Lid</a></p>");
 
-        backend.lock(id).join();
+        backend.client().lock(id).join();
         assertReadOnly();
         page.context().route("**/pictures/*", route -> route.fulfill(new Route.FulfillOptions().setBody("Clamps")));
         Page tab = page.context().waitForPage(text(page).getByText("Clxamp")::click);
@@ -417,12 +395,12 @@ class EditorElementIT {
         select("Quiet");
         double top = text(page).boundingBox().y;
         tool("Link").click();
-        backend.lock(id).join();
+        backend.client().lock(id).join();
         assertReadOnly();
         assertThat(page.getByRole(AriaRole.DIALOG)).hasCount(0);
         assertThat(text(page).boundingBox().y).isEqualTo(top);
         Axe.findsNothingSerious(page, "a locked text");
-        backend.unlock(id).join();
+        backend.client().unlock(id).join();
         assertThat(tool("Bold")).isVisible();
 
         caretBehind("Steel");
@@ -435,7 +413,7 @@ class EditorElementIT {
         assertThat(text(page).locator(".thalweg-comment")).hasText("pump");
 
         scopes = List.of(Scopes.READ);
-        service.revoke("Ada", id);
+        backend.service().revoke("Ada", id);
         assertReadOnly();
 
         browser.expect("text must name a SharedString of the container, was fields");
@@ -499,7 +477,7 @@ class EditorElementIT {
     }
 
     private void create(String html) {
-        document = backend.open(id, TYPE, body -> RichTexts.setHtml(body.collaborative(), html)).join();
+        document = backend.create(id, html);
         document.synced().join();
     }
 
@@ -510,17 +488,16 @@ class EditorElementIT {
 
     private Page render(String user, String html, int width) {
         Page opened = browser.blank(new Browser.NewContextOptions().setViewportSize(width, 720));
-        opened.exposeFunction("issueToken", arguments -> new TokenIssuer(TENANT, KEY).sign(id,
-                JsonObject.of("id", JsonValue.of(user), "name", JsonValue.of(user)), scopes));
+        opened.exposeFunction("issueToken", arguments -> backend.token(id, user, scopes));
         opened.route("**/pictures/*",
                 route -> route.fulfill(new Route.FulfillOptions().setContentType("image/svg+xml").setBody(PICTURE)));
-        opened.navigate(pages.address("/editor.html"));
+        opened.navigate(backend.pages().address("/editor.html"));
         opened.evaluate("html => render(html)", html.contains("<iframe") ? "" : html);
         return opened;
     }
 
     private Page start(Page opened) {
-        opened.evaluate("options => start(options)", Map.of("url", service.address(), "id", id));
+        opened.evaluate("options => start(options)", Map.of("url", backend.service().address(), "id", id));
         text(opened).waitFor();
         return opened;
     }

@@ -4,24 +4,15 @@ import static dev.thalweg.e2e.editors.EditorUser.eventually;
 import static dev.thalweg.e2e.editors.EditorUser.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.support.BrowserControl;
-import dev.thalweg.e2e.support.EditorPages;
-import dev.thalweg.e2e.support.StaticServer;
-import dev.thalweg.embedded.EmbeddedService;
-import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
-import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.richtext.internal.markup.Boundaries;
 import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
-import dev.thalweg.schema.DocumentType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,23 +34,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Writing in {@code thalweg-editor}, beside a colleague's editor in the same page. Each subclass has another engine. */
 @Tag("interop")
 abstract class EditorScenarios {
-    private static final String TENANT = "tinylicious";
-    private static final String KEY = "a key for tests, with at least 32 bytes";
     private static final String TOOLS = "subscript superscript color highlight | outdent indent rule | picture-text picture-width"
             + " | merge-cells split-cell fullscreen | undo style link align table";
     private static final String SHORT = "<p>Quiet motor</p><p>Steel housing</p>";
     private static final String PICTURE = "<img src=\"data:image/gif;base64,R0lGODlhAwABAIAAAEaCtAAAACwAAAAAAwABAAACAoQLADs=\""
             + " alt=\"%s\" width=\"120\" height=\"40\">";
     private static final String GONE = "What you selected has been deleted or changed meanwhile, so nothing was done.";
-    private static final DocumentType<SharedString> TYPE = DocumentType.of(parts -> {
-        parts.object("fields", SharedMap.TYPE);
-        parts.object("comments", SharedMap.TYPE);
-        return parts.object("body", SharedString.TYPE);
-    });
 
-    private static EmbeddedService service;
-    private static ThalwegClient backend;
-    private static StaticServer pages;
+    private static EditorBackend backend;
 
     private SharedDocument<SharedString> document;
     private EditorUser ada;
@@ -68,17 +50,13 @@ abstract class EditorScenarios {
 
     @BeforeAll
     static void startService() throws Exception {
-        service = EmbeddedService.builder().inMemory().tenant(TENANT, KEY).port(0).start();
-        backend = service.client("backend");
-        pages = EditorPages.serve("editor");
+        backend = EditorBackend.start();
     }
 
     @AfterAll
     static void stopService() throws Exception {
-        for (AutoCloseable each : new AutoCloseable[] {pages, service}) {
-            if (each != null) {
-                each.close();
-            }
+        if (backend != null) {
+            backend.stop();
         }
     }
 
@@ -539,7 +517,7 @@ abstract class EditorScenarios {
     /** @param tools null for the default ones */
     void open(String html, String tools) throws Exception {
         String id = UUID.randomUUID().toString();
-        document = backend.open(id, TYPE, body -> RichTexts.setHtml(body.collaborative(), html)).join();
+        document = backend.create(id, html);
         document.synced().join();
         load("Ada", tools);
     }
@@ -551,19 +529,18 @@ abstract class EditorScenarios {
 
     private void load(String user, String tools) throws Exception {
         String id = document.id();
-        browser().open(pages.address("/editor.html"));
+        browser().open(backend.pages().address("/editor.html"));
         ada = new EditorUser(browser());
         ada.sees("'render' in window", true);
         ada.execute("render(''); element.tools = " + json(tools) + "; await startBoth("
-                + json(Map.of("url", service.address(), "id", id, "tokens",
+                + json(Map.of("url", backend.service().address(), "id", id, "tokens",
                         List.of(token(id, user), token(id, "Bob"))))
                 + ")");
         ada.sees("[element, colleague].every((each) => each.dom.isContentEditable)", true);
     }
 
     private static String token(String id, String user) {
-        return new TokenIssuer(TENANT, KEY).sign(id,
-                JsonObject.of("id", JsonValue.of(user), "name", JsonValue.of(user)), Scopes.ALL);
+        return backend.token(id, user, Scopes.ALL);
     }
 
     /* Keys would take the focus from the first editor. */

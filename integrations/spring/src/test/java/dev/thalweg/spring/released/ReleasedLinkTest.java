@@ -10,54 +10,41 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.Suggestions;
 import dev.thalweg.spring.released.Workshop.RepairForm;
 import dev.thalweg.spring.released.Workshop.Sheet;
-import dev.thalweg.spring.test.TestClients;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.util.FileSystemUtils;
 
 /** The {@link Workshop} continues with the tables and documents that release 44f21930 has stored. Each test has its own row. */
 @Tag("slow")
 @Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedLinkTest {
-    private static final Path DATA = Path.of(System.getProperty("thalweg.root"), "e2e/released/data/44f21930/links");
-    private static final String DATABASE = "jdbc:h2:mem:released;DB_CLOSE_DELAY=-1";
+    private static final String RELEASE = "44f21930";
     private static final long LIMIT_SECONDS = 60;
 
-    private ConfigurableApplicationContext application;
+    private ReleasedApplication application;
     private JdbcTemplate sql;
     private ThalwegClient client;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        FileSystemUtils.copyRecursively(DATA.resolve("documents"), folder);
-        DataSource database = new DriverManagerDataSource(DATABASE, "sa", "");
-        new ResourceDatabasePopulator(false, false, "UTF-8", new FileSystemResource(DATA.resolve("tables.sql")))
-                .execute(database);
-        sql = new JdbcTemplate(database);
-        application = Workshop.start(folder, DATABASE);
-        client = application.getBean(TestClients.class).of("bob");
+        application = ReleasedApplication.start(RELEASE, folder, Workshop::start);
+        sql = application.sql();
+        client = application.client();
     }
 
     @AfterAll
     void stop() {
-        client.close();
         application.close();
     }
 

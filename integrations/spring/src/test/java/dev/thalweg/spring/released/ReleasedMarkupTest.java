@@ -11,7 +11,6 @@ import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.richtext.RichTexts;
 import dev.thalweg.spring.released.Library.Sheet;
-import dev.thalweg.spring.test.TestClients;
 import dev.thalweg.testkit.CorpusFiles;
 import dev.thalweg.text.TextEdit;
 import java.io.IOException;
@@ -23,7 +22,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.sql.DataSource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
@@ -32,12 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.io.FileSystemResource;
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.jdbc.datasource.DriverManagerDataSource;
-import org.springframework.jdbc.datasource.init.ResourceDatabasePopulator;
-import org.springframework.util.FileSystemUtils;
 
 /**
  * The {@link Library} finds the same texts in its HTML columns as release 7fbaaf8b, and can still edit them. A row's title
@@ -47,8 +40,7 @@ import org.springframework.util.FileSystemUtils;
 @Tag("gate")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReleasedMarkupTest {
-    private static final Path DATA = Path.of(System.getProperty("thalweg.root"), "e2e/released/data/7fbaaf8b/links");
-    private static final String DATABASE = "jdbc:h2:mem:released-markup;DB_CLOSE_DELAY=-1";
+    private static final String RELEASE = "7fbaaf8b";
     /* What Ada has typed into each column with the release. */
     private static final String TYPED = "Zq";
     private static final int CHANGED = 101;
@@ -56,24 +48,19 @@ class ReleasedMarkupTest {
     private static final int FIRST_OF_CORPUS = 1000;
     private static final long LIMIT_SECONDS = 60;
 
-    private ConfigurableApplicationContext application;
+    private ReleasedApplication application;
     private JdbcTemplate sql;
     private ThalwegClient client;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        FileSystemUtils.copyRecursively(DATA.resolve("documents"), folder);
-        DataSource database = new DriverManagerDataSource(DATABASE, "sa", "");
-        new ResourceDatabasePopulator(false, false, "UTF-8", new FileSystemResource(DATA.resolve("tables.sql")))
-                .execute(database);
-        sql = new JdbcTemplate(database);
-        application = Library.start(folder, DATABASE);
-        client = application.getBean(TestClients.class).of("bob");
+        application = ReleasedApplication.start(RELEASE, folder, Library::start);
+        sql = application.sql();
+        client = application.client();
     }
 
     @AfterAll
     void stop() {
-        client.close();
         application.close();
     }
 
@@ -161,7 +148,7 @@ class ReleasedMarkupTest {
             System.out.println("Skipped: there is no " + corpus + "; LARGE_CORPORA says where the large corpora are.");
         }
         assumeTrue(Files.isDirectory(corpus));
-        List<String> lines = Files.readAllLines(DATA.resolve("corpus.txt"));
+        List<String> lines = Files.readAllLines(ReleasedApplication.dataOf(RELEASE).resolve("corpus.txt"));
         return lines.stream().map(line -> DynamicTest.dynamicTest(line, () -> {
             int key = FIRST_OF_CORPUS + lines.indexOf(line);
             String[] nameAndDigest = line.split(" ", 2);
