@@ -30,7 +30,7 @@ const OWN_PARTS = ["comments", "places"];
 const MAP = "https://graph.microsoft.com/types/map";
 const SCOPES = ["doc:internal", "doc:manage"];
 /* A device that may have the document does not wait longer for a token. */
-const PATIENCE_MILLIS = 2000;
+const TOKEN_WAIT_MILLIS = 2000;
 const RETRY_MILLIS = 5000;
 
 const pause = (millis: number) => new Promise<undefined>((resolve) => setTimeout(() => resolve(undefined), millis));
@@ -56,7 +56,7 @@ async function hasAccess(client: ThalwegClient, documentId: string, store: strin
         const { canRetry, retryable } = Object(error) as { canRetry?: boolean; retryable?: boolean };
         return (canRetry ?? retryable) === false && statusOf(error) !== 401 ? false : undefined;
     });
-    return (store ?? options.store) === undefined ? answer : Promise.race([answer, pause(PATIENCE_MILLIS)]);
+    return (store ?? options.store) === undefined ? answer : Promise.race([answer, pause(TOKEN_WAIT_MILLIS)]);
 }
 
 function beside<S extends ContainerSchema>(client: ThalwegClient, shared: Container, container: Container): InternalDocument<S> {

@@ -143,8 +143,8 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         }
     }
 
-    // Like the hooks, the element opens documents itself. Without one, a status in the layout is then empty instead of "Connecting".
-    page.hasHooks = true;
+    // Without a document, a status in the layout is empty instead of "Connecting".
+    page.opensOnDemand = true;
     const store = await openingOf(visit);
     if (!signal.aborted) {
         const observer = new MutationObserver((records) => records.some(matters) && update());

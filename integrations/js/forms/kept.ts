@@ -8,7 +8,7 @@ import { CLEARED } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 
 /* A page that has just ended may still have its lock. */
-const PATIENCE_MILLIS = 2000;
+const LOCK_WAIT_MILLIS = 2000;
 
 /** A value that a user has entered. */
 export interface Kept {
@@ -147,7 +147,7 @@ export class KeptValues {
                     const patience = new AbortController();
                     const giveUp = () => patience.abort();
                     // In a busy page, the timer would overtake a lock that was granted long ago. The query comes after that.
-                    setTimeout(() => locks.query().then(giveUp, giveUp), PATIENCE_MILLIS);
+                    setTimeout(() => locks.query().then(giveUp, giveUp), LOCK_WAIT_MILLIS);
                     // A browser can also refuse to use locks.
                     locks.request(key, { signal: patience.signal }, take).catch(() => patience.signal.aborted || take());
                 } else {

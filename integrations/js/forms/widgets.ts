@@ -7,7 +7,7 @@ import type { Unsubscribe } from "../stores/store.js";
 import type { Control } from "./values.js";
 
 /* Some widgets delay their event by up to 300 ms. */
-const PATIENCE_MILLIS = 350;
+const EVENT_WAIT_MILLIS = 350;
 
 /** The controls whose events are no edits at present. */
 export const updating = new WeakSet<Element>();
@@ -48,7 +48,7 @@ export function afterGestures(listener: () => void): Unsubscribe {
     const schedule = (event: Event) => {
         if (event.type === "pointerup" || (event as KeyboardEvent).key === "Enter") {
             clearTimeout(timer);
-            timer = setTimeout(listener, PATIENCE_MILLIS);
+            timer = setTimeout(listener, EVENT_WAIT_MILLIS);
         }
     };
     types.forEach((type) => page?.addEventListener(type, schedule, true));

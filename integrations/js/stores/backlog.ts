@@ -10,7 +10,7 @@ import { ENDED_PAGES, page, pageChanged, trackedWork, type DocumentWork } from "
 const [CHECK_MILLIS, MAX_CHECK_MILLIS] = [1_000, 60_000];
 /* A page that is reloaded takes its work back within this time. */
 const RELOAD_MILLIS = 2_000;
-export const PATIENCE_MILLIS = 30_000;
+export const SENDING_LIMIT_MILLIS = 30_000;
 
 /** A document with such work. */
 export interface WaitingDocument extends Attempt {
@@ -155,7 +155,7 @@ export class Backlog {
         }
         if (this.#next !== undefined) {
             const control = new AbortController();
-            const limit = setTimeout(() => control.abort(), PATIENCE_MILLIS);
+            const limit = setTimeout(() => control.abort(), SENDING_LIMIT_MILLIS);
             const done = this.#send(this.#next, control.signal).catch((error: unknown) => console.warn("Thalweg could not read a store:", error)).finally(() => {
                 clearTimeout(limit);
                 this.#round = undefined;

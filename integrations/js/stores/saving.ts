@@ -6,7 +6,7 @@ import { displaysOf } from "./shown.js";
 import type { Unsubscribe } from "./store.js";
 import type { DocumentWork } from "./work.js";
 
-const PATIENCE_MILLIS = 3000;
+const QUESTION_DELAY_MILLIS = 3000;
 
 /** Whether requests wait for a document. Nothing but a merge sends the edits of a draft, and no backend rejects local-first ones. */
 export const isAwaited = ({ container, isDraft, closed }: DocumentWork): boolean =>
@@ -38,7 +38,7 @@ class Wait {
     #question: SendingQuestion | undefined;
 
     constructor(watch: (listener: () => void) => Unsubscribe) {
-        const timer = setTimeout(() => this.#ask(), PATIENCE_MILLIS);
+        const timer = setTimeout(() => this.#ask(), QUESTION_DELAY_MILLIS);
         this.#untilEnd(() => clearTimeout(timer));
         // A rejection is reported after its document has ceased to be dirty, and a button with data-set then makes its edit.
         this.#untilEnd(watch(() => setTimeout(() => this.#check())));

@@ -2,7 +2,7 @@
 
 import { storesOf } from "../internal/hooks.js";
 import type { ThalwegClient } from "../thalweg.js";
-import { Backlog, PATIENCE_MILLIS } from "./backlog.js";
+import { Backlog, SENDING_LIMIT_MILLIS } from "./backlog.js";
 import { StoredWork, type Attempt } from "./stored.js";
 import { trackedWork } from "./work.js";
 
@@ -69,7 +69,7 @@ export async function sendUnsent(
     client: ThalwegClient, options: UnsentOptions & { readonly signal?: AbortSignal | undefined } = {},
 ): Promise<UnsentDocument[]> {
     const work = new StoredWork(client, options.store);
-    const signal = options.signal ?? AbortSignal.timeout(PATIENCE_MILLIS);
+    const signal = options.signal ?? AbortSignal.timeout(SENDING_LIMIT_MILLIS);
     const send = async (attempts: Map<string, Attempt>) => {
         await sendOpen(client, signal);
         return work.sendAll(() => work.list(), attempts, signal);

@@ -49,8 +49,8 @@ let endWarning: Unsubscribe | undefined;
 export const page = {
     /** Whether it has had a `thalweg-status`. Without one, nobody could dismiss some kinds of work. */
     hasStatus: false,
-    /** Whether it has provided a client to the hooks. */
-    hasHooks: false,
+    /** Whether hooks or `thalweg-document` open its documents, so that it may have none. */
+    opensOnDemand: false,
     /** Whether it has left a document of the hooks. */
     hasNavigated: false,
     /** The stores for which it has called `sendUnsent`. */
@@ -331,7 +331,7 @@ export function takeOver(link: Link): void {
 /** Notes the client with which the hooks of a page open documents. A server has no page. */
 export function provideClient(client: object): void {
     if (globalThis.document) {
-        page.hasHooks = true;
+        page.opensOnDemand = true;
         expectViewer({ client, tokenProvider: storesOf(client)?.[0].tokenProvider });
         pageChanged();
     }

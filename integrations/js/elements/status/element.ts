@@ -173,7 +173,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
             return ["closed", texts.statusNotOpened];
         }
         if (!main && !offline && (opening || !unsaved && !failed)) {
-            return opening || !page.hasHooks ? ["connecting", texts.statusConnecting] : ["idle", ""];
+            return opening || !page.opensOnDemand ? ["connecting", texts.statusConnecting] : ["idle", ""];
         }
         if (connectionState === "closed") {
             return ["closed", texts.statusClosed];

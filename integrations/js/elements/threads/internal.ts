@@ -5,7 +5,7 @@ import { anchorsOf, internalsOf } from "../../comments/shared.js";
 import type { ThreadsProperties } from "./types.js";
 
 /* An ordinary opening needs no notice. */
-const PATIENCE_MILLIS = 4000;
+const NOTICE_DELAY_MILLIS = 4000;
 
 /** The internal threads on the text or the targets of some shared ones. */
 export class InternalSource {
@@ -19,7 +19,7 @@ export class InternalSource {
             this.state = state;
             changed();
         };
-        const timer = setTimeout(() => report("unavailable"), PATIENCE_MILLIS);
+        const timer = setTimeout(() => report("unavailable"), NOTICE_DELAY_MILLIS);
         Promise.resolve(given).then(async (opened) => {
             const text = anchorsOf.get(shared)?.text;
             this.comments = await opened?.comments({ ...(text && { text }), user: internalsOf.get(shared)!.user() });

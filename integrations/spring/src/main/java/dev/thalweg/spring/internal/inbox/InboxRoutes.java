@@ -22,7 +22,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 /** The routes for the element {@code thalweg-inbox}, which {@code specifications/inbox.md} describes. */
 record InboxRoutes(InboxTable background, RunningInbox.Readers readers, FailureLog failures) {
     private static final int MAX_DOCUMENTS = 20;
-    private static final Duration PATIENCE = Duration.ofSeconds(1);
+    private static final Duration READING_LIMIT = Duration.ofSeconds(1);
     private static final Pattern EVENT_ID = Pattern.compile("[0-9a-f-]{36}");
 
     private interface Handler {
@@ -66,8 +66,9 @@ record InboxRoutes(InboxTable background, RunningInbox.Readers readers, FailureL
                 all.addAll(table.latest(reader.user, false));
             }
             String contextPath = request.servletRequest().getContextPath();
-            state.put("entries", array(reader.entries(reader.groups(all, InboxReader.MAX_ENTRIES), PATIENCE).stream()
-                    .map(entry -> entry(entry, contextPath))));
+            state.put("entries",
+                    array(reader.entries(reader.groups(all, InboxReader.MAX_ENTRIES), READING_LIMIT).stream()
+                            .map(entry -> entry(entry, contextPath))));
             // Before the count, which would include the rows whose comments are gone.
             reader.deleteObsolete();
             unread = reader.groups(table.latest(reader.user, true), InboxReader.MAX_ENTRIES);

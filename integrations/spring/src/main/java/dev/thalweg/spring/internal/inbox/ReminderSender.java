@@ -25,7 +25,7 @@ import org.springframework.security.core.userdetails.UsernameNotFoundException;
  */
 record ReminderSender(Reminders settings, InboxTable table, RunningInbox.Readers readers,
         Supplier<Runnable> openInView) {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration READING_LIMIT = Duration.ofSeconds(20);
 
     /** @param finished the rows of the entries, and those that the user may not read */
     private record Content(List<Notification> entries, List<Row> finished) {}
@@ -83,7 +83,7 @@ record ReminderSender(Reminders settings, InboxTable table, RunningInbox.Readers
 
     private static Content content(InboxReader reader, List<Row> rows) throws Refusal {
         List<Group> groups = reader.groups(rows, InboxReader.MAX_ENTRIES);
-        List<Notification> entries = reader.entries(groups, PATIENCE);
+        List<Notification> entries = reader.entries(groups, READING_LIMIT);
         reader.deleteObsolete();
         return new Content(entries, Stream.concat(groups.stream().flatMap(group -> group.rows().stream()),
                 reader.hidden(rows, DocumentChecks.Hidden.REFUSED).stream()).toList());
