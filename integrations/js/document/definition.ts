@@ -90,8 +90,8 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             const first = ask();
             preloadContents(name, tenant, first);
             const element = load("document/element.js");
-            const early = [first, load("thalweg-app.js"), own(this, "thalweg-editor").length > 0 && load("editor/index.js"),
-                own(this, FORMS).length > 0 && load("forms/index.js")];
+            // The editor is requested only by element.ts. On a slow connection, the client then arrives first, and opens the document meanwhile.
+            const early = [first, load("thalweg-app.js"), own(this, FORMS).length > 0 && load("forms/index.js")];
             // Their failures are reported where they are needed.
             Promise.all(early).catch(() => {});
             const { follow } = loaded = await element;

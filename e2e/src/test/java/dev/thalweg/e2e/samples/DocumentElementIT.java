@@ -13,6 +13,7 @@ import static dev.thalweg.e2e.samples.CustomersSampleIT.control;
 import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
@@ -120,6 +121,25 @@ class DocumentElementIT {
         List.copyOf(modules).forEach(Route::resume);
         awaitStart(page);
         assertThat(routes(page)).containsOnlyOnce("schema", "service", "token");
+    }
+
+    @Test
+    void theEditorIsRequestedAfterTheClientButDoesNotWaitForIt() {
+        Page page = articles.user(browser, "ada");
+        List<Route> element = new ArrayList<>();
+        List<Route> client = new ArrayList<>();
+        page.route("**/document/element.js", element::add);
+        page.route("**/thalweg-app.js", client::add);
+        page.navigate(articles.address() + "/plain/article?id=" + id,
+                new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+        page.waitForCondition(() -> !element.isEmpty() && !client.isEmpty());
+        Locator editor = page.locator("link[href$='editor/index.js']");
+        assertThat(editor).hasCount(0);
+
+        element.getFirst().resume();
+        assertThat(editor).hasCount(1);
+        client.getFirst().resume();
+        awaitStart(page);
     }
 
     private static List<String> routes(Page page) {
