@@ -1,6 +1,7 @@
 package org.example.releases;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
@@ -13,6 +14,7 @@ import jakarta.persistence.Table;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -74,10 +76,12 @@ class Releases {
 
     private final boolean isFirst;
     private final JdbcClient database;
+    private final ObjectProvider<ThalwegClient> client;
 
-    Releases(@Value("${release}") int release, JdbcClient database) {
+    Releases(@Value("${release}") int release, JdbcClient database, ObjectProvider<ThalwegClient> client) {
         isFirst = release == 1;
         this.database = database;
+        this.client = client;
     }
 
     public static void main(String[] arguments) {
@@ -142,6 +146,11 @@ class Releases {
                   <form method="dialog"><label>Name <input name="name"></label> %s <thalweg-editor text="notes"></thalweg-editor></form>
                   <thalweg-threads></thalweg-threads>
                 </thalweg-document>""".formatted(link, id, further);
+    }
+
+    @GetMapping("/lock/{document}")
+    void lock(@PathVariable String document) {
+        client.getObject().lock(document).join();
     }
 
     @GetMapping("/rows/{id}")

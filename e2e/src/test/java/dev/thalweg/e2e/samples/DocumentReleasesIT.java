@@ -85,6 +85,19 @@ class DocumentReleasesIT {
     }
 
     @Test
+    void aLockedRecordOfAnotherReleaseSaysWhyItCannotBeOpened() throws Exception {
+        deploy(1);
+        open("changed/5").navigate("about:blank");
+        application.get("/lock/changed-5");
+
+        deploy(2);
+        Page page = browser.visit(application.address() + "/edit/changed/5", new Browser.NewContextOptions());
+        assertThat(status(page)).containsText("The record is locked, and was saved by another version");
+        assertThat(button(page, "Reload")).hasCount(0);
+        assertThat(control(page, "Name")).not().isEditable();
+    }
+
+    @Test
     void pagesOfBothReleasesSaveOrReturnEachValue() throws Exception {
         deploy(1);
         Page withoutField = open("added/1");
