@@ -19,6 +19,9 @@ export interface Bound {
     readonly value: FormValue;
 }
 
+/* Angular's router adds an element to the page before it sets the attributes. */
+const NAME_WAIT_MILLIS = 1000;
+
 /** Only then are the descendants complete. Besides, some browsers refuse the page's import map after the first module. */
 export const whenParsed = (): Promise<unknown> => new Promise((resolve) =>
     (document.readyState === "loading" ? document.addEventListener("readystatechange", resolve, { once: true }) : resolve(undefined)));
@@ -82,6 +85,12 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
         async #start(signal: AbortSignal, fail: (error: unknown) => void): Promise<void> {
             const [name, tenant] = [this.getAttribute("name"), this.getAttribute("tenant") || undefined];
             clearCopy(this);
+            if (!name) {
+                await new Promise((resolve) => setTimeout(resolve, NAME_WAIT_MILLIS));
+                if (signal.aborted) {
+                    return;
+                }
+            }
             if (!name || !isRecent()) {
                 throw new Error(name ? "Thalweg does not support this browser" : "thalweg-document needs the attribute name");
             }

@@ -142,6 +142,24 @@ class DocumentElementIT {
         awaitStart(page);
     }
 
+    @Test
+    void aFrameworkCanSetTheNameAfterItHasAddedTheTag() {
+        Page page = open("ada");
+        page.evaluate("""
+                async (name) => {
+                    const tag = document.body.appendChild(document.createElement("thalweg-document"));
+                    tag.innerHTML = "<form method=dialog><input name=title id=late></form>";
+                    await new Promise((resolve) => setTimeout(resolve));
+                    tag.setAttribute("name", name);
+                }""", "article-" + id);
+        assertThat(page.locator("#late")).hasValue("Floods");
+        assertThat(browser.console()).noneMatch(line -> line.contains("needs the attribute name"));
+
+        browser.expect("needs the attribute name");
+        page.evaluate("void document.body.append(document.createElement('thalweg-document'))");
+        assertThat(page.locator("body")).containsText("Editing could not be started");
+    }
+
     private static List<String> routes(Page page) {
         return requests(page).stream().map(String::valueOf).filter(url -> url.contains("/press/thalweg/"))
                 .map(url -> url.endsWith("&contents=1") ? "contents" : url.replaceAll(".*/press/thalweg/|[/?].*", ""))
