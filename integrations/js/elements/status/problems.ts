@@ -176,7 +176,8 @@ class Problems {
             returnedValues.length > 0 && {
                 key: "values",
                 title: texts.noticeNotSaved,
-                text: workOf(this.container).shown ? texts.reasonFieldChanged : texts.reasonLeft,
+                text: !workOf(this.container).shown ? texts.reasonLeft
+                    : returnedValues.every(({ awaitsDialog }) => awaitsDialog) ? texts.reasonDialogClosed : texts.reasonFieldChanged,
                 words: returnedValues.map(({ name, label, text }) => ({ label: label ?? inWords(name), text })),
                 dismiss: () => returnedValues.forEach((value) => value.dismiss()),
             },

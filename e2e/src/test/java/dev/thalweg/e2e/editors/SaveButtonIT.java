@@ -158,6 +158,7 @@ class SaveButtonIT extends SavingForms {
         ada.reload();
         assertEquals(List.of("beforeunload"), dialogs);
         assertThat(ada.locator("thalweg-status")).containsText("Spades");
+        assertThat(ada.locator("thalweg-status")).containsText("Open the dialog again");
 
         openDialog();
         assertThat(errors()).hasCount(3);
