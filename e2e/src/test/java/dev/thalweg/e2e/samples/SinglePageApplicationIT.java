@@ -256,6 +256,31 @@ class SinglePageApplicationIT {
         awaitRow(page, id, "<p>Quiet and small</p>");
     }
 
+    @Test
+    void aComponentInADialogOutsideTheTagWaitsForSaveInASecondTag() {
+        Page page = visit("angular", "&user=ada&id=" + id);
+        assertThat(page.locator("h1")).hasText("Pump");
+        page.getByText("Rename").click();
+        assertThat(page.locator("#dialog form")).hasAttribute("data-thalweg-live", "");
+        Locator title = page.getByLabel("New title");
+        title.press("End");
+        title.pressSequentially("s");
+        page.getByText("Cancel").click();
+        assertThat(title).hasValue("Pump");
+        assertThat(name(page)).hasValue("Pump");
+
+        title.press("End");
+        title.pressSequentially("kin");
+        title.press("Tab");
+        page.getByText("Misplaced").click();
+        page.waitForCondition(() -> browser.console().toString().contains("is in no bound form"));
+        assertThat(name(page)).hasValue("Pump");
+        page.locator("#dialog [data-thalweg-save]").click();
+        awaitRow(page, id, "Pumpkin|");
+        assertThat(title).hasCount(0);
+        assertThat(browser.console()).filteredOn(line -> line.contains("is in no bound form")).hasSize(1);
+    }
+
     private void rename(Page page) {
         assertThat(page.locator("h1")).hasText("Pump");
         name(page).fill("Valve");
