@@ -12,7 +12,7 @@ import picocli.CommandLine.Unmatched;
 
 /** {@code ./dev bench first-edit}: measures how soon pages with Thalweg and Yjs accept edits. */
 @Command(name = "first-edit", mixinStandardHelpOptions = true, description = {
-    "The times until Tiptap and a form are visible, accept an edit and have stored it, with Yjs and Thalweg. Needs Linux and Chromium; takes about fifteen minutes.",
+    "The times until Tiptap and a form are visible, accept an edit and have stored it, with Yjs and Thalweg. Needs Linux and Chromium; takes about ten minutes.",
     "", "  --rounds N          measurements of each figure (default 3); 0 leaves only the table of warm views",
     "  --view-rounds N     the same for that table (default 7); 0 leaves it out",
     "  --views N           the views before its second half (default 1000)",
