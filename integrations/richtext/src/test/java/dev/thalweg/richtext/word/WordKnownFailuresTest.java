@@ -159,7 +159,8 @@ class WordKnownFailuresTest extends RedlineFixture {
         redline();
         typeOver(find("stall"), 5, "booth", Tags.of("later", RandomEdits.SUGGESTER, 1));
         byte[] answer = TrackedFiles.decided(redline(), false, RandomEdits.SUGGESTER.name()::equals);
-        var response = answerWith(TestFiles.inspected(answer));
+        // The times of the changes would tell the two redlines apart if a minute ended between them.
+        var response = answerWith(TestFiles.withoutNames(TestFiles.inspected(answer)));
         assertThat(response.decisions()).isEmpty();
         assertThat(warnings(response)).singleElement().asString()
                 .endsWith("compared with an earlier download, which has “stall” instead of “booth”");
