@@ -9,7 +9,7 @@ export interface ReturnedValue {
     /** The label of its control, if that had one. */
     readonly label?: string | undefined;
     readonly text: string;
-    /** Whether it returns to its control when a dialog opens. */
+    /** Not API. Whether it returns to its control when a dialog opens. */
     readonly awaitsDialog?: boolean;
     /** Removes it from the list and from the device. */
     readonly dismiss: () => void;
