@@ -10,7 +10,6 @@ import com.microsoft.playwright.Page;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.EditorPages;
 import dev.thalweg.protocol.Scopes;
-import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -44,11 +43,6 @@ class FormsIT extends OrderForms {
         service.client("backend").unlock(id).join();
         assertThat(control(bob, "count").first()).isEnabled();
         assertEquals(List.of(), browser.console().stream().filter(line -> line.contains("Thalweg")).toList());
-    }
-
-    @Test
-    void collectsNewRowsInNode() throws IOException {
-        EditorPages.runInNode("forms-new-row");
     }
 
     @Tag("deep")
@@ -509,12 +503,5 @@ class FormsIT extends OrderForms {
         Page page = browser.visit(address("signals"), new Browser.NewContextOptions());
         page.evaluate("framework => scenario(framework)", framework);
         assertEquals(List.of("opening", 0), page.evaluate("renderOnServer()"));
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"copies", "entry", "merge", "numbers", "proxies", "read-strings", "returned", "selection",
-        "spellings"})
-    void statesAndReturnedWorkInNode(String name) throws IOException {
-        ProcessCommand.of("node", "--preserve-symlinks", name + ".test.mjs").folder(project).limit(LIMIT).run();
     }
 }

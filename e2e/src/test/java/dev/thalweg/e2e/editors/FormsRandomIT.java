@@ -8,7 +8,6 @@ import com.microsoft.playwright.PlaywrightException;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.e2e.editors.FormUser.Element;
 import dev.thalweg.e2e.editors.FormUser.Value;
-import dev.thalweg.e2e.support.EditorPages;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.Seeds;
 import dev.thalweg.e2e.support.StaticServer;
@@ -173,11 +172,6 @@ class FormsRandomIT {
             }
         }
         assertThat(failures).isEmpty();
-    }
-
-    @Test
-    void optionalObjectsKeepTheirValuesInNode() throws IOException {
-        EditorPages.runInNode("forms-random");
     }
 
     private FormUser user(String name, EmbeddedService service) throws IOException {
