@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { INITIAL, next } from "./node_modules/thalweg/forms/entry.js";
-import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
+import { BLOCKED, CHANGED, formProblem, INCOMPLETE, INVALID, INVALID_VALUE, OTHER_INVALID, UNFINISHED } from "./node_modules/thalweg/forms/problems.js";
 
 const ENTRIES = {
     stored: { kind: "stored" },
@@ -14,7 +14,7 @@ const ENTRIES = {
     unfinished: { kind: "held", problem: UNFINISHED },
     "not-saved": { kind: "held", problem: BLOCKED },
 };
-const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.kind);
+const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.staged ? "staged" : entry.kind);
 const rights = (enabled) => ({ type: "rights", enabled });
 const rejected = (problem, sent) => ({ type: "rejected", problem, sent: { text: "mine", chosen: false, seen: ["old"], ...sent } });
 const refresh = (value, { pinned = true, missing = false } = {}) => [
@@ -65,6 +65,7 @@ const TABLE = {
 
 const doubt = { problem: formProblem("ambiguous", "formMeanings", "2.000", "2", "2000"), readings: [{ text: "2.000" }, { text: "2000" }] };
 const finish = (type, findings) => ({ type, replaces: true, ...findings });
+const REFUSED = { code: INVALID_VALUE, reason: "The end is before the start" };
 const CAREFUL_ENTRIES = {
     editing: ENTRIES.editing,
     window: ENTRIES.window,
@@ -100,12 +101,53 @@ const CAREFUL_TABLE = {
     "a first key that replaces a value that has just arrived": [["escape", refresh("new"), "type", finish("leave")], "editing,write"],
     "typing into an outdated page": [[{ type: "type", rendered: "older" }, finish("leave")], "changed"],
     "a rejection": [[{ type: "notice", problem: INVALID }], "="],
+    "a text that a table refuses": [["escape", rejected(REFUSED)], "row-invalid-value,showText"],
+    "a choice that a table refuses": [["escape", rejected(REFUSED, { chosen: true })], "stored"],
+    "leaving a refused text": [["escape", rejected(REFUSED), finish("leave")], "row-invalid-value"],
+    "repeating a refused text": [["escape", rejected(REFUSED), finish("submit")], "editing,write"],
+    "repeating it after a new value": [["escape", rejected(REFUSED), refresh("new"), finish("submit")], "row-invalid-value"],
 };
 
-for (const [careful, table, entries] of [[false, TABLE, ENTRIES], [true, CAREFUL_TABLE, CAREFUL_ENTRIES]]) {
+const GROUPED_ENTRIES = {
+    staged: { kind: "editing", staged: true },
+    editing: ENTRIES.editing,
+    invalid: ENTRIES.invalid,
+    unfinished: ENTRIES.unfinished,
+    changed: CAREFUL_ENTRIES.changed,
+    "row-invalid-value": { kind: "held", problem: REFUSED },
+};
+const GROUPED_TABLE = {
+    typing: [["type"], "editing"],
+    Escape: [["escape"], "stored"],
+    "a choice": [[{ type: "choose" }], "editing,write"],
+    "a valid value": [["staged"], "staged"],
+    leaving: [[finish("leave")], "= =,write = = = ="],
+    submitting: [[finish("submit")], "= =,write =,write = = editing,write"],
+    Enter: [[finish("enter")], "= =,write =,write =,write =,write editing,write"],
+    Save: [[finish("save")], "=,write =,write =,write =,write = editing,write"],
+    "Save with a doubtful text": [[finish("save", { doubt })], "=,write ambiguous =,showText,write ambiguous = editing,showText,write"],
+    "another window": [["blur"], "= window = = = ="],
+    "a hidden page": [["hide"], "= window = = = ="],
+    "a lock": [[rights(false)], "= rights = = = ="],
+    "an unlock": [[rights(false), rights(true)], "= rights,refocus = = = ="],
+    "a new value": [[refresh("new")], "changed = = = = ="],
+    "an equal value": [[refresh("mine")], `stored,showStored =${" stored,showStored".repeat(4)}`],
+    "Save after a new value": [[refresh("new"), finish("save")], "changed"],
+    "Save after confirming the value": [[refresh("new"), "staged", finish("save")], "staged,write"],
+    "a rejected Save": [["escape", rejected(REFUSED)], "staged,showText"],
+    "a rejected Save of a choice": [["escape", rejected(REFUSED, { chosen: true })], "staged,showText"],
+    "a Save that is rejected for another field": [["escape", rejected(undefined)], "staged,showText"],
+    "a rejection after further changes": [[rejected(INVALID)], "= = = = = invalid"],
+};
+
+for (const [prefix, options, table, entries] of [
+    ["", {}, TABLE, ENTRIES],
+    ["careful: ", { careful: true }, CAREFUL_TABLE, CAREFUL_ENTRIES],
+    ["with Save: ", { careful: true, grouped: true }, GROUPED_TABLE, GROUPED_ENTRIES],
+]) {
     for (const [name, [events, row]] of Object.entries(table)) {
-        test(careful ? `careful: ${name}` : name, () => Object.entries(entries).forEach(([from, entry], index) => {
-            const [state, effects] = play({ ...INITIAL, careful, entry, stored: "old", seen: ["old"] }, events);
+        test(prefix + name, () => Object.entries(entries).forEach(([from, entry], index) => {
+            const [state, effects] = play({ ...INITIAL, ...options, entry, stored: "old", seen: ["old"] }, events);
             assert.equal([nameOf(state.entry), ...effects.map(({ type }) => type)].join(), (row.split(" ")[index] ?? row).replace("=", from), `from ${from}`);
         }));
     }
