@@ -376,6 +376,9 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         if (pending++ == 0) {
             container.submissions.returns.deletions.edited(this);
         }
+        if (repeating != null) {
+            repeating.setBatch(edit.operation(), container.submissions.batchNumber());
+        }
         container.submissions.submit(edit);
     }
 

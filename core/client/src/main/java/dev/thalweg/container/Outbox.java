@@ -11,6 +11,8 @@ import java.util.List;
  * sequence number.
  */
 final class Outbox {
+    /** How often all collected operations have been taken. */
+    int taken;
     private final Timers timers;
     private final Submissions submissions;
     private List<PendingOp> turn = new ArrayList<>();
@@ -125,6 +127,7 @@ final class Outbox {
         if (from == 0) {
             List<PendingOp> all = turn;
             turn = new ArrayList<>();
+            taken++;
             bytes = 0;
             counted = 0;
             return all;

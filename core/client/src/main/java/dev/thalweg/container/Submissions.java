@@ -202,6 +202,11 @@ final class Submissions implements BatchOrder {
         }
     }
 
+    /** Returns a number that the operations which are submitted now share only with those of their batch. */
+    int batchNumber() {
+        return outbox.taken;
+    }
+
     /** Returns the number of the current transaction, or 0. */
     int transaction() {
         return outbox.transaction();

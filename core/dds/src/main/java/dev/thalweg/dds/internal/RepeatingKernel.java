@@ -21,6 +21,9 @@ public interface RepeatingKernel extends PositionalKernel {
     /** Returns the visible state with the types that the snapshot leaves out. */
     JsonValue typedSnapshot();
 
+    /** Gives a submitted operation a number that only the operations of its batch have. */
+    void setBatch(ChannelOperation operation, int batch);
+
     /** Returns whether an acknowledged operation has had no effect, and must be resubmitted before all later ones. */
     boolean mustRepeat(ChannelOperation operation);
 

@@ -67,6 +67,8 @@ public final class Commit {
     boolean creates;
     /** The number of commits that this client had received when it made this one. */
     int received;
+    /** While it is pending: a number that only the commits of its batch have. */
+    int batch;
     /** While it is pending: whether it or an earlier one was dropped and kept, see {@link Repetition}. */
     boolean stale;
     /** While it is stale: the former value of {@link #droppedAt}. */

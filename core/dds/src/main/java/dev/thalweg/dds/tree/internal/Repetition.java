@@ -8,8 +8,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +27,8 @@ final class Repetition {
     private final Timeline timeline;
     private final Forest forest;
     private final Log log = new Log();
-    /* The schema for which the pending commits were last validated. */
-    private TreeSchema validated = TreeSchema.EMPTY;
+    /** The schema before the latest commit that was received, until the pending commits have been validated. */
+    TreeSchema previous = TreeSchema.EMPTY;
     /** Called when commits have become stale. Null if dropped commits are not kept. */
     @Nullable
     Runnable listener;
@@ -101,27 +103,59 @@ final class Repetition {
         return false;
     }
 
-    /** Empties the pending commits that do not fit the present schema, and those that depend on them. */
+    /**
+     * Empties the pending commits that do not fit the present schema, and those that depend on them. After a rebuild, the
+     * other edits of their batches are emptied, too: an amount must not be stored without its unit.
+     */
     void validate() {
         timeline.showTrunk(timeline.end());
         // The cells that are not made any more, and the cells before them.
         Map<Cell, @Nullable Cell> anchors = new HashMap<>();
-        // Only the rebuild of a linked tree narrows a schema. Edits of the nodes and fields that it removes would have no effect.
-        boolean rebuilt = !validated.nodes().isEmpty()
-                && SchemaRules.missing(forest.schema.schema(), validated) != null;
-        validated = forest.schema.schema();
+        // Only the rebuild of a linked tree narrows a schema.
+        boolean rebuilt = !previous.nodes().isEmpty() && SchemaRules.missing(forest.schema.schema(), previous) != null;
+        previous = forest.schema.schema();
+        Set<Integer> refused = validateEach(anchors, rebuilt);
+        while (rebuilt && !refused.isEmpty()) {
+            for (Commit commit : timeline.pending) {
+                if (isEdit(commit) && refused.contains(commit.batch)) {
+                    refuse(commit, anchors, "it was made together with an edit that could not be made again");
+                }
+            }
+            refused = validateEach(anchors, true);
+        }
+    }
+
+    /* Returns the batches of the edits that it has emptied. */
+    private Set<Integer> validateEach(Map<Cell, @Nullable Cell> anchors, boolean rebuilt) {
+        Set<Integer> refused = new HashSet<>();
         for (Commit commit : timeline.pending) {
-            if (Commit.changesSchema(commit.changes)) {
+            if (isEdit(commit)) {
+                // An edit of a node or field that a rebuild has removed would have no effect.
+                if (rebuilt && editsRemoved(commit)) {
+                    refuse(commit, anchors,
+                            "another client has changed the schema, and has removed the place of this edit");
+                } else {
+                    commit.changes.forEach(change -> validate(commit, change, anchors, true));
+                }
+                if (commit.changes.isEmpty()) {
+                    refused.add(commit.batch);
+                }
+            } else if (!commit.changes.isEmpty()) {
                 validateSchema(commit);
-            } else if (rebuilt && editsRemoved(commit)) {
-                commit.changes.forEach(change -> skipCells(change, anchors));
-                discard(commit, "another client has changed the schema, and has removed the place of this edit");
-            } else {
-                commit.changes.forEach(change -> validate(commit, change, anchors, true));
             }
             timeline.push(commit, Commit.TRUNK);
         }
         timeline.showTrunk(timeline.end());
+        return refused;
+    }
+
+    private static boolean isEdit(Commit commit) {
+        return !commit.changes.isEmpty() && !Commit.changesSchema(commit.changes);
+    }
+
+    private static void refuse(Commit commit, Map<Cell, @Nullable Cell> anchors, String refusal) {
+        commit.changes.forEach(change -> skipCells(change, anchors));
+        discard(commit, refusal);
     }
 
     private boolean editsRemoved(Commit commit) {

@@ -521,6 +521,11 @@ public final class TreeKernel
     }
 
     @Override
+    public void setBatch(ChannelOperation operation, int batch) {
+        commitOf(operation).batch = batch;
+    }
+
+    @Override
     public boolean mustRepeat(ChannelOperation operation) {
         return commitOf(operation).repeats;
     }
@@ -647,6 +652,7 @@ public final class TreeKernel
             boolean local = own != null && repetition.identify(own, json, author, reference);
             forest.expiredOrder = timeline.after(context.minimumSequenceNumber());
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
+            repetition.previous = forest.schema.schema();
             Commit commit = codec.decode(json, reference, false);
             commit.local = local;
             if (own == null) {
