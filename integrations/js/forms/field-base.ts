@@ -1,3 +1,4 @@
+import { DIALOG } from "./dismissal.js";
 import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
 import type { Kept } from "./kept.js";
@@ -20,6 +21,7 @@ export abstract class FieldBase {
     #group: Group | undefined;
     /* The group in which the user has made their latest choice, if no control is known. */
     #groupOfChoice: Group | undefined;
+    #dialog: Element | undefined;
 
     constructor(readonly scope: Scope, readonly name: string) {}
 
@@ -70,6 +72,17 @@ export abstract class FieldBase {
         const found = control ? groups.of(control)
             : this.#groupOfChoice ?? (this.isResumed && this.typed ? groups.ofNode(this.scope.source.value) : undefined);
         return this.#group = this.string === undefined ? found ?? (this.typed ? this.#group : undefined) : undefined;
+    }
+
+    /**
+     * Returns the dialog whose dismissal discards the value. It is remembered, because a page can take the form out of its dialog before
+     * the binding ends.
+     */
+    findDialog(): Element | undefined {
+        const { source, container } = this.scope;
+        this.#dialog = this.group?.element.closest(DIALOG) ?? this.#dialog;
+        // The page may be closing the dialog because its row or its document is gone.
+        return source.removed() || container.connectionState === "closed" ? undefined : this.#dialog;
     }
 
     /** Call it during a choice. A component need not report its control, and may show its options elsewhere in the page. */
