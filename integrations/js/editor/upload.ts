@@ -1,7 +1,7 @@
 // Posts a picture to the address in the attribute `upload`.
 
 import type { EditorMessages } from "../elements/messages/editor.js";
-import { csrfParameters, FROM_SCRIPT, isOfBackend, isOfPage, send } from "../internal/starter.js";
+import { csrfParameters, FROM_SCRIPT, isOfBackend, isOfPage, pageOrigin, send } from "../internal/starter.js";
 
 /** Its message is for the user. */
 export class Refusal extends Error {}
@@ -16,7 +16,7 @@ function reasonFor({ type, status }: Response, texts: EditorMessages): string | 
 export async function post(address: string, file: File, texts: EditorMessages): Promise<string> {
     const isOwn = isOfPage(address);
     if (!isOwn && !isOfBackend(address)) {
-        throw new TypeError(`the attribute upload must be a URL of ${origin}, or of the origin that setBackend has got, was ${address}`);
+        throw new TypeError(`the attribute upload must be a URL of ${pageOrigin()}, or of the origin that setBackend has got, was ${address}`);
     }
     const body = new FormData();
     Object.entries(isOwn ? await csrfParameters() : {}).forEach(([name, value]) => body.append(name, value));
@@ -31,5 +31,5 @@ export async function post(address: string, file: File, texts: EditorMessages): 
     }
     // The text outlives the name of the host.
     const url = new URL(location, response.url || new URL(address, document.baseURI));
-    return url.origin === origin && !url.pathname.startsWith("//") ? url.pathname + url.search : url.href;
+    return url.origin === pageOrigin() && !url.pathname.startsWith("//") ? url.pathname + url.search : url.href;
 }

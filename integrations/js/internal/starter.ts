@@ -22,7 +22,10 @@ export const starterPath = (): string => givenBackend()?.url ?? (Reflect.get(glo
 
 export const setStarterPath = (url: string): void => void Reflect.set(globalThis, PATH, url);
 
-export const isOfPage = (url: string): boolean => new URL(url, document.baseURI).origin === origin;
+/** A variable of the page can replace the global `origin`. But only that has the origin of a frame with `srcdoc`. */
+export const pageOrigin = (): string => (document.location.origin === "null" ? globalThis.origin : document.location.origin);
+
+export const isOfPage = (url: string): boolean => new URL(url, document.baseURI).origin === pageOrigin();
 
 /** Returns whether a URL has the origin that `setBackend` has got. */
 export function isOfBackend(url: string): boolean {

@@ -79,6 +79,8 @@ class InboxIT {
         List<String> requests = new ArrayList<>();
         bob.onRequest(request -> requests.add(request.url()));
         bob.onWebSocket(socket -> requests.add("socket"));
+        // A variable of the page replaces the browser's.
+        bob.addInitScript("globalThis.origin = { lat: 48, lng: 10 }");
         bob.reload();
         Page other = browser.beside(bob);
         assertThat(bell(other)).hasAccessibleName("Notifications, 2 unread");
