@@ -6,6 +6,7 @@ import type { Unsubscribe } from "../stores/store.js";
 const MAX_PRESS_MILLIS = 1000;
 
 let waiting: (() => void)[] | undefined;
+let latest: WeakRef<Event> | undefined;
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 function release(): void {
@@ -20,10 +21,14 @@ export function watchPresses(): Unsubscribe {
     const page = globalThis.document as Document | undefined;
     const types = ["keydown", "mouseup", "mousedown"];
     const record = (event: Event) => {
-        release();
-        if (event.type === "mousedown" && event.isTrusted) {
-            waiting = [];
-            timer = setTimeout(release, MAX_PRESS_MILLIS);
+        // The listener of another caller must not end the press that has just begun.
+        if (event !== latest?.deref()) {
+            latest = new WeakRef(event);
+            release();
+            if (event.type === "mousedown" && event.isTrusted) {
+                waiting = [];
+                timer = setTimeout(release, MAX_PRESS_MILLIS);
+            }
         }
     };
     types.forEach((type) => page?.addEventListener(type, record, true));

@@ -1,4 +1,5 @@
 import { INTERNAL } from "../../comments/shared.js";
+import { afterPress, isPressed, watchPresses } from "../../forms/press.js";
 import { isOversized } from "../../internal/oversized.js";
 import { isTemporary } from "../../stores/cache.js";
 import { outdatedForms } from "../../stores/outdated.js";
@@ -115,7 +116,7 @@ export class StatusElement extends BaseElement implements StatusProperties {
     protected subscribe(): Unsubscribe {
         // A page that htmx restores has copies of the earlier children.
         setChildren(this, [this.#line, this.#announcement]);
-        return all(this.#documents.subscribe(this.container && workOf(this.container)), () => this.#notices.hide());
+        return all(this.#documents.subscribe(this.container && workOf(this.container)), watchPresses(), () => this.#notices.hide());
     }
 
     protected override prepare(): void {
@@ -123,6 +124,10 @@ export class StatusElement extends BaseElement implements StatusProperties {
     }
 
     protected render(): void {
+        // The press ends the user's typing. Another text would then move the target of their click.
+        if (isPressed()) {
+            return afterPress(this.update);
+        }
         const { texts } = this;
         const { main, others, opening, waiting } = this.#documents;
         const checked = others.filter((each) => !this.#documents.isUnchecked(each));
