@@ -89,3 +89,22 @@ test("its values are returned when the parent row is removed", async (t) => {
     order.items.removeAt(0);
     assert.deepEqual(statusStore(container).get().returnedValues.map(({ text }) => text), ["B2"]);
 });
+
+test("without newRow, a double click on Add appends one empty row", async (t) => {
+    class Stop extends sf.object("Stop", { id: sf.identifier, place: sf.optional(sf.string), done: sf.boolean, parts: sf.array(Part) }) {}
+    class Tour extends sf.object("Tour", { stops: sf.array(Stop) }) {}
+    await open(t);
+    const service = ThalwegClient.inMemory();
+    t.after(() => service.close());
+    const container = await service.client("ada").open("tour", { initialObjects: { tour: SharedTree } });
+    const tour = container.initialObjects.tour.viewWith(new TreeViewConfiguration({ schema: Tour, initial: { stops: [] } })).root;
+    const { body, defaultView } = globalThis.document;
+    body.insertAdjacentHTML("beforeend", `<form id="tour"><ul data-rows="stops"><template><li><input name="place"></li></template></ul>
+        <button type="button" data-add="stops"></button></form>`);
+    bindForm(find("#tour"), { container, value: tour });
+    for (const detail of [1, 2]) {
+        find("[data-add=stops]").dispatchEvent(new defaultView.MouseEvent("click", { bubbles: true, detail }));
+    }
+    assert.deepEqual(Array.from(tour.stops, ({ place, done, parts }) => [place, done, parts.length]), [[undefined, false, 0]]);
+    assert.equal(globalThis.document.activeElement.name, "place");
+});

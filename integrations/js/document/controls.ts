@@ -1,8 +1,10 @@
 // Finds what a thalweg-document binds, and keeps users from entering what nothing would save.
 
 export const ELEMENTS = "thalweg-editor, thalweg-threads, thalweg-history, thalweg-status, thalweg-people";
-/** Other forms are not bound, so that a search cannot write a column. */
-export const FORMS = "form[method=dialog]:not([data-unbound])";
+/* Other forms are not bound, so that a search cannot write a column. */
+const DIALOG_FORMS = "form[method=dialog]:not([data-unbound])";
+/** The forms of the record. Those in a row belong to that row; Vue and React put them into its template element at first. */
+export const FORMS = `${DIALOG_FORMS}:not([data-thalweg-row], [data-thalweg-row] *, template *)`;
 /** The attribute of bound forms and elements. A morph removes it, because the server's HTML lacks it. */
 export const LIVE = "data-thalweg-live";
 
@@ -21,7 +23,11 @@ export const own = <E extends Element>(host: Element, selector: string): E[] =>
     [...host.querySelectorAll<E>(selector)].filter((each) => each.parentElement!.closest(`thalweg-document, ${ELEMENTS}`) === host);
 
 /** Returns whether a control belongs to a form that is bound, or will be. */
-export const isInForm = (host: Element, { form }: Control): boolean => form !== null && form.matches(FORMS) && host.contains(form);
+export function isInForm(host: Element, control: Control): boolean {
+    // The binding hides the controls of a new row from the browser's form.
+    const form = control.form ?? control.closest("[data-new-row]")?.closest("form");
+    return form != null && form.matches(DIALOG_FORMS) && host.contains(form);
+}
 
 /** Makes the controls of the bound forms read-only, or undoes that. Users can still copy what they have typed. */
 export function block(host: Element, blocked: boolean): void {

@@ -5,6 +5,7 @@ import { isObject } from "../internal/json.js";
 import { markShown } from "../stores/shown.js";
 import { all, type Unsubscribe } from "../stores/store.js";
 import type { RejectedEdit } from "../thalweg.js";
+import { isBound } from "./controls.js";
 import type { Doubt } from "./entry.js";
 import type { Form } from "./form.js";
 import type { Kept } from "./kept.js";
@@ -14,7 +15,7 @@ import { originOf } from "./origin.js";
 import { afterPress } from "./press.js";
 import { problemOf, REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
-import { asRendered, reset } from "./rendered.js";
+import { asRendered, noteDefault, reset } from "./rendered.js";
 import { mentions } from "./sent.js";
 import { rowContent, rowSlot, type Slot } from "./sources.js";
 import { chosenIn, isChoice, isSelect, parse, show, showChosen, type Control } from "./values.js";
@@ -29,13 +30,30 @@ interface Input {
 }
 
 const textIn = (controls: readonly Control[]) => (isChoice(controls[0]!) ? chosenIn(controls).join("\n") : controls[0]!.value);
+const isChanged = (controls: readonly Control[]) => textIn(controls) !== textIn(controls.map(asRendered));
+
+function showText(controls: readonly Control[], text: string): void {
+    if (isChoice(controls[0]!)) {
+        showChosen(controls, text.split("\n"));
+    } else {
+        controls[0]!.value = text;
+    }
+}
+
+/** A row that was added, with what its controls had. */
+interface Sent {
+    readonly row: Form;
+    readonly values: readonly unknown[];
+    readonly texts: ReadonlyMap<string, string>;
+    readonly others: ReadonlyMap<Control, string>;
+}
 
 /** An element with `data-new-row`. Its values stay in the page until the user adds the row. */
 export class NewRow {
     readonly #closed = new AbortController();
     #inputs: Input[] = [];
     /* The row that was added last, while the service may still reject it. */
-    #sent: { readonly row: Form; readonly values: readonly unknown[]; readonly texts: ReadonlyMap<string, string> } | undefined;
+    #sent: Sent | undefined;
     /* By controls: an open question with what Enter answers, and the texts that the user has confirmed. */
     readonly #asked = new Map<unknown, { readonly problem: Problem; readonly answer: Answer } | undefined>();
     readonly #confirmed = new Map<Control, string>();
@@ -71,6 +89,8 @@ export class NewRow {
         const { form, element } = this;
         const before = this.#inputs;
         separateRadios(element);
+        // A widget may hide its input later.
+        element.querySelectorAll<HTMLInputElement>("input:is([type=hidden], [data-thalweg-bound])").forEach(noteDefault);
         this.#inputs = [...form.controlsOfNewRow(element)].flatMap(([name, controls]) => {
             const slot = rowSlot(form.source.slot(this.list), name, form.options.formats);
             if (!slot) {
@@ -98,8 +118,14 @@ export class NewRow {
         this.#inputs.forEach(({ controls }) => controls.forEach((control) => setEnabled(control, enabled)));
     }
 
+    /* Returns the controls without a field, such as the visible input of an autocomplete. */
+    #others(): Control[] {
+        return [...this.element.querySelectorAll<Control>("input, textarea, select, output")]
+            .filter((control) => !isBound(control) && !this.#inputs.some(({ controls }) => controls.includes(control)));
+    }
+
     #entered(): Kept[] {
-        return this.#inputs.filter(({ controls }) => textIn(controls) !== textIn(controls.map(asRendered)))
+        return this.#inputs.filter(({ controls }) => isChanged(controls))
             .map(({ name, controls }) => ({ name, text: textIn(controls), ...originOf(controls) }));
     }
 
@@ -185,7 +211,12 @@ export class NewRow {
             const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
             return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
         }));
-        this.#sent = row && { row, values: entered.flatMap(({ name }) => values.get(name) ?? []), texts: new Map(entered.map(({ name, text }) => [name, text])) };
+        this.#sent = row && {
+            row,
+            values: entered.flatMap(({ name }) => values.get(name) ?? []),
+            texts: new Map(entered.map(({ name, text }) => [name, text])),
+            others: new Map(this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each])).map((each) => [each, textIn([each])])),
+        };
         this.discard();
         this.#inputs[0]?.controls[0]!.focus();
     }
@@ -205,13 +236,9 @@ export class NewRow {
         if (!sent || !isSent || !named || code === "row-exists" || this.#entered().length > 0) {
             return false;
         }
+        sent.others.forEach((text, control) => showText([control], text));
         for (const { name, controls } of this.#inputs) {
-            const text = sent.texts.get(name) ?? textIn(controls);
-            if (isChoice(controls[0]!)) {
-                showChosen(controls, text.split("\n"));
-            } else {
-                controls[0]!.value = text;
-            }
+            showText(controls, sent.texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
         this.settle();
@@ -224,6 +251,7 @@ export class NewRow {
     /** Gives the controls the values of their HTML. */
     discard(): void {
         this.#confirmed.clear();
+        this.#others().forEach(reset);
         for (const input of this.#inputs) {
             input.controls.forEach(reset);
             announceUpdate(input.controls[0]!);

@@ -5,8 +5,8 @@ import { isSecret } from "./secrets.js";
 import { withValue, type Slot } from "./sources.js";
 import { textOf, type Control } from "./values.js";
 
-/* A label can contain its control. */
-function wordsIn(node: Node | null | undefined): string {
+/** Returns the text of a label, which can contain its control. */
+export function wordsIn(node: Node | null | undefined): string {
     return node?.nodeType === 3 ? node.textContent!
         : node?.nodeType === 1 && !(node as Element).matches("select, textarea, output, button, [aria-hidden=true], [data-error-for], [data-editor-for]")
             ? Array.from(node.childNodes, wordsIn).join("") : "";

@@ -16,6 +16,11 @@ export function isRevisited(): boolean {
     return ["reload", "back_forward"].includes((performance.getEntriesByType?.("navigation")[0] as PerformanceNavigationTiming | undefined)?.type ?? "");
 }
 
+/** Records the value to which an input is reset if it is hidden, because the attribute then follows each assignment. */
+export function noteDefault(input: HTMLInputElement): void {
+    input.dataset.thalwegDefault ??= input.defaultValue;
+}
+
 /** Gives a control the value of its HTML, as the reset of a form does. */
 export function reset(control: Control): void {
     if (isSelect(control)) {
@@ -26,6 +31,8 @@ export function reset(control: Control): void {
         }
     } else if (isChoice(control)) {
         (control as HTMLInputElement).checked = (control as HTMLInputElement).defaultChecked;
+    } else if (control.type === "hidden") {
+        control.value = control.dataset.thalwegDefault ?? control.value;
     } else if (control.value !== control.defaultValue || control.validity.badInput) {
         control.value = control.type === "file" ? "" : control.defaultValue;
     }

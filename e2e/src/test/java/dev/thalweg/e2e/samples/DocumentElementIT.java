@@ -282,6 +282,64 @@ class DocumentElementIT {
         awaitSockets(ada, 1);
     }
 
+    /* Replaces the content of the element, and waits until its form is bound. */
+    private static void show(Page page, String controls) {
+        page.evaluate("(html) => void (document.querySelector('thalweg-document').innerHTML = html)",
+                "<form method=dialog><input name=title>" + controls + "</form>");
+        assertThat(title(page).first()).hasValue("Floods");
+    }
+
+    @Test
+    void theFormInTheDialogOfARowEditsThatRow() {
+        Page page = open("ada");
+        show(page, """
+                <ul data-rows=sources><template><li><output name=label></output>
+                  <dialog><form method=dialog><input name=label aria-label=Source>
+                    <button data-thalweg-save>Save</button><button formnovalidate>Cancel</button></form></dialog>
+                </li></template></ul>
+                <p data-new-row=sources><input name=label aria-label="New source"></p>""");
+        for (String label : List.of("Gauge", "Radar")) {
+            control(page, "New source").fill(label);
+            control(page, "New source").press("Enter");
+        }
+        articles.awaitRow(page, id, "|Gauge,Radar");
+        Locator dialog = page.locator("li dialog").last();
+        Locator input = dialog.locator("input");
+        dialog.evaluate("(dialog) => dialog.showModal()");
+        input.fill("Rumour");
+        dialog.getByText("Cancel").click();
+        assertThat(input).hasValue("Radar");
+
+        dialog.evaluate("(dialog) => dialog.showModal()");
+        input.fill("Satellite");
+        dialog.getByText("Save").click();
+        assertThat(dialog).isHidden();
+        articles.awaitRow(page, id, "Floods||<p>The river rose</p>|Gauge,Satellite");
+        assertThat(browser.console()).noneMatch(line -> line.startsWith("warning"));
+    }
+
+    @Test
+    void addAloneNamesWhatARequiredFieldNeeds() {
+        browser.expect("require the field");
+        Page page = open("ada");
+        show(page, "<ul data-rows=sources><template><li></li></template></ul><button data-add=sources>Add</button>");
+        button(page, "Add").click();
+        page.waitForCondition(() -> browser.console().toString().matches("(?s).*\"label\".*data-new-row.*"));
+        assertThat(page.locator("[data-rows] li")).hasCount(0);
+    }
+
+    @Test
+    void aControlOfANewRowCanHaveTheNameOfAFieldOfTheRecord() {
+        Page page = open("ada");
+        show(page, """
+                <ul data-rows=sources><template><li></li></template></ul>
+                <p data-new-row=sources><input name=teaser data-name=label aria-label="New source"></p>""");
+        control(page, "New source").fill("Gauge");
+        control(page, "New source").press("Enter");
+        articles.awaitRow(page, id, "Floods||<p>The river rose</p>|Gauge");
+        assertThat(browser.console()).noneMatch(line -> line.startsWith("warning"));
+    }
+
     @Test
     void aTypeWithOtherDataStructuresGetsTheFullClient() {
         Page page = articles.open(browser, "ada", "plain", id + "&prefix=counted-");
