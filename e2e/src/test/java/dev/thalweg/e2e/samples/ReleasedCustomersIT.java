@@ -19,6 +19,7 @@ import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -125,7 +126,7 @@ class ReleasedCustomersIT {
 
             // A page that was loaded before a deployment asks the new backend for its schema, token and inbox.
             Page bob = browser.blank(new Browser.NewContextOptions());
-            serveReleasedScripts(bob, folder);
+            serveReleasedScripts("36d8e4bc", bob, folder);
             bob.navigate(address + "customers/2");
             control(bob, "Username").fill("bob");
             enter(bob, "Password", PASSWORD);
@@ -151,9 +152,77 @@ class ReleasedCustomersIT {
         }
     }
 
-    private static void serveReleasedScripts(Page page, Path folder) throws IOException {
+    @Test
+    void returnsTheChangesThatWaitedForSaveAndRemembersSuggesting(@TempDir Path folder) throws Exception {
+        try (ChildProcess sample = start("4bc8fcc7", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            assertThat(ada.locator("output[name=contractEnd]")).hasText("2031-06-30");
+
+            ada.navigate(address);
+            ada.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))",
+                    Files.readString(ReleasedSample.DATA.resolve("4bc8fcc7/browser/session-storage.json")));
+            // The page that has stored these values had such a button, too.
+            changeBeforeBinding(ada, "document.querySelector('#customer')"
+                    + ".insertAdjacentHTML('beforeend', '<button data-thalweg-save>Save all</button>')");
+            ada.navigate(address + "customers/1");
+            assertThat(ada.locator("[data-thalweg-removing] [name=name]")).hasValue("Jo Lee");
+            assertThat(control(ada, "Phone")).hasValue("");
+            assertThat(ada.locator(".thalweg-suggesting input")).isChecked();
+
+            button(ada, "Save all").click();
+            assertThat(control(ada, "Name")).hasValue("Mina Patel");
+            awaitSaved(ada);
+            assertThat(ada.request().get(address).text()).contains("Aire Surveying").doesNotContain("496 0100");
+            ada.navigate("about:blank");
+        }
+    }
+
+    @Test
+    void pagesOfThatReleaseReadTheContentsAndTheSchemaAsJsonAndTranslateReasons(@TempDir Path folder) throws Exception {
+        try (ChildProcess sample = start("4bc8fcc7", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+            List<String> requests = new ArrayList<>();
+            serveReleasedScripts("4bc8fcc7", ada, folder);
+            ada.onRequest(request -> requests.add(request.url()));
+            ada.reload();
+            awaitSaved(ada);
+            enter(ada, "City", "Goole");
+            awaitSaved(ada);
+            assertThat(requests).anyMatch(url -> url.contains("/token?") && url.contains("contents=1"))
+                    .as("a page that can use these contents does not ask the service")
+                    .noneMatch(url -> url.contains("packed=1"));
+
+            // That is what setBackend leaves for all copies of the modules.
+            changeBeforeBinding(ada, """
+                    document.documentElement.lang = "de";
+                    globalThis[Symbol.for("thalweg.givenBackend")] =
+                        { url: `${origin}/thalweg`, fetch: (url, init) => fetch(url, init) };""");
+            ada.reload();
+            assertThat(ada.locator("#status")).hasText("Gespeichert");
+            assertThat(requests).anyMatch(url -> url.contains("/schema?") && url.contains("format=json"));
+            assertThat(control(ada, "City")).hasValue("Goole");
+            Locator email = control(ada, "Email").last();
+            email.fill("tom@avon.example");
+            email.press("Enter");
+            assertThat(email).hasAccessibleDescription("Dieser Wert wird bereits verwendet.");
+            email.fill("lee@aire.example");
+            email.press("Enter");
+            assertThat(ada.locator("#status")).hasText("Gespeichert");
+            ada.navigate("about:blank");
+        }
+    }
+
+    /* The script runs in each later page, when that has been parsed. */
+    private static void changeBeforeBinding(Page page, String script) {
+        page.addInitScript("location.protocol === 'http:' && document.addEventListener('readystatechange', () => {"
+                + script + "}, { once: true })");
+    }
+
+    private static void serveReleasedScripts(String release, Page page, Path folder) throws IOException {
         Path files = Files.createDirectory(folder.resolve("scripts"));
-        Path archive = ReleasedSample.DATA.resolveSibling("clients/36d8e4bc-tag.tar.gz");
+        Path archive = ReleasedSample.DATA.resolveSibling("clients/" + release + "-tag.tar.gz");
         ProcessCommand.of("tar", "-xzf", archive.toString()).folder(files).run();
         page.route("**/webjars/thalweg/**", route -> route.fulfill(new Route.FulfillOptions()
                 .setPath(files.resolve(route.request().url().replaceFirst(".*/webjars/thalweg/", "")))));
