@@ -9,7 +9,7 @@
 import type { FormValue } from "../forms/options.js";
 import type { Container } from "../thalweg.js";
 import { preloadContents } from "./contents.js";
-import { clearCopy, FORMS, own, showFailure } from "./controls.js";
+import { block, clearCopy, FORMS, own, showFailure } from "./controls.js";
 import type { Load, Modules } from "./modules.js";
 import { request, type ImportSchema } from "./requests.js";
 
@@ -37,6 +37,8 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
 
         #bound: Bound | undefined;
         #visit: AbortController | undefined;
+        /* Those of the last binding. They show its record, so what users type before the next one would be dropped. */
+        #forms: Element[] = [];
 
         constructor() {
             super();
@@ -71,6 +73,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
         }
 
         #restart(): void {
+            this.#forms = this.#bound ? own(this, FORMS) : this.#forms;
             this.#visit?.abort();
             const { signal } = this.#visit = new AbortController();
             const fail = (error: unknown) => {
@@ -84,7 +87,9 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
 
         async #start(signal: AbortSignal, fail: (error: unknown) => void): Promise<void> {
             const [name, tenant] = [this.getAttribute("name"), this.getAttribute("tenant") || undefined];
+            const isStale = this.#forms.some((form) => this.contains(form));
             clearCopy(this);
+            block(this, isStale);
             if (!name) {
                 await new Promise((resolve) => setTimeout(resolve, NAME_WAIT_MILLIS));
                 if (signal.aborted) {
@@ -105,7 +110,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             Promise.all(early).catch(() => {});
             const { follow } = loaded = await element;
             if (!signal.aborted) {
-                await follow(this, { name, tenant, first, ask, load, signal, fail, show: (bound) => void (this.#bound = bound) });
+                await follow(this, { name, tenant, first, ask, load, signal, isStale, fail, show: (bound) => void (this.#bound = bound) });
             }
         }
     });

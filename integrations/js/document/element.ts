@@ -17,6 +17,8 @@ export { whenSaved } from "../stores/work.js";
 /** The time from an element's arrival in the page, or a change of its attributes, until the next. */
 export interface Visit extends DocumentRequest {
     readonly signal: AbortSignal;
+    /** Whether the forms still show the record of an earlier visit. */
+    readonly isStale: boolean;
     /** Tells the user that editing is impossible. */
     readonly fail: (error: unknown) => void;
     /** Sets the element's properties. */
@@ -113,8 +115,8 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         if (container !== bindings?.container || value !== bindings?.value) {
             release();
         }
-        block(host, error !== undefined || isOutdated);
         const ready = filesFor(host, link).map(need).every(Boolean);
+        block(host, error !== undefined || isOutdated || visit.isStale && !bindings && !(ready && container));
         // A listener may have removed the element.
         if (ready && container && value && !signal.aborted) {
             if (!bindings) {

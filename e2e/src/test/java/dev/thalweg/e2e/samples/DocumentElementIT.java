@@ -282,6 +282,25 @@ class DocumentElementIT {
         awaitSockets(ada, 1);
     }
 
+    @Test
+    void thePreviousRecordIsReadOnlyWhileTheNextOneOpens() {
+        Page page = open("ada");
+        String next = articles.create();
+        List<Route> waiting = new ArrayList<>();
+        page.route("**/thalweg/token?*", waiting::add);
+        page.evaluate("(id) => document.querySelector('thalweg-document').setAttribute('name', `article-${id}`)", next);
+        page.waitForCondition(() -> !waiting.isEmpty());
+        assertBlocked(page, "Connecting");
+
+        page.route("**/thalweg/token?*", Route::resume);
+        List.copyOf(waiting).forEach(Route::resume);
+        awaitStart(page);
+        rename(page, "Droughts");
+        control(page, "New source").fill("Gauge");
+        button(page, "Add source").click();
+        articles.awaitRow(page, next, "Droughts||<p>The river rose</p>|Gauge");
+    }
+
     /* Replaces the content of the element, and waits until its form is bound. */
     private static void show(Page page, String controls) {
         page.evaluate("(html) => void (document.querySelector('thalweg-document').innerHTML = html)",
