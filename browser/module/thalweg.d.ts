@@ -373,6 +373,8 @@ export interface RestoreResult {
     readonly sequenceNumber: number;
     /** Describes each thing that differs and was not restored. */
     readonly omitted: readonly string[];
+    /** True if it has made no edit. An earlier release of the service does not tell. */
+    readonly unchanged?: boolean;
 }
 
 /** What an erasure has done. */

@@ -8,7 +8,7 @@ public final class RestoreClient {
     public static final String TYPE = "restore";
     /**
      * The code with which a link rejects a restore that would empty one of its texts. The field is the name of that part.
-     * If the earlier state has the part, the restore is repeated without it.
+     * The restore is repeated without it.
      */
     public static final String EMPTIES_TEXT = "restore-empties-text";
     private static final String POINT = ";restores:";

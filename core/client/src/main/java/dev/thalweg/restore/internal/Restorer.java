@@ -13,6 +13,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
@@ -58,7 +59,17 @@ public final class Restorer {
      * @param earlier the state to restore; it is not changed
      * @param parts   the names of the parts to restore, or null for all but comments
      */
-    public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts) {}
+    public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts, LinkedParts link) {
+        /** Creates one for a document without a link. */
+        public Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts) {
+            this(documentId, earlier, log, parts, LinkedParts.NONE);
+        }
+
+        /** Returns the same for a linked document. */
+        public Request withLink(LinkedParts linked) {
+            return new Request(documentId, earlier, log, parts, linked);
+        }
+    }
 
     private final Request request;
     /* The linked texts that earlier attempts would have emptied. */
@@ -72,6 +83,8 @@ public final class Restorer {
     private boolean cancelled;
     /* Whether the latest edit was stored. It is still pending then if a change of a schema has overtaken it. */
     private boolean stored;
+    /* Whether any edit was stored. */
+    private boolean changed;
     private @Nullable List<String> omitted;
     private int sequenceNumber;
     private boolean started;
@@ -133,13 +146,14 @@ public final class Restorer {
                     && sequenced.message().type() == MessageType.OP) {
                 sequenceNumber = sequenced.message().sequenceNumber();
                 stored = true;
+                changed = true;
                 cancelled = cancellations.stream().anyMatch(BooleanSupplier::getAsBoolean);
             } else if (event instanceof ContainerEvent.Sequenced && container.dirty() && turn.isLost()) {
                 lost(again);
             } else if (event instanceof ContainerEvent.ConnectionChanged || event instanceof ContainerEvent.Saved
                     || event instanceof ContainerEvent.QuorumChanged) {
-                if (event instanceof ContainerEvent.ConnectionChanged changed
-                        && changed.state() == ConnectionState.CONNECTED && omitted != null) {
+                if (event instanceof ContainerEvent.ConnectionChanged connection
+                        && connection.state() == ConnectionState.CONNECTED && omitted != null) {
                     turn.sending();
                 }
                 // Outside of the message that is being processed.
@@ -149,11 +163,11 @@ public final class Restorer {
         timers.schedule(0, this::advance);
     }
 
-    /* Only the link knows which parts are columns, and what it writes for them. */
+    /* The owner of the document may link a text that the release of this instance does not. */
     private void rejected(RejectedEdit edit, Runnable again) {
         String part = edit.field();
         if (!done && RestoreClient.EMPTIES_TEXT.equals(edit.code()) && part != null
-                && request.earlier().parts().roots().containsKey(part) && kept.add(part)) {
+                && container.initialObjects().containsKey(part) && kept.add(part)) {
             repeat(again);
         } else {
             fail(Failure.permanent(403, edit.reason()));
@@ -182,7 +196,8 @@ public final class Restorer {
             done = true;
             container.dispose();
             outcome.succeeded(JsonObject.builder().put("sequenceNumber", sequenceNumber)
-                    .put("omitted", JsonArray.ofStrings(omitted)).build());
+                    .put("omitted", JsonArray.ofStrings(omitted))
+                    .putIfPresent("unchanged", changed ? null : JsonValue.of(true)).build());
         } else if (container.connectionState() != ConnectionState.CONNECTED) {
             // Until then, a batch that was sent may turn out to be stored.
             return;
@@ -244,11 +259,13 @@ public final class Restorer {
             Lineage lineage = request.log().follow(sequenceNumber);
             Set<String> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
             all.addAll(container.runTransaction(
-                    () -> Structures.restore(request.earlier(), container, lineage, request.parts(), kept,
-                            cancellations)));
+                    () -> Structures.restore(request, container, lineage, kept, cancellations)));
             omitted = List.copyOf(all);
         } catch (EditTooLarge e) {
             fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
+            return;
+        } catch (LinkedParts.Refused e) {
+            fail(Failure.permanent(403, String.valueOf(e.getMessage())));
             return;
         } catch (Exception e) {
             if (request.log().isGone(e)) {

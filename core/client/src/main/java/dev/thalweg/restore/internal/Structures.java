@@ -75,15 +75,14 @@ final class Structures {
     /**
      * Makes the edits. Must be called in a transaction.
      *
-     * @param chosen        the names of the parts to restore, or null for all but comments
      * @param kept          the names of linked texts that stay as they are nevertheless
      * @param cancellations receives the tests of {@link Place#repeatIf}
      * @return what was left out
      */
-    static List<String> restore(Replica earlier, Container present, Lineage lineage, @Nullable List<String> chosen,
-            Set<String> kept, List<BooleanSupplier> cancellations) {
-        Structures structures = new Structures(earlier, present, lineage, id -> {});
-        structures.restore(chosen, kept);
+    static List<String> restore(Restorer.Request request, Container present, Lineage lineage, Set<String> kept,
+            List<BooleanSupplier> cancellations) {
+        Structures structures = new Structures(request.earlier(), present, lineage, id -> {});
+        structures.restore(request.parts(), kept, request.link());
         cancellations.addAll(structures.cancellations);
         return List.copyOf(structures.omitted);
     }
@@ -95,7 +94,7 @@ final class Structures {
      */
     static List<String> compare(Replica wanted, Draft draft) {
         Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft::nextId);
-        structures.restore(List.copyOf(names(wanted, draft.container())), Set.of());
+        structures.restore(List.copyOf(names(wanted, draft.container())), Set.of(), LinkedParts.NONE);
         return List.copyOf(structures.omitted);
     }
 
@@ -114,7 +113,7 @@ final class Structures {
         return objects;
     }
 
-    private void restore(@Nullable List<String> chosen, Set<String> kept) {
+    private void restore(@Nullable List<String> chosen, Set<String> kept, LinkedParts link) {
         Map<String, Handle> roots = earlierParts.roots();
         Map<String, SharedObject<?, ?>> now = present.initialObjects();
         restored.addAll(chosen != null ? chosen : roots.keySet());
@@ -127,6 +126,9 @@ final class Structures {
             omitted.add(name + ": the linked text, which was empty then and stays as it is");
         }
         for (String name : restored) {
+            if (link.restore(name, earlier, present, what -> omitted.add(name + ": " + what))) {
+                continue;
+            }
             Handle root = roots.get(name);
             SharedObject<?, ?> added = now.get(name);
             if (root != null) {

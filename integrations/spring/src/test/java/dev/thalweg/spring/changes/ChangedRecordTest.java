@@ -140,7 +140,7 @@ class ChangedRecordTest {
     }
 
     @Test
-    void aRestoreLeavesOutTheEarlierFormAndRestoresTheText() {
+    void aRestoreLeavesOutAValueOfAnotherTypeAndRestoresTheText() {
         try (var product = open(3)) {
             save(product, page -> page.body().insertText(page.body().getLength() - 1, " at night"));
             save(product, page -> page.form().root().set("weight", "9"));
@@ -150,8 +150,9 @@ class ChangedRecordTest {
             assertThat(result(ada.changes(product.id(), points.get(3), product.sequenceNumber())))
                     .extracting(edit -> edit.user().id()).startsWith("thalweg#database").endsWith("ada");
 
-            assertThat(result(ada.restore(product.id(), points.get(3))).omitted()).singleElement().asString()
-                    .startsWith("form: the tree, whose content does not fit");
+            assertThat(result(ada.restore(product.id(), points.get(3))).omitted()).containsExactly(
+                    "form: the field weight, which had a value of another type",
+                    "form: the field parts.0.code, which the record no longer has");
             assertThat(select("weight, body", 3)).isEqualTo("9 <p>Quiet</p>");
         }
     }

@@ -2,8 +2,10 @@ package dev.thalweg.server.session.internal;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the edits of some documents to another store, which is the source of their content. It is a check with side
@@ -22,6 +24,10 @@ public interface WriteThrough extends BatchCheck {
         prepare(submission);
         return Decision.ACCEPT;
     }
+
+    /** Brings a document up to date for a restore, and returns what makes its edits. Null if it cannot yet. Blocks. */
+    @Nullable
+    LinkedParts prepareRestore(DocumentKey document);
 
     /** Returns whether a client with some scopes copies content from the source. */
     static boolean isRefresh(List<String> scopes) {

@@ -92,7 +92,8 @@ final class HistoryBodies {
                     optional("parts", TEXT.list(), "By default all parts."))),
             new Definition("RestoreResult", "What a restore has done.", object(
                     required("sequenceNumber", INTEGER, "A point that includes its edit."),
-                    required("omitted", TEXT.list(), "Each thing that differs and was not restored."))));
+                    required("omitted", TEXT.list(), "Each thing that differs and was not restored."),
+                    optional("unchanged", BOOLEAN, "True if it has made no edit."))));
 
     private HistoryBodies() {}
 }

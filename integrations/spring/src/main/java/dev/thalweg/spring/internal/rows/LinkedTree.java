@@ -43,7 +43,7 @@ final class LinkedTree {
         documents = DocumentType.of(link.texts.isEmpty() ? link.type.schema() : link.type.schema().addMissing());
     }
 
-    private TypedTree<Object> in(Container container) {
+    TypedTree<Object> in(Container container) {
         return TypedTree.over(container.object(part, SharedTree.TYPE), type);
     }
 

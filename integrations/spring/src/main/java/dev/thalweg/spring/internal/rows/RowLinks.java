@@ -7,6 +7,7 @@ import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.internal.ReservedIds;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.rules.EditRule;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerMonitor;
@@ -241,6 +242,12 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             RunningLink link = linkOf(submission.document().documentId());
             return link == null ? Decision.ACCEPT : link.writer.admit(submission,
                     Objects.requireNonNull(submission.edit()), WriteThrough.isRefresh(submission.claims().scopes()));
+        }
+
+        @Override
+        public @Nullable LinkedParts prepareRestore(DocumentKey document) {
+            RunningLink link = linkOf(document.documentId());
+            return link == null ? null : link.prepareRestore(document);
         }
 
         @Override

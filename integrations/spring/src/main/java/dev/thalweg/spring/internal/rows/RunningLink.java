@@ -23,6 +23,7 @@ final class RunningLink implements LinkDefinition.Running {
     final LinkedTables tables;
     private final Refresher refresher;
     private final LinkedTexts texts;
+    private final LinkRestore restore;
     private final LinkThreads threads;
     private final @Nullable String onlyTenant;
     private final Set<DocumentKey> requested = ConcurrentHashMap.newKeySet();
@@ -37,6 +38,7 @@ final class RunningLink implements LinkDefinition.Running {
         tables = new LinkedTables(link, context, threads, millis);
         LinkedTree tree = new LinkedTree(link, tables.root);
         texts = tree.texts;
+        restore = new LinkRestore(tree, tables.root);
         refresher = new Refresher(service, tree, tables);
         polls = new Polls(prefix, open, tables, refresher, problems, threads);
         writer = new EditWriter(tree, tables, polls);
@@ -116,14 +118,24 @@ final class RunningLink implements LinkDefinition.Running {
         if (requested.add(document)) {
             threads.requests.execute(() -> {
                 requested.remove(document);
-                try {
-                    refresher.refresh(polls.form(document), false);
-                    problems.clear(document);
-                } catch (RuntimeException e) {
-                    var unused = problems.report(document, e);
-                }
+                refreshNow(document);
             });
         }
+    }
+
+    private void refreshNow(DocumentKey document) {
+        try {
+            refresher.refresh(polls.form(document), false);
+            problems.clear(document);
+        } catch (RuntimeException e) {
+            var unused = problems.report(document, e);
+        }
+    }
+
+    /** A backend can restore a document that nobody has opened since its rows or its record have changed. */
+    LinkRestore prepareRestore(DocumentKey document) {
+        refreshNow(document);
+        return restore;
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.core.ResolvableType;
@@ -236,6 +237,27 @@ final class Table {
         }
     }
 
+    /** Returns a column of a row that the record requires and that is empty, or null if there is none. */
+    @Nullable
+    Column lacking(Row row) {
+        return lacking(layout, row).findFirst().orElse(null);
+    }
+
+    private static Stream<Column> lacking(Group group, Row row) {
+        return IntStream.range(0, group.parts.size()).boxed().flatMap(i -> {
+            boolean optional = group.record.fields().get(i).optional();
+            return switch (group.parts.get(i)) {
+                case Value single when !optional && row.get(single.column) == null -> Stream.of(single.column);
+                case Group nested when !optional || !isEmpty(nested, row) -> lacking(nested, row);
+                default -> Stream.of();
+            };
+        });
+    }
+
+    private static boolean isEmpty(Group group, Row row) {
+        return group.columns.stream().allMatch(column -> row.get(column) == null);
+    }
+
     /**
      * Returns the record of a row.
      *
@@ -262,8 +284,7 @@ final class Table {
                 }
                 case Children list ->
                         row.list(list.table).stream().map(each -> list.table.record(each, identifiers)).toList();
-                case Group nested -> optional && nested.columns.stream().allMatch(column -> row.get(column) == null)
-                        ? null : record(nested, row, identifiers);
+                case Group nested -> optional && isEmpty(nested, row) ? null : record(nested, row, identifiers);
             };
         }
         return group.record.create(values);

@@ -539,7 +539,9 @@ class LinkedTextTest {
         assertThat(texts(ada)).isEqualTo("Old notes|Old body");
         save(ada, page -> append(page.notes(), "!"));
         // A version from before the release says nothing about the columns.
-        assertThatThrownBy(() -> result(user.restore("article-0", 0))).hasMessageContaining("that would empty");
+        assertThat(result(user.restore("article-0", 0)).omitted()).contains(
+                "notes: the linked text, which the form did not have then",
+                "body: the linked text, which the form did not have then");
         assertThat(sql.queryForObject("select notes from article where id = 0", String.class)).isEqualTo("Old notes!");
     }
 

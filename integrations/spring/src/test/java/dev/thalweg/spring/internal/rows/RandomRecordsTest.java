@@ -6,6 +6,7 @@ import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.UnsentEdit;
+import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
@@ -15,6 +16,7 @@ import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.Author;
+import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
@@ -41,12 +43,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -62,8 +68,8 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /**
- * Deploys the second of two random records, and rolls it back, while a user has offline edits each time. An application
- * has one link for each seed. {@code -Dseeds=200} plays more of them.
+ * Deploys the second of two random records, and rolls it back, while a user has offline edits each time. Then the user
+ * restores a random version. An application has one link for each seed. {@code -Dseeds=200} plays more of them.
  */
 @Tag("slow")
 class RandomRecordsTest {
@@ -77,10 +83,15 @@ class RandomRecordsTest {
      */
     private record Intention(String cell, String description, Predicate<@Nullable Object> isSaved, boolean isKept) {}
 
+    /** @param fields the names in its stored schema */
+    private record Version(int point, ExpectedRestore.State state, Set<String> fields) {}
+
     private static final DocumentType<Page> PAGE = DocumentType
             .of(parts -> new Page(parts.object("form", SharedTree.TYPE), Comments.in(parts, "comments")));
 
     private final String database = "jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1";
+    /* How often each case of a restore has occurred. */
+    private final Map<String, Integer> restores = new TreeMap<>();
     @TempDir
     private Path folder;
     private ClassLoader records;
@@ -99,11 +110,13 @@ class RandomRecordsTest {
             records = loader;
             client = ada;
             deploy(all, 0, Scenario::create, Scenario::editOffline);
-            deploy(all, 1, Scenario::reconnect, Scenario::check, Scenario::editOffline);
-            deploy(all, 0, Scenario::reconnect, Scenario::check);
+            deploy(all, 1, Scenario::reconnect, Scenario::check, Scenario::restoreSometimes, Scenario::editOffline);
+            deploy(all, 0, Scenario::reconnect, Scenario::check, Scenario::restore);
         }
         assertThat(all.stream().mapToInt(each -> each.saved).sum()).as("saved edits").isGreaterThan(all.size());
         assertThat(all.stream().mapToInt(each -> each.lost).sum()).as("returned edits").isGreaterThan(all.size() / 2);
+        System.out.println("Restores: " + restores);
+        assertThat(restores).containsKeys("changed", "omitted", "rejected");
     }
 
     private URLClassLoader compile(List<Scenario> all) throws Exception {
@@ -155,6 +168,7 @@ class RandomRecordsTest {
         private final ShapedTable table = new ShapedTable();
         private final List<Intention> intentions = new ArrayList<>();
         private final List<UnsentEdit> returned = new CopyOnWriteArrayList<>();
+        private final List<Version> versions = new ArrayList<>();
         private Map<String, @Nullable Object> cellsBefore;
         private int version;
         private int number = 1000;
@@ -186,8 +200,14 @@ class RandomRecordsTest {
             type = root;
             link = RowLink.of("s" + seed + "-",
                     DocumentType.of(parts -> List.of(parts.tree("form", root), Comments.in(parts, "comments"))), record,
-                    String.class, queries).allowDeleting(shape.lists().toArray(String[]::new));
+                    String.class, queries).allowDeleting(shape.lists().toArray(String[]::new))
+                    .readOnly(readOnly().toArray(String[]::new));
             return link;
+        }
+
+        private Set<String> readOnly() {
+            return shapes.get(version).components().stream().filter(each -> (each.column() + seed) % 7 == 0)
+                    .map(Component::name).collect(Collectors.toSet());
         }
 
         void create() {
@@ -198,6 +218,10 @@ class RandomRecordsTest {
         }
 
         void editOffline() {
+            versions.add(new Version(page.sequenceNumber(), state(), page.read(parts -> parts.form().schema().nodes()
+                    .values().stream().flatMap(node -> node instanceof NodeSchema.ObjectNode object
+                            ? object.fields().keySet().stream() : Stream.empty())
+                    .collect(Collectors.toSet()))));
             page.disconnect();
             cellsBefore = table.cells();
             edit(page.read(parts -> parts.form().root()), ShapedTable.ROOT, shapes.get(version),
@@ -208,7 +232,9 @@ class RandomRecordsTest {
             for (Component each : shape.components()) {
                 Component kept = shape.keptIn(next, each);
                 TreeNode child = page.read(parts -> node.get(each.name()));
-                if (each.kind() == Kind.ROWS && child != null) {
+                if (readOnly().contains(each.name())) {
+                    continue;
+                } else if (each.kind() == Kind.ROWS && child != null) {
                     editRows(child, row, each, kept == null ? null : kept.inner());
                 } else if (each.kind() == Kind.GROUP && child != null) {
                     edit(child, row, each.inner(), kept == null ? null : kept.inner());
@@ -289,12 +315,76 @@ class RandomRecordsTest {
             lost += missing.size();
             intentions.clear();
             returned.clear();
+            checkShown();
+        }
 
+        private void checkShown() {
             assertThat(link.prepare(ShapedTable.ROOT)).isPresent();
             String expected = withoutIdentifiers(queries.record());
             soon().ignoreExceptions()
                     .untilAsserted(() -> assertThat(page.<String>read(this::shown)).isEqualTo(expected));
             assertThat(result(client.read(page.id(), PAGE, this::shown))).isEqualTo(expected);
+        }
+
+        private ExpectedRestore.State state() {
+            return new ExpectedRestore.State(shapes.get(version), table.cells());
+        }
+
+        /* Otherwise the only versions of another record would be later ones, from before a roll-back. */
+        void restoreSometimes() {
+            if (random.nextBoolean()) {
+                restore();
+                // A row that has returned has another key than in these.
+                versions.clear();
+            }
+        }
+
+        void restore() {
+            RecordShape shape = shapes.get(version);
+            // No version tells which of its fields were only kept for another release. That is one of the rare faults.
+            versions.removeIf(each -> shape.all().map(Component::name).anyMatch(name -> each.fields().contains(name)
+                    && each.state().shape().all().map(Component::name).noneMatch(name::equals)));
+            if (versions.isEmpty()) {
+                return;
+            }
+            Version chosen = versions.get(random.nextInt(versions.size()));
+            // Other code changes values, also read-only ones. The document may not show that yet.
+            shape.components().stream().filter(each -> each.kind().isSingle() && random.nextInt(3) == 0)
+                    .forEach(each -> table.set(ShapedTable.ROOT, each, ++number));
+            ExpectedRestore.State before = state();
+            ExpectedRestore expected = new ExpectedRestore(chosen.state(), before, readOnly());
+            List<String> omitted;
+            try {
+                omitted = result(client.restore(page.id(), chosen.point())).omitted();
+            } catch (CompletionException e) {
+                assertThat(expected.mustBeRejected || expected.returnsRow).as("may be rejected with %s", e).isTrue();
+                assertThat(((ServiceException) e.getCause()).failure().code()).isEqualTo(403);
+                assertThat(table.cells()).isEqualTo(before.cells());
+                count("rejected", true);
+                checkShown();
+                return;
+            }
+            assertThat(expected.mustBeRejected).as("must be rejected").isFalse();
+            assertThat(state().shown()).as("from %s with %s", before.shown(), omitted).isEqualTo(expected.shown);
+            Set<String> linked = shape.all().map(each -> "" + each.column()).collect(Collectors.toSet());
+            Map<String, @Nullable Object> others = new HashMap<>(before.cells());
+            others.keySet().removeIf(cell -> linked.contains(cell.substring(cell.lastIndexOf('/') + 1)));
+            assertThat(table.cells()).as("the columns that the record lacks").containsAllEntriesOf(others);
+            assertThat(omitted).allMatch(line -> line.matches("form: the field \\S+, which \\D+"));
+            assertThat(omitted.stream().filter(line -> !line.endsWith("no longer has"))
+                    .map(line -> line.replaceAll(".*[ .](\\w+), which .*", "$1")).collect(Collectors.toSet()))
+                    .as("%s", omitted).isEqualTo(expected.omitted);
+            count("changed", !expected.shown.equals(before.shown()));
+            count("omitted", !omitted.isEmpty());
+            count("a row has returned", expected.returnsRow);
+            count("a row has stayed", expected.keepsRow);
+            checkShown();
+        }
+
+        private void count(String outcome, boolean occurred) {
+            if (occurred) {
+                restores.merge(outcome, 1, Integer::sum);
+            }
         }
 
         private String shown(Page parts) {

@@ -113,6 +113,12 @@ record RecordShape(String name, @Nullable String id, List<Component> components)
                 .map(each -> each.inner == null ? "" : each.inner.declarations()).collect(Collectors.joining());
     }
 
+    /** Returns its components and those of all records below it. */
+    Stream<Component> all() {
+        return components.stream()
+                .flatMap(each -> Stream.concat(Stream.of(each), each.inner == null ? Stream.of() : each.inner.all()));
+    }
+
     /** Returns the paths of all lists of rows. */
     Stream<String> lists() {
         return components.stream().filter(each -> each.kind == Kind.ROWS).flatMap(each -> Stream

@@ -41,6 +41,10 @@ final class ShapedTable {
         return cells.get(cell);
     }
 
+    synchronized void set(String row, Component component, int number) {
+        cells.put(cell(row, component), number);
+    }
+
     /** Returns the value of a component for a number. */
     static Object value(Kind kind, int number) {
         return switch (kind) {

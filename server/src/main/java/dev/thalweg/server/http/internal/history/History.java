@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.http.internal.rest.AuditLog;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
@@ -21,6 +22,7 @@ import dev.thalweg.server.http.internal.rest.RestAccess;
 import dev.thalweg.server.session.TenantExecutor;
 import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
+import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
@@ -110,11 +112,20 @@ public final class History {
                 case ERASE ->
                         erasures.erase(key, erasedPoint(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
                 case RESTORE -> restores.answer(caller,
-                        loading(key, source, load -> replay(key, source).restore(arguments)));
+                        loading(key, source, load -> replay(key, source).restore(arguments)).withLink(link(key)));
             };
         } catch (HistoryException e) {
             throw refusal(e);
         }
+    }
+
+    private LinkedParts link(DocumentKey key) throws Refusal {
+        WriteThrough step = replicas.writeThroughOf(key);
+        LinkedParts link = step == null ? LinkedParts.NONE : step.prepareRestore(key);
+        if (link == null) {
+            throw new Refusal(503, "The link of this document has not started yet", RETRY_SECONDS);
+        }
+        return link;
     }
 
     private static JsonObject html(TextChanges changes) throws Refusal, ProtocolException {
