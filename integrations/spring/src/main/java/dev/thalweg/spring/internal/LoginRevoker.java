@@ -47,13 +47,17 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
     }
 
     private void schedule(Target login, long expiry, System.Logger.Level level) {
-        var unused = timer.schedule(() -> {
+        Runnable attempt = () -> {
             if (System.nanoTime() - expiry > 0) {
                 pending.remove(login);
             } else if (pending.contains(login) && !revoke(login, level)) {
                 schedule(login, expiry, System.Logger.Level.DEBUG);
             }
-        }, DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        };
+        // Revoking all tokens of a user blocks until its second has passed, which must not delay other logouts.
+        Runnable task = login.session().isEmpty() ? () -> Thread.ofVirtual().name("thalweg-logout").start(attempt)
+                : attempt;
+        var unused = timer.schedule(task, DELAY.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private boolean revoke(Target login, System.Logger.Level level) {

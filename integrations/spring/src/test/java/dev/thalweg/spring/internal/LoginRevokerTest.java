@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.server.auth.internal.Revocation.Target;
 import java.time.Duration;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,6 +26,28 @@ class LoginRevokerTest {
             revoker.add(new Target("ada", "acme", "", "laptop"));
 
             await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> assertThat(attempts).hasValue(2));
+        }
+    }
+
+    @Test
+    void revocationsOfWholeUsersDelayNoOthers() {
+        Set<String> begun = ConcurrentHashMap.newKeySet();
+        CompletableFuture<Boolean> settled = new CompletableFuture<>();
+        LoginRevoker.Store store = login -> {
+            begun.add(login.user());
+            if (login.session().isEmpty()) {
+                settled.join();
+            }
+        };
+        try (LoginRevoker revoker = new LoginRevoker(store, Duration.ofMinutes(10))) {
+            revoker.add(new Target("ada", "acme", "", ""));
+            revoker.add(new Target("bob", "acme", "", ""));
+            revoker.add(new Target("eve", "acme", "", "phone"));
+
+            await().atMost(Duration.ofMinutes(1))
+                    .untilAsserted(() -> assertThat(begun).containsOnly("ada", "bob", "eve"));
+        } finally {
+            settled.complete(true);
         }
     }
 }
