@@ -40,6 +40,9 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * of the name, so that concurrent requests on several instances each add theirs, and none is overwritten. An id has
  * ended if a request has seen its attribute, and the session lacks it afterwards. That covers every way in which a
  * request can end its session, and needs no session events, which Spring Session publishes only for some stores.
+ *
+ * A login can copy the attributes to a new session. A concurrent request then takes their ids for ended, so an id is
+ * used for new tokens only in the session that has created it.
  */
 final class SessionLogins extends OncePerRequestFilter
         implements DocumentTokens.Logins, ApplicationListener<LogoutSuccessEvent>, Ordered {
@@ -83,7 +86,7 @@ final class SessionLogins extends OncePerRequestFilter
         // As text, which every store of sessions can serialize.
         String owner = JsonObject.builder()
                 .put("tenant", Objects.requireNonNullElse(grant.tenantId(), properties.tenant()))
-                .put("user", Credential.user(grant.user())).build().toJson();
+                .put("user", Credential.user(grant.user())).put("created", request.created).build().toJson();
         // Also one that a logout has removed while the authorizer ran: the token must end with it.
         String id = request.seen.entrySet().stream().filter(login -> login.getValue().equals(owner))
                 .map(Map.Entry::getKey).findAny().orElseGet(() -> add(session, owner));
@@ -173,6 +176,8 @@ final class SessionLogins extends OncePerRequestFilter
     private static final class WatchedRequest extends HttpServletRequestWrapper {
         final Map<String, String> seen = new ConcurrentHashMap<>();
         volatile boolean hadSession;
+        /* That of the latest session. Unlike its id, this time changes only if the session is replaced. */
+        volatile long created;
 
         WatchedRequest(HttpServletRequest request) {
             super(request);
@@ -189,6 +194,11 @@ final class SessionLogins extends OncePerRequestFilter
             if (session != null) {
                 hadSession = true;
                 seen.putAll(loginsIn(session));
+                try {
+                    created = session.getCreationTime();
+                } catch (IllegalStateException invalidated) {
+                    // Another request has just ended it, so no id can be added to it.
+                }
             }
             return session;
         }

@@ -69,6 +69,14 @@ class LogoutsTest {
         }
 
         @Bean
+        @Order(2)
+        SecurityFilterChain migratingTheSession(HttpSecurity http) throws Exception {
+            return http.securityMatcher("/migrating-login").csrf(csrf -> csrf.disable())
+                    .formLogin(login -> login.loginProcessingUrl("/migrating-login"))
+                    .sessionManagement(sessions -> sessions.sessionFixation().migrateSession()).build();
+        }
+
+        @Bean
         SecurityFilterChain security(HttpSecurity http) throws Exception {
             return http.authorizeHttpRequests(all -> all.anyRequest().authenticated()).csrf(csrf -> csrf.disable())
                     .formLogin(Customizer.withDefaults()).httpBasic(Customizer.withDefaults())
@@ -284,6 +292,20 @@ class LogoutsTest {
         laptop.logIn().token();
         DURING_AUTHORIZER.set(() -> laptop.post("/logout", ""));
         laptop.awaitRevoked(laptop.token());
+    }
+
+    @Test
+    void aLoginThatMigratesTheSessionBesideARequestLeavesNewTokensValid() throws Exception {
+        Device laptop = new Device(shop).logIn();
+        String earlier = laptop.token();
+        DURING_AUTHORIZER.set(() -> laptop.post("/migrating-login", "username=ada&password=secret"));
+        laptop.token();
+        laptop.awaitRevoked(earlier);
+
+        String later = laptop.token();
+        assertThat(laptop.opens(later)).isTrue();
+        laptop.post("/logout", "");
+        laptop.awaitRevoked(later);
     }
 
     @Test
