@@ -15,6 +15,8 @@ import java.sql.SQLException;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import org.postgresql.util.PSQLException;
+import org.postgresql.util.ServerErrorMessage;
 import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -77,9 +79,20 @@ abstract class AdminCommand implements Callable<Integer> {
                 default -> file.toString();
             };
         }
-        return failure.getMessage() + (String.valueOf(failure.getMessage()).contains("conflict with recovery")
+        return failure.getMessage() + (conflictsWithRecovery(failure)
                 ? "\nThe standby server has ended the transaction. Switch on its hot_standby_feedback, or use the primary."
                 : "");
+    }
+
+    /* The message can be translated. Other failures of serialization are not reported by the handlers of signals. */
+    private static boolean conflictsWithRecovery(Throwable failure) {
+        ServerErrorMessage details = failure instanceof PSQLException sql ? sql.getServerErrorMessage() : null;
+        if (details != null) {
+            return String.valueOf(details.getSQLState()).startsWith("40")
+                    && String.valueOf(details.getRoutine()).contains("Interrupt");
+        }
+        Throwable cause = failure.getCause();
+        return cause != null && conflictsWithRecovery(cause);
     }
 
     /**

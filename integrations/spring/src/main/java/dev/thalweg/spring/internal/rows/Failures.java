@@ -61,7 +61,18 @@ final class Failures {
 
     /* In PostgreSQL, each prepared query fails once after a migration has changed the type of one of its columns. */
     private static boolean isOutdatedPlan(SQLException failure) {
-        return "0A000".equals(failure.getSQLState()) && String.valueOf(failure.getMessage()).contains("cached plan");
+        return "0A000".equals(failure.getSQLState()) && (String.valueOf(failure.getMessage()).contains("cached plan")
+                || routine(failure).equals("RevalidateCachedQuery"));
+    }
+
+    /* Returns the function of PostgreSQL that has failed. Unlike the message, it is not translated. The driver is optional. */
+    private static String routine(SQLException failure) {
+        try {
+            Object details = failure.getClass().getMethod("getServerErrorMessage").invoke(failure);
+            return details == null ? "" : String.valueOf(details.getClass().getMethod("getRoutine").invoke(details));
+        } catch (ReflectiveOperationException otherDriver) {
+            return "";
+        }
     }
 
     /** Returns whether a concurrent transaction has won, so that another attempt need not wait. */
