@@ -91,12 +91,16 @@ public final class HtmlText implements TextFormat {
 
     /** @throws IllegalStateException if the library is missing */
     public HtmlText(boolean keepsMarkup) {
-        if (!ClassUtils.isPresent("dev.thalweg.richtext.RichTextFormat", HtmlText.class.getClassLoader())) {
+        if (!isAvailable()) {
             throw new IllegalStateException("a link with HTML needs the dependency dev.thalweg:thalweg-richtext");
         }
         columns = keepsMarkup ? RichTextFormat.forKeptMarkup() : RichTextFormat.forColumns();
         format = columns.format();
         markup = keepsMarkup ? new KeptMarkup(columns) : null;
+    }
+
+    static boolean isAvailable() {
+        return ClassUtils.isPresent("dev.thalweg.richtext.RichTextFormat", HtmlText.class.getClassLoader());
     }
 
     /** Returns why texts cannot work with the application's libraries, or null. */

@@ -8,11 +8,14 @@ import dev.thalweg.restore.internal.TextMatch;
 import dev.thalweg.text.internal.SuggestionKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The characters of a string, without its markers and properties. */
 public final class PlainText implements TextFormat {
+    private static final Pattern BLOCK_TAG = Pattern.compile("(?i)<(?:p|div|h[1-6]|li|td|pre|blockquote)[\\s>]");
+
     @Override
     public String export(SharedString text) {
         StringBuilder characters = new StringBuilder();
@@ -26,6 +29,9 @@ public final class PlainText implements TextFormat {
 
     @Override
     public void set(SharedString text, String value) {
+        if (wasLinkedAsHtml(text, value)) {
+            removeMarkers(text);
+        }
         String wanted = normalize(value);
         int[] matches = TextMatch.of(export(text), wanted);
         int[] positions = positions(text);
@@ -46,6 +52,27 @@ public final class PlainText implements TextFormat {
         }
         insert(0, wanted.substring(0, end), edits);
         text.groupOperation(edits);
+    }
+
+    /* A document does not record its formats. A rich text editor on a plain column leaves blocks, too, but no tags. */
+    private boolean wasLinkedAsHtml(SharedString text, String value) {
+        return text.getSegments(0, text.getLength()).stream()
+                .anyMatch(segment -> segment instanceof Segment.Marker && segment.properties().has("$block"))
+                && (BLOCK_TAG.matcher(value).find() && !BLOCK_TAG.matcher(export(text)).find()
+                        || HtmlText.isAvailable() && new HtmlText().standsFor(new HtmlText().export(text), value));
+    }
+
+    /* The words stay, with their comments. */
+    private static void removeMarkers(SharedString text) {
+        List<StringEdit> removals = new ArrayList<>();
+        int end = text.getLength();
+        for (Segment segment : text.getSegments(0, end).reversed()) {
+            if (segment instanceof Segment.Marker) {
+                removals.add(new StringEdit.Remove(end - 1, end));
+            }
+            end -= segment.length();
+        }
+        text.groupOperation(removals);
     }
 
     /* Returns the position of each exported character in the string. */

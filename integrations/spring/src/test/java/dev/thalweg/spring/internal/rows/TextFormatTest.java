@@ -37,6 +37,22 @@ class TextFormatTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"<p>One</p><p>Two<br>lines</p>\n<hr>", "One\n\nTwo", "<b>One</b><br>Two"})
+    void aTextThatWasLinkedAsHtmlHasOnlyTheCharactersOfItsColumn(String value) {
+        html.set(text, value);
+        new PlainText().set(text, value);
+        assertThat(text.getText()).isEqualTo(value);
+        assertThat(text.getLength()).isEqualTo(value.length());
+    }
+
+    @Test
+    void aPlainTextKeepsTheBlocksOfARichTextEditor() {
+        html.set(text, "<h1>Pump</h1><p>Quiet</p>");
+        new PlainText().set(text, "Pump\nQuiet and small\n");
+        assertThat(html.export(text)).isEqualToIgnoringNewLines("<h1>Pump</h1><p>Quiet and small</p>");
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "Just words", "<div>A <b>strong</b>&nbsp;<i>pump</i><br></div>\r\n<p><b></b></p>",
         "<ol start='1'><li>one<ul><li><span style='font-weight:bold;'>two</span></li></ul></li></ol>",
         "<p align='center'><font color='#FF0000'>red</font></p><h2 style='color: blue; text-align: right'>blue</h2>",
