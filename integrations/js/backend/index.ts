@@ -2,6 +2,7 @@
 
 import { setMultiTenant } from "../internal/hooks.js";
 import { noteGivenLanguage } from "../internal/language.js";
+import type { LinkedRequest } from "../internal/scopes.js";
 import { giveBackend, JSON_HEADERS } from "../internal/starter.js";
 import type { TokenProvider } from "../thalweg.js";
 
@@ -123,11 +124,12 @@ export function backendTokens(base = "/thalweg", options: BackendTokenOptions = 
     if (typeof language !== "string") throw new TypeError(`language must be a string, was ${String(language)}`);
     if (language) noteGivenLanguage();
     return {
-        async fetchToken({ tenantId: requested, documentId, anyTenant }) {
+        async fetchToken({ tenantId: requested, documentId, anyTenant, linked = "" }: LinkedRequest) {
             const tenantId = anyTenant ? undefined : requested;
             // Such a token could create any document. After this refusal, `open` asks for that of its id.
             if (!documentId) throw new BackendError("the backend has tokens only for documents with an id: use open", 403, false);
-            const plain = `${url}?document=${encodeURIComponent(documentId)}${language && `&language=${encodeURIComponent(language)}`}`;
+            const plain = `${url}?document=${encodeURIComponent(documentId)}${language && `&language=${encodeURIComponent(language)}`}`
+                + (linked && `&linked=${encodeURIComponent(linked)}`);
             const fits = (body: Body) => !tenantId || (tenantOf(String(body.token)) ?? tenantId) === tenantId;
             const named = tenantId ? `${plain}&tenant=${encodeURIComponent(tenantId)}` : plain;
             const { token } = await get(named, options, TIMEOUT_MILLIS, { url: plain, fits });

@@ -1,6 +1,7 @@
 // Opens the documents of thalweg-document. The cache repeats a failed opening, and closes a left document once its work is saved.
 
 import { noteOversized } from "../internal/oversized.js";
+import type { LinkedRequest } from "../internal/scopes.js";
 import { isOfOtherUser, noteAuthor } from "../stores/authors.js";
 import { Cache, isTemporary } from "../stores/cache.js";
 import { documentRequest, openingStore, type OpeningStore } from "../stores/documents.js";
@@ -35,6 +36,8 @@ interface Connection {
     readonly client: ThalwegClient;
     /** The tokens that have been fetched for the documents that are being opened. */
     readonly tokens: Map<string, string>;
+    /** The parts that the page has linked in each document. Its tokens name them, whichever release issues them. */
+    readonly linked: Map<string, string | undefined>;
     /** Fetches all other tokens. */
     backend: TokenProvider;
 }
@@ -55,11 +58,13 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
     if (!connection) {
         const tokens = new Map<string, string>();
         const tokenProvider: TokenProvider = { fetchToken(request) {
-            return (request.refresh ? undefined : tokens.get(request.documentId)) ?? connection!.backend.fetchToken(request);
+            return (request.refresh ? undefined : tokens.get(request.documentId)) 
+                ?? connection!.backend.fetchToken({ ...request, linked: connection!.linked.get(request.documentId) } as LinkedRequest);
         } };
         const client = new Client({ ...options, tokenProvider });
         // The cache calls `open`, but only the link may create a document.
-        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens, backend: options.tokenProvider });
+        connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens, linked: new Map(),
+            backend: options.tokenProvider });
     }
     // With Turbo and htmx, a page can also change its language.
     connection.backend = options.tokenProvider;
@@ -70,7 +75,7 @@ async function open({ name, load }: DocumentRequest, responses: Responses, repla
     const { link, token } = responses;
     const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
     const { schema, configurations } = typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
-    const { client, tokens } = connectionOf(module.ThalwegClient, responses);
+    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses);
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
         watchMisfits(container);
@@ -78,8 +83,10 @@ async function open({ name, load }: DocumentRequest, responses: Responses, repla
         return container;
     };
     tokens.set(name, token);
+    linked.set(name, link.parts);
     try {
-        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS }).opener.open((next) => replace(note(next)), wanted));
+        // The link cannot add a part to a locked document, nor one that only the page's release has.
+        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS, addMissing: true }).opener.open((next) => replace(note(next)), wanted));
     } finally {
         tokens.delete(name);
     }

@@ -1,6 +1,7 @@
 // Asks the starter for all that opening a document needs. The requests run at the same time, while the modules arrive.
 
 import { backendOptions, backendTokens, type BackendOptions } from "../backend/index.js";
+import { scopesAfter, type LinkedRequest } from "../internal/scopes.js";
 import { givenBackend, JSON_HEADERS, send, starterPath } from "../internal/starter.js";
 import type { Declared, Description } from "./description.js";
 import type { Client } from "./modules.js";
@@ -13,6 +14,8 @@ export interface RowLink {
     /** The parts that are columns with plain text, and with HTML. */
     readonly text: readonly string[];
     readonly html: readonly string[];
+    /** All linked parts with their formats, for tokens. Earlier backends lack it. */
+    readonly parts?: string;
     readonly comments: boolean;
     /** Whether it needs `thalweg/full`. */
     readonly full: boolean;
@@ -79,12 +82,18 @@ export async function request(name: string, tenant: string | undefined, language
     const fetch = givenBackend()?.fetch;
     const given = { language, ...fetch && { fetch } };
     const url = `${backend}/schema?${new URLSearchParams({ document: name, ...tenant && { tenant } })}`;
-    const token = Promise.resolve(backendTokens(backend, given).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false }));
+    const tokenFor = async (linked: string) =>
+        backendTokens(backend, given).fetchToken({ tenantId: tenant ?? "", documentId: name, refresh: false, linked } as LinkedRequest);
+    const token = tokenFor("own");
     const options = backendOptions(backend, { tenant, ...given });
     const linked = importSchema && !fetch ? imported(url, importSchema) : fetched(`${url}&format=json`);
     options.catch(() => {});
     // The token's refusal is the one that explains most.
     const granted = { token: await token, options: await options };
     const { link, schema } = await linked();
+    // In a rolling deployment, the token can be from another release than the schema.
+    if (link.parts && scopesAfter("linked:", granted.token).some((parts) => parts !== link.parts)) {
+        granted.token = await tokenFor(link.parts);
+    }
     return { ...granted, link, schema };
 }

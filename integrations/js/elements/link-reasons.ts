@@ -18,7 +18,7 @@ const SENTENCES: { readonly [Key in keyof typeof ENGLISH]?: RegExp } = {
     linkInUse: /^This value is already in use$/,
     linkReferenced: /^The database does not permit this change, perhaps /,
     linkChoice: /^This choice is not available$/,
-    linkReadOnly: /^(\S+ cannot be (changed|set) here$|This (field has no column in the database$|record cannot be replaced as a whole$|text cannot be edited here, because ))/,
+    linkReadOnly: /^(\S+ cannot be (changed|set) here$|This (record cannot be replaced as a whole$|text cannot be edited here, because ))/,
     linkNoAdding: /^Rows cannot be added here(, because they need a type)?$/,
     linkNoUndo: /^This row cannot be added again, because its type /,
     linkNoDeleting: /^Rows of \S+ cannot be deleted here$/,
@@ -34,11 +34,17 @@ const SENTENCES: { readonly [Key in keyof typeof ENGLISH]?: RegExp } = {
     linkTemplateTag: /^This change cannot be saved, because it would also change or move the template tag (.*)/s,
 };
 
+/** Returns whether the document's owner has rejected an edit because its release does not link the field or text as the page does. */
+export const needsReload = (reason: string): boolean => /^This (field has no column in the database$|page has another version )/.test(reason);
+
 /**
  * Returns the page's own text for a reason of a link, if it has one. In English, the link's sentence is more exact. A page that has not
  * told its backend a language keeps that, too.
  */
 export function linkReason(reason: string, texts: Messages): string | undefined {
+    if (needsReload(reason)) {
+        return texts.reasonFormChanged;
+    }
     const key = (Object.keys(SENTENCES) as (keyof typeof ENGLISH)[]).find((each) => SENTENCES[each]!.test(reason));
     if (!key || !hasGivenLanguage() || texts[key] === ENGLISH[key]) {
         return undefined;

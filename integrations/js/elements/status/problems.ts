@@ -2,12 +2,13 @@
 
 import { hasStore } from "../../forms/kept.js";
 import type { Problem } from "../../forms/options.js";
+import { outdatedForms } from "../../stores/outdated.js";
 import { displaysOf, type Shown } from "../../stores/shown.js";
 import type { Status } from "../../stores/status.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import { pageChanged, workOf } from "../../stores/work.js";
 import type { Container, RejectedEdit, ReturnedWork } from "../../thalweg.js";
-import { linkReason } from "../link-reasons.js";
+import { linkReason, needsReload } from "../link-reasons.js";
 import type { Messages } from "../messages/index.js";
 import { plainReason, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
@@ -163,6 +164,9 @@ class Problems {
         };
         return [
             this.#suspended && { key: "suspended", title: texts.statusOffline, text: texts.reasonSuspended, words: [] },
+            // A form that is blocked has this notice already.
+            !outdatedForms.has(this.container) && [...this.#codes.keys()].some(needsReload)
+                && { key: "outdated", title: texts.noticeFormChanged, text: texts.reasonFormChanged, words: [], reload: true },
             this.#waiting(status, texts),
             this.#unsendable(replaced, texts),
             full?.waiting === false && !this.#uploadDismissed && {

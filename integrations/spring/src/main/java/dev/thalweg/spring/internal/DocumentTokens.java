@@ -12,7 +12,6 @@ import dev.thalweg.protocol.internal.Authorities;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
-import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.DocumentAuthorizer;
 import dev.thalweg.spring.DocumentRole;
 import dev.thalweg.sync.internal.SyncRequests;
@@ -122,20 +121,20 @@ public final class DocumentTokens {
      * @throws Refusal if the user gets none
      */
     public String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId) throws Refusal {
-        return issue(user, tenantId, documentId, "", Logins.NONE);
+        return issue(user, tenantId, documentId, List.of(), Logins.NONE);
     }
 
     /**
      * Returns such a token for a page. It ends with the login of this thread's request.
      *
-     * @param language the tag of the page's language, in which links word their reasons; empty if it has named none
+     * @param stated the scopes in which the page describes itself, and which permit nothing
      */
-    String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, String language,
+    String issue(@Nullable Authentication user, @Nullable String tenantId, String documentId, List<String> stated,
             Logins logins) throws Refusal {
         try {
             Grant grant = grant(user, tenantId, documentId, true);
             List<String> scopes = new ArrayList<>(grant.scopes());
-            scopes.addAll(LocaleScope.of(language));
+            scopes.addAll(stated);
             LoginId login = logins.of(grant);
             String token = login == null ? grant.signer().sign(documentId, grant.user(), scopes)
                     : grant.signer().sign(documentId, grant.user(), scopes, login);

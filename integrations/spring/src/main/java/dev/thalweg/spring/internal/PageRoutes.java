@@ -2,8 +2,12 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.server.auth.internal.LocaleScope;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.LinkedScope;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -33,13 +37,15 @@ public final class PageRoutes {
     private final ThalwegProperties properties;
     private final DocumentTokens tokens;
     private final DocumentTokens.Logins logins;
+    private final List<RowLink> links;
     private final String address;
     private final @Nullable PageContents contents;
     private final boolean hasSecurityFilters;
     private final AtomicBoolean warned = new AtomicBoolean();
 
     PageRoutes(ThalwegProperties properties, DocumentTokens tokens, DocumentTokens.Logins logins, Service service,
-            boolean hasSecurityFilters) {
+            List<RowLink> links, boolean hasSecurityFilters) {
+        this.links = links;
         this.properties = properties;
         this.tokens = tokens;
         this.logins = logins;
@@ -73,12 +79,26 @@ public final class PageRoutes {
             return found != null ? found : ServerResponse.noContent().cacheControl(CacheControl.noStore()).build();
         }
         try {
-            String token = tokens.issue(user(request), tenant(request), request.param("document").orElse(""),
-                    request.param("language").orElse(""), logins);
+            String id = request.param("document").orElse("");
+            List<String> stated = new ArrayList<>(LocaleScope.of(request.param("language").orElse("")));
+            stated.addAll(linkedScopes(id, request.param("linked").orElse("")));
+            String token = tokens.issue(user(request), tenant(request), id, stated, logins);
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
             return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()
                     .put("message", refusal.failure().message()).putIfPresent("userId", userId(request)).build());
+        }
+    }
+
+    private List<String> linkedScopes(String documentId, String parts) throws DocumentTokens.Refusal {
+        if (parts.equals(LinkedScope.OWN)) {
+            return links.stream().map(RowLink::definition).filter(link -> documentId.startsWith(link.prefix))
+                    .map(link -> LinkedScope.of(link).scope()).toList();
+        }
+        try {
+            return parts.isEmpty() ? List.of() : List.of(LinkedScope.parse(parts).scope());
+        } catch (IllegalArgumentException e) {
+            throw new DocumentTokens.Refusal(400, String.valueOf(e.getMessage()));
         }
     }
 

@@ -75,11 +75,11 @@ public final class WebBeans {
 
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
-            FeatureRoutes features, ObjectProvider<DocumentTokens.Logins> logins,
+            FeatureRoutes features, ObjectProvider<DocumentTokens.Logins> logins, ObjectProvider<RowLink> links,
             ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
         return new PageRoutes(properties, tokens, logins.getIfAvailable(() -> DocumentTokens.Logins.NONE),
-                service, hasSecurityFilters).routes(features);
+                service, links.stream().toList(), hasSecurityFilters).routes(features);
     }
 
     @Bean

@@ -79,7 +79,7 @@ class FeatureRoutesTest {
         @Override
         public Map<Long, Note> load(Load<Long> load) {
             loads.incrementAndGet();
-            return Map.of();
+            return load.keys().contains(2L) ? Map.of(2L, new Note("Plan", "")) : Map.of();
         }
 
         @Override
@@ -167,6 +167,26 @@ class FeatureRoutesTest {
                 assertThat(posted.body().equals("accepted")).as(form).isEqualTo(!form.isEmpty());
             }
         }
+    }
+
+    @Test
+    void aTokenNamesThePartsThatItsPageLinks() throws Exception {
+        try (var context = start(Notes.class)) {
+            int port = context.getWebServer().getPort();
+            String route = "/app/thalweg/token?document=note-2&linked=";
+            assertThat(scopes(get(port, "ada", route))).doesNotContain("linked:");
+            assertThat(scopes(get(port, "ada", route + "own"))).contains("\"linked:note:tree\"");
+            assertThat(scopes(get(port, "ada", route + "a:html,note:tree"))).contains("\"linked:a:html,note:tree\"");
+            for (String invalid : List.of("a%20doc:manage", "a".repeat(2001))) {
+                HttpResponse<String> refused = get(port, "ada", route + invalid);
+                assertThat(refused.statusCode()).isEqualTo(400);
+                assertThat(refused.body()).contains("at most 2000 characters");
+            }
+        }
+    }
+
+    private static String scopes(HttpResponse<String> response) throws Exception {
+        return TestApplication.claims(json(response.body()).string("token")).array("scopes").toJson();
     }
 
     @Test

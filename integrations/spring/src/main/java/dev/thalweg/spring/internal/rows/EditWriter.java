@@ -57,11 +57,16 @@ final class EditWriter {
         List<Change> changes = all.stream().filter(each -> each.part().equals(tree.part)).toList();
         Set<String> texts = tree.texts.edited(all);
         boolean linked = !changes.isEmpty() || !texts.isEmpty();
+        LinkedScope author = LinkedScope.in(submission.claims().scopes());
+        String unwritten = unwrittenPart(all, author);
         int release = tree.documents.schema().release();
-        if (batch.release() > release && (linked || tree.texts.editsUnknown(all))) {
+        if (batch.release() > release && (linked || unwritten != null || tree.texts.editsUnknown(all))) {
             // It may have components or texts that this instance would not write.
             return new Decision.Defer(Reasons.laterRelease(batch.release(), release), UPDATE_RETRY_SECONDS);
-        } else if (!isRefresh && !linked) {
+        } else if (unwritten != null) {
+            return new Rejected(unwritten, Rejected.READ_ONLY,
+                    "This page has another version of the application, and must be reloaded").decision("");
+        } else if (isRefresh ? addsPart(batch) : !linked) {
             return Decision.ACCEPT;
         } else if (!texts.isEmpty() && polls.form(submission.document()).defersTexts()) {
             return AFTER_REFRESH;
@@ -71,11 +76,12 @@ final class EditWriter {
         });
         Container container = batch.replica().container();
         boolean fits = tree.conflicts(container).isEmpty();
-        if (isRefresh && !fits) {
-            // This record writes all edits. If each release could rebuild the tree, it would alternate during a deployment.
+        Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
+        if (isRefresh && (!fits || after == null && !tree.changes(container).isEmpty()
+                || author.contradicts(tree.texts.scope))) {
+            // This link writes all edits. If each release could rebuild the parts, they would alternate during a deployment.
             return new Decision.Reject(Refresher.OTHER_RECORD);
         }
-        Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
         Decision decision = isRefresh ? Decision.ACCEPT : write(submission, container, changes, shown.rows, after);
         if (decision instanceof Decision.Accept) {
             shown.rows = after;
@@ -83,6 +89,19 @@ final class EditWriter {
             polls.shows(submission.document(), fits ? after : null);
         }
         return decision;
+    }
+
+    /* Returns an edited part that the author's release links, and that this one would not write in the same way. */
+    private @Nullable String unwrittenPart(List<Change> changes, LinkedScope author) {
+        return changes.stream()
+                .filter(change -> change.kind() != Change.Kind.INTERVAL && change.kind() != Change.Kind.SCHEMA)
+                .map(Change::part).distinct().filter(part -> author.expectsInVain(part, tree.texts.scope)).findFirst()
+                .orElse(null);
+    }
+
+    /* A refresh adds each missing part in a batch of its own, before it can rebuild the tree. The part is still empty. */
+    private static boolean addsPart(Replica.Batch batch) {
+        return batch.operations().stream().anyMatch(operation -> operation.type().equals("alias"));
     }
 
     private Decision write(Submission submission, Container container, List<Change> changes, @Nullable Row before,

@@ -26,15 +26,20 @@ public final class LinkModule {
         return JsonObject.of("link", members(link, schema.asFunction()), "schema", schema.asJson().value());
     }
 
-    private static JsonObject members(LinkDefinition link, SchemaFunction schema) {
-        String tree = Objects.requireNonNull(Declarations.get().parts(link.type)).stream()
+    /** Returns the name of the part with the record. */
+    static String tree(LinkDefinition link) {
+        return Objects.requireNonNull(Declarations.get().parts(link.type)).stream()
                 .filter(part -> part.root() != null && Declarations.get().values(part.root()) == link.record)
                 .findFirst().orElseThrow().key();
-        return JsonObject.builder().put("tree", tree)
+    }
+
+    private static JsonObject members(LinkDefinition link, SchemaFunction schema) {
+        return JsonObject.builder().put("tree", tree(link))
                 .put("fields", JsonArray
                         .ofStrings(Stream.of(link.record.getRecordComponents()).map(RecordComponent::getName).toList()))
                 .put("text", texts(link, PlainText.class)).put("html", texts(link, HtmlText.class))
-                .put("comments", link.hasComments()).put("full", schema.needsFullClient()).build();
+                .put("comments", link.hasComments()).put("full", schema.needsFullClient())
+                .put("parts", LinkedScope.of(link).parts()).build();
     }
 
     private static JsonArray texts(LinkDefinition link, Class<? extends TextFormat> format) {

@@ -21,12 +21,15 @@ final class LinkedTexts {
     /* It grants nothing, and tells pages why a text is read-only. */
     private static final String TOO_LARGE = "part:too-large:";
 
+    /** These texts with their formats, and the tree. */
+    final LinkedScope scope;
     private final Table table;
     private final Set<String> names;
     private final List<String> parts;
 
     LinkedTexts(LinkDefinition link, Table table) {
         this.table = table;
+        scope = LinkedScope.of(link);
         names = Set.copyOf(link.texts.keySet());
         List<Declarations.Part> declared = Objects.requireNonNull(Declarations.get().parts(link.type));
         parts = declared.stream().map(Declarations.Part::key).toList();

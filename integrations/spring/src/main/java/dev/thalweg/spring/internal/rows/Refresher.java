@@ -79,7 +79,8 @@ final class Refresher {
     private ThalwegClient client(DocumentKey document) {
         try {
             return service.client(new DocumentAccess(document.tenantId(), USER,
-                    List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH)));
+                    List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH,
+                            tree.texts.scope.scope())));
         } catch (IllegalStateException stopping) {
             throw unavailable(stopping);
         }
@@ -125,7 +126,7 @@ final class Refresher {
             return new Missing();
         }
         try (ThalwegClient client = client(document);
-                Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
+                Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents.addMissing()))) {
             log(Level.WARNING, document, draft.read(tree::changes),
                     "is locked, so its form cannot be rebuilt until it is unlocked");
         } catch (RuntimeException e) {
@@ -177,7 +178,7 @@ final class Refresher {
 
     /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
     private Result merge(ThalwegClient client, DocumentKey document, TextColumns known) {
-        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
+        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents.addMissing()))) {
             Row rows = load(document);
             if (rows == null) {
                 return new Missing();
