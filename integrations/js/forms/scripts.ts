@@ -54,6 +54,11 @@ export class ScriptedValues {
         this.#pressed = found ? -Infinity : this.#pressed;
     }
 
+    /** The fields whose value is marked as not saved, because a script has set it. */
+    get marked(): ControlField[] {
+        return [...this.fields].filter(hasControls).filter((field) => field.marked);
+    }
+
     /** Follows the user until the returned function is called. */
     watch(): Unsubscribe {
         const page = globalThis.document as Document | undefined;

@@ -24,6 +24,7 @@ const errors = new WeakMap<Control, string>();
 const problem = (...message: Parameters<typeof formProblem>) => ({ problem: formProblem(...message) });
 export const isSelect = (control: Control): control is HTMLSelectElement => control.localName === "select";
 const isNumeric = (control: Control | undefined) => control?.type === "number" || control?.type === "range";
+const isNumber = (type: string | undefined, format: Format | undefined) => type === "number" || format === "decimal" || format === "integer";
 
 /** Whether the user chooses a value at once, instead of typing it. */
 export const isChoice = (control: Control): boolean => isSelect(control) || control.type === "checkbox" || control.type === "radio";
@@ -151,7 +152,7 @@ function meaningOf(text: string, type: string | undefined, format: Format | unde
     if (type === "boolean") {
         return booleanOf(text);
     }
-    if (type === "number" || format === "decimal" || format === "integer") {
+    if (isNumber(type, format)) {
         const parsed = parseNumber(withoutExponent(text.trim()), undefined, "string", "decimal", ".");
         return "value" in parsed ? normalDecimal(parsed.value as string) : undefined;
     }
@@ -167,6 +168,24 @@ function choiceFor(value: unknown, choices: readonly string[], type: string | un
     const meaning = meaningOf(text, type, format);
     const find = (wanted: unknown) => choices.find((each) => each.trim() !== "" && meaningOf(each, type, format) === wanted);
     return meaning === undefined ? undefined : find(meaning) ?? (value === false && choices.some(booleanOf) ? find(undefined) : undefined);
+}
+
+/** Returns whether a select has no option for a stored value that is not empty. */
+export function lacksOption(control: Control, slot: Slot): boolean {
+    const [text, { type, format }] = [textOf(control, slot), kindOf(control, slot)];
+    return control.type === "select-one" && text !== "" && choiceFor(format === "instant" ? text : slot.get(), textsIn([control]), type, format) === undefined;
+}
+
+const withoutMask = (text: string) => text.replace(/[\s()[\]]/g, "").replace(/(?!^)-(?!$)/g, "");
+
+/** Returns whether the text of a control is the stored number, or the stored text except for spaces, brackets and inner hyphens. */
+export function isFormatting(control: Control, slot: Slot): boolean {
+    const [{ value }, { type, format }] = [control, kindOf(control, slot)];
+    const number = isNumber(type, format) ? meaningOf(String(slot.get()), type, format) : undefined;
+    // Scripts write a number with a point, or in the language of the page.
+    const spellings = [value, value.replace(/[.,](?=\d{3}$)/, (mark) => (mark === separatorOf(control) ? "." : ""))];
+    return !isChoice(control) && (withoutMask(value) === withoutMask(textOf(control, slot))
+        || number !== undefined && spellings.some((each) => meaningOf(each, type, format) === number));
 }
 
 /** Returns the type of a list's elements. What the schema does not tell follows from the stored ones. */
@@ -293,7 +312,7 @@ export function parseText(text: string, control: Control | undefined, slot: Slot
         return parseBoolean(text, control && []);
     }
     const date = DATES.get(format);
-    return type === "number" || format === "decimal" || format === "integer" ? parseNumber(text, control, type, format, separator)
+    return isNumber(type, format) ? parseNumber(text, control, type, format, separator)
         : date ? parseDate(text.trim(), format!, date) : { value: text };
 }
 

@@ -2,7 +2,7 @@
 
 import type { Problem } from "../forms/options.js";
 import { askToSend, type SendingQuestion } from "../internal/sending.js";
-import { displaysOf } from "./shown.js";
+import { displaysOf, type Mark } from "./shown.js";
 import type { Unsubscribe } from "./store.js";
 import type { DocumentWork } from "./work.js";
 
@@ -18,6 +18,8 @@ export interface Request {
     readonly key: object;
     /** The element that makes it. */
     readonly source?: Element | undefined;
+    /** The element that its response replaces, if it only reads. New rows and values that wait for Save count only inside that. */
+    readonly target?: Element | undefined;
     /** A link acts on no values. So it waits only for edits, and leaves the question about other unsaved work to the browser. */
     readonly isLink?: boolean;
 }
@@ -30,6 +32,7 @@ class Wait {
     readonly #requests = new Map<object, (send: boolean) => void>();
     /* With the number of files that each had failed to add before. */
     readonly #documents = new Map<DocumentWork, number>();
+    readonly #marks: Mark[] = [];
     /** Whether the user has ended it, and sends without the edits. */
     overruled = false;
     /** Whether all requests are links. */
@@ -52,14 +55,26 @@ class Wait {
     }
 
     /** @param failed whether the user has made a change that cannot be saved */
-    add({ key, isLink = false }: Request, documents: readonly DocumentWork[], failed: boolean): Promise<boolean> {
+    add({ key, isLink = false }: Request, documents: readonly DocumentWork[], failed: boolean, marks: readonly Mark[]): Promise<boolean> {
         this.isLink &&= isLink;
         documents.forEach((work) => this.#follow(work));
+        this.#marks.push(...marks);
         if (failed) {
             this.#fail();
+        } else if (this.#isMarked) {
+            this.#ask();
         }
         this.#requests.get(key)?.(false);
         return new Promise((resolve) => this.#requests.set(key, resolve));
+    }
+
+    get #isSending(): boolean {
+        return [...this.#documents.keys()].some(isSending);
+    }
+
+    /* Whether only the values of scripts stop the requests. */
+    get #isMarked(): boolean {
+        return this.#marks.some(({ marked }) => marked) && !this.#isSending;
     }
 
     #untilEnd(stop: Unsubscribe): void {
@@ -88,7 +103,12 @@ class Wait {
         const documents = [...this.#documents];
         if (documents.some(([work, files]) => work.closed && work.link.dirty || work.items("file").length > files)) {
             this.#fail();
-        } else if (!this.#failed && !documents.some(([work]) => isSending(work))) {
+        } else if (this.#isMarked) {
+            // The value of a hook follows the edit that has caused it, so the question does not come early.
+            if (this.#question) {
+                this.#ask();
+            }
+        } else if (!this.#failed && !this.#isSending) {
             this.#end(true);
         }
     }
@@ -106,7 +126,7 @@ class Wait {
                 this.overruled ||= send;
                 this.#end(send);
             });
-            this.#question.show(this.#failed, this.isLink);
+            this.#question.show(this.#failed || this.#isMarked, this.isLink);
         }
     }
 
@@ -137,12 +157,13 @@ export const isSentAnyway = (): boolean => current?.overruled === true;
  */
 export function waitFor(request: Request, all: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
     const documents = all.filter(isAwaited);
-    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source) === false).length > 0 && !request.isLink;
+    const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source, request.target) === false).length > 0 && !request.isLink;
+    const marks = request.isLink ? [] : documents.flatMap(({ link }) => displaysOf(link).forms?.marks ?? []);
     if (!isRequestWaiting()) {
-        if (!failed && !documents.some(isSending)) {
+        if (!failed && marks.length === 0 && !documents.some(isSending)) {
             return undefined;
         }
         current = new Wait(watch);
     }
-    return current!.add(request, documents, failed);
+    return current!.add(request, documents, failed, marks);
 }

@@ -32,20 +32,25 @@ export interface UnsavedField {
     readonly sent: unknown;
 }
 
+/** A value that a script has set without an event. It is no longer marked as not saved if it arrives, for example from a hook. */
+export interface Mark {
+    readonly marked: boolean;
+}
+
 /** What a request that waits for the edits of a document needs from its forms. */
 export interface Forms {
     /** How many rejections were about values that the user had corrected already, or that a form had repeated. */
     readonly corrections: number;
     /** Whether a form will repeat rejected values when the service has decided on the pending edits. */
     readonly willRepeat: boolean;
+    readonly marks: readonly Mark[];
     /** Counts the values that scripts have set since the last look as unsaved. */
     noteScriptedValues(): void;
     /**
      * Writes the values that the user is typing. Returns false if one cannot be written, or was rejected before the user could see that.
-     *
-     * @param source the element that makes the request
+     * The `marks` do not count. The parameters are those of the request.
      */
-    finishTyping(source?: Element): boolean;
+    finishTyping(source?: Element, target?: Element): boolean;
     /** Returns the text of the option `describe`. */
     describe(problem: Problem): string | undefined;
 }

@@ -362,12 +362,13 @@ const ownWork = () => trackedWork().filter((work) => belongsTo(work));
  *
  * @param key a later call with the same key replaces this one, so that a double click sends once
  * @param source the element that makes the request
+ * @param target the element that the response replaces, if the request only reads
  * @returns undefined if there is nothing to wait for, and otherwise whether to send the request
  */
-export function awaitEdits(key: object, source = "nodeType" in key ? key as Element : undefined): Promise<boolean> | undefined {
+export function awaitEdits(key: object, source = "nodeType" in key ? key as Element : undefined, target?: Element): Promise<boolean> | undefined {
     // A search acts on no edit, so it need not wait for the connection.
     const isSearch = source?.closest("search, form[role~=search]") != null;
-    return waitFor({ key, source }, ownWork().filter((work) => !(isSearch && work.storeWorks && work.link.connectionState !== "connected")), watchPage);
+    return waitFor({ key, source, target }, ownWork().filter((work) => !(isSearch && work.storeWorks && work.link.connectionState !== "connected")), watchPage);
 }
 
 /**

@@ -85,6 +85,73 @@ class ScriptedValuesIT extends SavingForms {
     }
 
     @Test
+    void aFormattedValueRaisesNoQuestionButAnotherValueDoes() {
+        ada.evaluate("order.title = '0891234', order.budget = '1250'");
+        pressNext("controls.title.value = '(089) 12-34'; controls.budget.value = '1,250.00'");
+        assertThat(field("budget")).hasValue("1,250.00");
+        assertNothingIsMarked();
+        assertEquals("0891234,Ulm,false", written());
+        ada.evaluate("controls.title.dispatchEvent(new Event('change'))");
+        awaitStored(Order::title, "(089) 12-34");
+
+        pressNext("controls.title.value = '-0891234'; controls.budget.value = '12.50'");
+        assertThat(errors()).hasCount(2);
+    }
+
+    @Test
+    void onlySaveTakesAFormattedValue() {
+        ada.evaluate("document.forms[0].insertAdjacentHTML('beforeend', '<button data-thalweg-save>Save</button>')");
+        pressNext("controls.title.value = 'To-ols'");
+        assertThat(field("title")).hasValue("To-ols");
+        assertNothingIsMarked();
+        assertEquals("Tools,Ulm,false", written());
+
+        button("Save").click();
+        awaitStored(Order::title, "To-ols");
+    }
+
+    @Test
+    void aMaskBeforeTheBindingIsNoEditButTypingIs() {
+        ada.evaluate("""
+                () => {
+                    document.querySelector("main").innerHTML = `<form><input name="title" value="Tools">
+                        <input name="address.city" value="Ulm"> <input name="budget"></form>`;
+                    document.forms[0].elements.title.value = "(To) ols";
+                }""");
+        type(field("address.city"), "U-lm");
+        ada.keyboard().press("Tab");
+        ada.evaluate("void bindForm(document.forms[0], { container, value: order, careful: true })");
+
+        assertNothingIsMarked();
+        assertThat(field("title")).hasValue("(To) ols");
+        assertEquals("Tools,U-lm,false", written());
+    }
+
+    @Test
+    void aRequestGoesWhenAMarkedValueArrives() throws IOException {
+        pressNext("controls.budget.value = '7.50'");
+        assertThat(errors()).hasText(UNFINISHED);
+        ada.evaluate("""
+                () => {
+                    container.disconnect();
+                    order.urgent = true;
+                    whenSaved().then((saved) => (window.outcome = saved));
+                    window.askedEarly = document.querySelector(".thalweg-unsaved") !== null;
+                    container.connect();
+                }""");
+        assertEquals(false, ada.evaluate("askedEarly"));
+        assertThat(question()).containsText("One of your changes is not saved");
+        awaitStored(Order::urgent, true);
+        editElsewhere("order.budget = '8'");
+        assertEquals(null, ada.evaluate("window.outcome"));
+
+        editElsewhere("order.budget = '7.5'");
+        ada.waitForFunction("window.outcome === true");
+        assertThat(question()).hasCount(0);
+        assertNothingIsMarked();
+    }
+
+    @Test
     void masksAreIgnored() {
         ada.evaluate("""
                 () => {

@@ -106,6 +106,34 @@ class DocumentNavigationIT {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"turbo", "htmx2", "htmx4"})
+    void valuesThatWaitForAButtonStopASearchOnlyIfItWouldReplaceThem(String library) {
+        browser.expect("htmx:(sendAbort|afterRequest)");
+        Page page = articles.open(browser, "ada", library, id + "&variant=dialog");
+        page.route("**/search*", route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html")
+                .setBody("<turbo-frame id=found>One source</turbo-frame>")));
+        page.evaluate("""
+                () => {
+                    const search = (name, target) => `<form action="/search" hx-get="/search" hx-target="#${target}"
+                        data-turbo-frame="${target}"><button>${name}</button></form>`;
+                    const [main, form] = [document.querySelector("main"), document.querySelector("#article")];
+                    main.insertAdjacentHTML("beforeend", search("Find", "found") + search("Replace", "_top").replace("#_top", "main"));
+                    form.insertAdjacentHTML("beforeend", "<turbo-frame id=found></turbo-frame>");
+                    globalThis.htmx?.process(main);
+                    document.querySelector("dialog").show();
+                }""");
+        title(page).fill("Droughts");
+        control(page, "New source").fill("Gauge");
+        button(page, "Find").press("Enter");
+        assertThat(page.locator("#article")).containsText("One source");
+        assertThat(title(page)).hasValue("Droughts");
+        assertThat(control(page, "New source")).hasValue("Gauge");
+
+        button(page, "Replace").press("Enter");
+        assertThat(page.locator(".thalweg-unsaved")).isVisible();
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"htmx2", "htmx4"})
     void aSwappedFormIsBoundOnTheSameSocket(String library) {
         Page page = open("ada", library);
