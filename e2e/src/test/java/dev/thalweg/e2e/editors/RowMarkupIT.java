@@ -83,6 +83,27 @@ class RowMarkupIT extends SavingForms {
     }
 
     @Test
+    void theDialogOfARowLeavesAloneWhatWaitsForTheOuterSaveButton() throws IOException {
+        showTwoRows("""
+                <button type=button onclick="this.nextElementSibling.showModal()">Edit</button>
+                <dialog><form method=dialog><input name=article aria-label=Article>
+                <button data-thalweg-save>Apply</button> <button formnovalidate>Cancel</button></form></dialog>""",
+                "<input name=title aria-label=Title> <button data-thalweg-save>Save</button>");
+        type(field("title"), "Spades");
+        button("Edit").first().click();
+        type(inRow(0, "input"), "file");
+        button("Cancel").click();
+        button("Edit").last().click();
+        enter(inRow(1, "input"), "adze");
+        assertThat(inRow(1, "dialog")).isHidden();
+        assertThat(written()).startsWith("Tools,");
+
+        button("Save").click();
+        awaitStored(order -> order.title() + lines(order), "Spades[1 saw, 2 adze]");
+        awaitSaved();
+    }
+
+    @Test
     void addResetsTheInputsOfAnAutocompleteAndARejectionFillsThemAgain() throws IOException {
         showTwoRows("<output name=article></output>", """
                 <p data-new-row=lines><input id=search oninput="this.nextElementSibling.value = this.value.toUpperCase()">
