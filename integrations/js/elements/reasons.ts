@@ -14,6 +14,7 @@ export type ReasonKey = Extract<keyof Messages, `reason${string}`>;
 const SENTENCES: { readonly [Key in ReasonKey]?: readonly string[] } = {
     reasonPlaceDeleted: ["Another user has deleted the place of this edit"],
     reasonConflict: ["Another user may have brought back the same content as this undo", "A restore has replaced the text around this edit"],
+    reasonMisfit: ["An update of the application changed the form *"],
     reasonLocked: ["The part '*' is locked", "The document is locked"],
     reasonSuggestOnly: ["You may only suggest changes to the part '*': *", "A token that may only suggest cannot create data structures"],
     reasonForbidden: ["You may not edit the part '*'", "You may not edit the document", "A token that is limited to parts cannot *",

@@ -1,15 +1,22 @@
-// What thalweg-document knows about a form that a deployment has changed. The status reports it, and is loaded apart.
+// What a page knows about a form that a deployment has changed. The status reports it, and is loaded apart.
 
-import type { Container, UnsentEdit } from "../thalweg.js";
+import type { Container, RejectedEdit, UnsentEdit } from "../thalweg.js";
+import { displaysOf } from "./shown.js";
+import { all, type Unsubscribe } from "./store.js";
 import { workOf } from "./work.js";
 
 /* The reason of the other members of `unsentEdits`: Container.java. */
 const PENDING = "not acknowledged";
+/* The elements translate it: reasons.ts. */
+const MISFIT = "An update of the application changed the form before this could be saved.";
+
+type Listener = (rejected: RejectedEdit) => void;
 
 /** The containers whose form belongs to another release of the application than the page. */
 export const outdatedForms = new WeakSet<object>();
 
 const misfits = new WeakMap<Container, readonly UnsentEdit[]>();
+const watched = new WeakMap<Container, Set<Listener>>();
 
 /* A view upgrades an older schema before it writes, which is no work of the user. */
 const isUpgrade = ({ operation }: UnsentEdit) => (operation as { changeset?: object[] } | null)?.changeset?.every((change) => "schema" in change) === true;
@@ -22,17 +29,30 @@ export function dismissMisfits(container: Container): void {
     workOf(container).set(misfits, undefined);
 }
 
-/** Counts such edits as the work of a container without a store. The only listener of `onUnsentEdit` stays the page's. */
-export function watchMisfits(container: Container): void {
+/** Counts such edits as the work of a container, unless it has a store, which returns them. The only listener of `onUnsentEdit` stays the page's. */
+export function watchMisfits(container: Container): Set<Listener> {
+    const listeners = watched.get(container) ?? new Set();
     let known = 0;
     const read = () => {
         const added = container.unsentEdits.filter(({ reason }) => reason !== PENDING).slice(known);
+        const edits = added.filter((edit) => !isUpgrade(edit));
         known += added.length;
-        if (!added.every(isUpgrade)) {
-            misfits.set(container, [...misfitsOf(container), ...added.filter((edit) => !isUpgrade(edit))]);
+        if (edits.length > 0) {
+            listeners.forEach((listener) => listener({ reason: MISFIT, edits }));
+            misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !displaysOf(container).shown(edit)?.withWork)]);
             // Like the edits of a replaced container, they can only be copied.
-            workOf(container).set(misfits, { kind: "replaced" });
+            workOf(container).set(misfits, misfitsOf(container).length > 0 ? { kind: "replaced" } : undefined);
         }
     };
-    (["connected", "saved"] as const).forEach((event) => container.on(event, () => queueMicrotask(read)));
+    if (!watched.has(container) && !workOf(container).hasStore) {
+        watched.set(container, listeners);
+        (["connected", "saved"] as const).forEach((event) => container.on(event, () => queueMicrotask(read)));
+    }
+    return listeners;
+}
+
+/** Like `onRejectedEdit`, but also for such edits. */
+export function onFailedEdit(container: Container, listener: Listener): Unsubscribe {
+    const listeners = watchMisfits(container).add(listener);
+    return all(container.onRejectedEdit(listener), () => void listeners.delete(listener));
 }

@@ -2,6 +2,7 @@
 
 import type { Problem } from "../forms/options.js";
 import { askToSend, type SendingQuestion } from "../internal/sending.js";
+import { onFailedEdit } from "./outdated.js";
 import { displaysOf, type Mark } from "./shown.js";
 import type { Unsubscribe } from "./store.js";
 import type { DocumentWork } from "./work.js";
@@ -87,7 +88,7 @@ class Wait {
             const { forms } = displaysOf(container);
             let corrections = forms?.corrections;
             // A new listener first gets the earlier rejections that no other has received.
-            this.#untilEnd(container.onRejectedEdit(() => {
+            this.#untilEnd(onFailedEdit(container, () => {
                 if (this.#documents.has(work) && forms?.corrections === corrections) {
                     this.#fail();
                 }

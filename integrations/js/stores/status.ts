@@ -1,6 +1,7 @@
 import { storeHealthOf } from "../internal/hooks.js";
 import type { Session } from "../thalweg-local.js";
 import type { ConnectionState, Container, DeferredEdit, RejectedEdit, UnsentEdit } from "../thalweg.js";
+import { onFailedEdit } from "./outdated.js";
 import { fullQuotaOf, waitingUploadsOf, type FullQuota } from "./quota.js";
 import { all, storeOf, type Store } from "./store.js";
 import { typedValuesOf, type ReturnedValue } from "./typed.js";
@@ -29,7 +30,10 @@ export interface Status {
      * one.
      */
     readonly locked?: boolean;
-    /** The latest edit that the service has rejected. Each rejection is a new object. See `Container.onRejectedEdit`. */
+    /**
+     * The latest edit that the service has rejected: see `Container.onRejectedEdit`. Without a store, it can also be one that does not fit
+     * a changed schema. Each rejection is a new object.
+     */
     readonly rejected?: RejectedEdit | undefined;
     /** The edit that the service defers, while it waits. See `Container.onDeferredEdit`. */
     readonly deferred?: DeferredEdit | undefined;
@@ -124,7 +128,7 @@ export function statusStore(document: Container | LocalFirst): Store<Status> {
         };
         const emitter = ("collaborative" in contents ? contents.collaborative() : contents) as Pick<Container, "on">;
         edited();
-        const stopRejections = "onRejectedEdit" in link ? link.onRejectedEdit((rejected) => {
+        const stopRejections = "onRejectedEdit" in link ? onFailedEdit(link, (rejected) => {
             // Plain objects are compared by their contents, but the same edit can be rejected twice.
             rejections.set(link, Object.assign(Object.create(null) as object, rejected));
             changed();
