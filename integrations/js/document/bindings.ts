@@ -41,8 +41,11 @@ export class Bindings {
     readonly #elements = new Set<Element>();
     readonly #warned = new Set<string>();
 
-    /** @param modules those that have been loaded */
-    constructor(private readonly host: Element, readonly container: Container, readonly value: FormValue, private readonly modules: Partial<Modules>) {}
+    /**
+     * @param value undefined while the form belongs to another release. Then only the editors are bound, so that users can copy their texts
+     * @param modules those that have been loaded
+     */
+    constructor(private readonly host: Element, readonly container: Container, readonly value: FormValue | undefined, private readonly modules: Partial<Modules>) {}
 
     /** Binds the descendants that the element has now. */
     update(): void {
@@ -50,9 +53,13 @@ export class Bindings {
             this.#recoverFromMorph();
         }
         this.#elements.forEach((each) => this.host.contains(each) || this.#elements.delete(each));
-        this.#bindForms();
-        this.#bindElements();
-        this.#warnOfOtherControls();
+        if (this.value) {
+            this.#bindForms(this.value);
+            this.#bindElements(this.#bindEditors());
+            this.#warnOfOtherControls();
+        } else {
+            this.#bindEditors();
+        }
     }
 
     end(): void {
@@ -90,8 +97,8 @@ export class Bindings {
         return module && once(sharedOf(container).suggestions, name, () => new module.Suggestions({ container, text: this.#text(name) }));
     }
 
-    #bindForms(): void {
-        const { host, container, value } = this;
+    #bindForms(value: FormValue): void {
+        const { host, container } = this;
         const { link } = detailsOf(container);
         const texts = own<HTMLTextAreaElement>(host, ":is(textarea, input):not([type=hidden], [data-unbound], [data-rows] *, [data-new-row] *)")
             .filter((each) => link.text.includes(each.name) && isInForm(host, each));
@@ -110,13 +117,14 @@ export class Bindings {
         forms.forEach((each) => bind(each, ({ bindForm }) => bindForm(each, { container, value, careful: true, comments })));
     }
 
-    #bindElements(): void {
+    #give(element: Element, properties: object): void {
+        this.#elements.add(Object.assign(element, properties));
+        element.toggleAttribute(LIVE, true);
+    }
+
+    #bindEditors(): Editor[] {
         const { host, container } = this;
-        const { link, client } = detailsOf(container);
-        const give = (element: Element, properties: object) => {
-            this.#elements.add(Object.assign(element, properties));
-            element.toggleAttribute(LIVE, true);
-        };
+        const { link } = detailsOf(container);
         const editors = own<Editor>(host, "thalweg-editor")
             .filter((editor) => editor.dom !== undefined || this.#warn("thalweg-editor is not bound until the page imports thalweg/editor"))
             .filter((editor) => link.html.includes(textOf(editor))
@@ -126,13 +134,20 @@ export class Bindings {
             if (!editor.contains(editor.dom!)) {
                 restart(editor);
             }
-            give(editor, { container, comments: this.#comments(textOf(editor)), suggestions: this.#suggestions(textOf(editor)) });
+            editor.toggleAttribute("data-thalweg-outdated", !this.value);
+            this.#give(editor, { container, comments: this.#comments(textOf(editor)), suggestions: this.#suggestions(textOf(editor)) });
         }
-        own(host, "thalweg-status, thalweg-people").forEach((each) => give(each, { container }));
-        own(host, "thalweg-history").forEach((each) => give(each, { client, container }));
+        return editors;
+    }
+
+    #bindElements(editors: readonly Editor[]): void {
+        const { host, container } = this;
+        const { link, client } = detailsOf(container);
+        own(host, "thalweg-status, thalweg-people").forEach((each) => this.#give(each, { container }));
+        own(host, "thalweg-history").forEach((each) => this.#give(each, { client, container }));
         for (const threads of own(host, "thalweg-threads")) {
             if (link.comments) {
-                give(threads, { editors, form: own(host, FORMS)[0], comments: ["", ...link.text, ...link.html].map((name) => this.#comments(name)),
+                this.#give(threads, { editors, form: own(host, FORMS)[0], comments: ["", ...link.text, ...link.html].map((name) => this.#comments(name)),
                     suggestions: editors[0] && this.#suggestions(textOf(editors[0])) });
             } else {
                 this.#warn('thalweg-threads is not bound: the document\'s type needs Comments.in(parts, "comments")');

@@ -9,6 +9,9 @@ export const FORMS = `${DIALOG_FORMS}:not([data-thalweg-row], [data-thalweg-row]
 export const LIVE = "data-thalweg-live";
 
 const BLOCKED = "data-thalweg-blocked";
+/* Users must still be able to leave a dialog. */
+const CANCEL = ":is([formnovalidate], [type=reset], :is(dialog, [role=dialog], [role=alertdialog]) [type=button])"
+    + ":not([data-thalweg-save], [data-set], [data-add], [data-remove], [data-move])";
 const FAILURE = "data-thalweg-failure";
 /* The messages of the elements are in a module, which may be what has failed. */
 const TEXTS = {
@@ -43,7 +46,7 @@ export function block(host: Element, blocked: boolean): void {
         element.setAttribute(BLOCKED, attribute);
     };
     for (const control of own<Control>(host, "input, textarea, select, button")) {
-        if (isInForm(host, control) && !control.matches("[data-unbound], [disabled], [readonly]")) {
+        if (isInForm(host, control) && !control.matches(`[data-unbound], [disabled], [readonly], ${CANCEL}`)) {
             mark(control, control.matches(":read-write") ? "readonly" : "disabled");
         }
     }

@@ -86,8 +86,8 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
     const release = () => {
         const ended = bindings;
         bindings = undefined;
-        if (ended) {
-            ended.end();
+        ended?.end();
+        if (ended?.value) {
             visit.show(undefined);
             host.dispatchEvent(new Event("thalweg-close", { bubbles: true }));
         }
@@ -118,9 +118,11 @@ export async function follow(host: HTMLElement, visit: Visit): Promise<void> {
         const ready = filesFor(host, link).map(need).every(Boolean);
         block(host, error !== undefined || isOutdated || visit.isStale && !bindings && !(ready && container));
         // A listener may have removed the element.
-        if (ready && container && value && !signal.aborted) {
-            if (!bindings) {
-                visit.show(bindings = new Bindings(host, container, value, modules));
+        if (ready && container && !signal.aborted) {
+            const isNew = !bindings;
+            bindings ??= new Bindings(host, container, value, modules);
+            if (isNew && value) {
+                visit.show({ container, value });
                 host.dispatchEvent(new Event("thalweg-open", { bubbles: true }));
             }
             bindings?.update();

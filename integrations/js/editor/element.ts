@@ -31,6 +31,9 @@ const TYPED_BLOCKS = ["blockquote", "bulletList", "codeBlock", "heading", "horiz
 /* Default values are not stored. With Tiptap's, a letter that is typed in a link would lack that link's target and relation. */
 const LINKS = { openOnClick: false, defaultProtocol: "https", shouldAutoLink: isAddress, HTMLAttributes: { target: null, rel: null } };
 
+/* thalweg-document sets it together with the container, while the page must be reloaded. */
+const OUTDATED = "data-thalweg-outdated";
+
 /* A reader stays in the document, whatever the link's target is. */
 function openLink({ editable, dom }: EditorView, event: MouseEvent): void {
     const link = (event.target as Element).closest("a");
@@ -98,6 +101,7 @@ export class EditorElement extends BaseElement implements EditorProperties {
             extensions: this.#extensions(container, text),
             editorProps: {
                 attributes: { "aria-multiline": "true", "tabindex": "0" },
+                editable: () => !this.hasAttribute(OUTDATED),
                 scrollMargin: clearance,
                 scrollThreshold: clearance,
                 ...pasteProps,
