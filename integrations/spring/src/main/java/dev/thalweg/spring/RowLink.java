@@ -135,8 +135,9 @@ public final class RowLink {
      * <li>If a hook trims, escapes, inserts or appends, editors keep what was typed. That lasts until other code writes
      * the column, the service loads the document again, or another instance refreshes it.
      * <li>{@code NULL} is read as an empty text, and CRLF as LF. An emptied text writes an empty string.
-     * <li>When a release adds a text, the next refresh adds the part, or replaces its content. Raise the release of the
-     * type, so that earlier instances defer edits of a new part.
+     * <li>When a release adds a text, the next refresh adds the part, or replaces its content. An instance that does
+     * not link a text returns the words of {@code thalweg-document}. For other clients, raise the release of the type, so
+     * that earlier instances defer edits of a new part.
      * <li>Without a {@code typingInterval}, each key is an edit. A longer interval saves transactions, but a rejection
      * takes back more words. Keys that wait count as unsaved, and a store keeps them across a reload.
      * <li>Each poll reads the texts of all open documents.
@@ -372,8 +373,9 @@ public final class RowLink {
     }
 
     /**
-     * Returns a view of this bean whose {@link #prepare}, {@link #refresh} and {@link #deleteDocument} work in a tenant.
-     * With a {@link TenantResolver}, these methods otherwise throw an {@link IllegalStateException}.
+     * Returns a view of this bean whose {@link #prepare}, {@link #refresh}, {@link #removeUnlinked} and
+     * {@link #deleteDocument} work in a tenant. With a {@link TenantResolver}, these methods otherwise throw an
+     * {@link IllegalStateException}.
      */
     public RowLink forTenant(String id) {
         return new RowLink(definition, Objects.requireNonNull(id, "id"));
@@ -405,6 +407,25 @@ public final class RowLink {
      */
     public void refresh(Object key) {
         definition.running().refresh(tenantId, documentId(key));
+    }
+
+    /**
+     * Removes from the document of a row the values of all fields that the record lacks, empties some of its texts, and
+     * waits for that. No column is changed. Until then, everyone who opens the document gets these values.
+     *
+     * <p>Call it after the last instance that links them has stopped, because that would bring them back. Afterwards
+     * call {@link dev.thalweg.jvm.ThalwegClient#eraseHistory(String) eraseHistory}, since the history still has them.
+     * Comments keep their quotations. With open-in-view, this call needs a second connection.
+     *
+     * @param texts the names of parts that are no longer linked. Those that the document lacks are ignored
+     * @return the id of the document, or empty if the row has none. No document is created
+     * @throws IllegalArgumentException         if one of the texts is linked, or is a part of another type
+     * @throws dev.thalweg.jvm.ServiceException if the document may still have the values: with 409 if it is locked, with
+     *                                          404 if its row is missing, and with 503 if you should call it again
+     */
+    public Optional<String> removeUnlinked(Object key, String... texts) {
+        String id = documentId(key);
+        return definition.running().removeUnlinked(tenantId, id, List.of(texts)) ? Optional.of(id) : Optional.empty();
     }
 
     /**

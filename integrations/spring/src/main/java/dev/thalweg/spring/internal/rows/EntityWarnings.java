@@ -33,7 +33,8 @@ final class EntityWarnings {
                     && (mapping.transformed.contains(column) || hasConverter(mapping, column, factory))) {
                 warnings.add("The linked attribute " + entity + "." + column.name + " has a converter or a"
                         + " @ColumnTransformer. If that encrypts it: documents and their history have the plain text."
-                        + " Leave the attribute out of the link, or encrypt the service's storage and its backups");
+                        + " Leave the attribute out of the link, or encrypt the service's storage and its backups."
+                        + " Existing documents keep its value until you call RowLink.removeUnlinked");
             }
         }
         return warnings;

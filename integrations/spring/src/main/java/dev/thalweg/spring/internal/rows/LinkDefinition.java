@@ -51,6 +51,9 @@ public final class LinkDefinition {
         /** Refreshes a document in the background, after the caller's transaction. */
         void refresh(@Nullable String tenantId, String documentId);
 
+        /** Removes the fields that the record lacks, and empties some texts. Returns whether the document exists. */
+        boolean removeUnlinked(@Nullable String tenantId, String documentId, List<String> texts);
+
         /** Deletes a document. */
         void delete(@Nullable String tenantId, String documentId);
     }

@@ -46,6 +46,15 @@ final class LinkedTexts {
         }
     }
 
+    boolean isLinked(String part) {
+        return names.contains(part);
+    }
+
+    /** Returns whether the document's type has a part, linked or not. */
+    boolean isDeclared(String part) {
+        return parts.contains(part);
+    }
+
     /** Returns the names of the texts that some changes concern. */
     Set<String> edited(List<Change> changes) {
         return changes.stream().filter(change -> change.kind() != Change.Kind.INTERVAL).map(Change::part)

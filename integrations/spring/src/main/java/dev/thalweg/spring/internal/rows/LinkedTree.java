@@ -39,8 +39,8 @@ final class LinkedTree {
         type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
         schema = type.schema();
         texts = new LinkedTexts(link, table);
-        // A release may have added a text.
-        documents = DocumentType.of(link.texts.isEmpty() ? link.type.schema() : link.type.schema().addMissing());
+        // A release may have added a part.
+        documents = DocumentType.of(link.type.schema().addMissing());
     }
 
     TypedTree<Object> in(Container container) {
@@ -89,6 +89,16 @@ final class LinkedTree {
         return SchemaConflicts.of(schema, in(container).tree().schema());
     }
 
+    /** Returns whether a document has exactly the record's schema, and so no other fields. */
+    boolean hasOwnSchema(Container container) {
+        return in(container).tree().schema().equals(schema);
+    }
+
+    /** Gives a document the record's schema, and removes the values that have no component. An update must follow. */
+    void rebuild(Container container, Row stored) {
+        TreeRebuild.apply(in(container).tree(), schema, type.content(record(stored)));
+    }
+
     /** Returns why the tree of a document must be rebuilt, for the log. It is empty if an upgrade is enough. */
     List<String> changes(Container container) {
         List<String> conflicts = conflicts(container);
@@ -115,7 +125,7 @@ final class LinkedTree {
         if (changes.isEmpty()) {
             tree.tree().upgradeSchema(SchemaConflicts.upgrade(schema, tree.tree().schema()));
         } else if (tree.tree().initialized()) {
-            TreeRebuild.apply(tree.tree(), schema, type.content(record(stored)));
+            rebuild(container, stored);
         } else {
             tree.initialize(record(stored));
         }

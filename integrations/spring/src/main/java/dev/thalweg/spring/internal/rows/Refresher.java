@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Creates the documents of one link, and copies their rows into them. Its methods block. Thread-safe. */
@@ -63,16 +64,19 @@ final class Refresher {
             .build();
     private static final int MAX_ATTEMPTS = 3;
     private static final int WAIT_SECONDS = 15;
+    private static final BiConsumer<Container, Row> KEEP_UNLINKED = (container, rows) -> {};
 
     private final EmbeddedService service;
     private final LinkedTree tree;
     private final LinkedTables tables;
+    private final UnlinkedValues unlinked;
     private final Set<String> logged = ConcurrentHashMap.newKeySet();
 
     Refresher(EmbeddedService service, LinkedTree tree, LinkedTables tables) {
         this.service = service;
         this.tree = tree;
         this.tables = tables;
+        unlinked = new UnlinkedValues(tree, tables.root);
     }
 
     /* A client that is kept would have to follow the suspension and deletion of its tenant. */
@@ -98,11 +102,33 @@ final class Refresher {
                     : state == State.LOCKED ? openLocked(document) : create(document, form.texts());
         }
         try (ThalwegClient client = client(document)) {
-            Result result = mergeRepeatedly(client, form);
+            Result result = mergeRepeatedly(client, form, KEEP_UNLINKED);
             if (!(result instanceof Skipped) || opens || tables.root.texts.isEmpty()) {
                 return result;
             }
-            return form.refreshUrgently(() -> mergeRepeatedly(client, form));
+            return form.refreshUrgently(() -> mergeRepeatedly(client, form, KEEP_UNLINKED));
+        }
+    }
+
+    /** Refreshes a document, and removes its {@link UnlinkedValues}. Returns false if it does not exist. */
+    boolean removeUnlinked(OpenForm form, List<String> texts) {
+        DocumentKey document = form.document();
+        State state = tables.hasKey(document) ? state(document) : State.MISSING;
+        if (state == State.MISSING) {
+            return false;
+        } else if (state == State.LOCKED) {
+            throw new ServiceException(Failure.permanent(409, document + " is locked: unlock it first"));
+        }
+        try (ThalwegClient client = client(document)) {
+            return switch (form.refreshUrgently(
+                    () -> mergeRepeatedly(client, form,
+                            (container, rows) -> unlinked.remove(container, rows, texts)))) {
+                case Current current -> true;
+                case Missing missing -> throw new ServiceException(
+                        Failure.permanent(404, "The row of " + document + " does not exist: call deleteDocument"));
+                case Skipped skipped -> throw new ServiceException(Failure.temporary(503,
+                        document + " is being edited, or is open at an instance of another release: try again"));
+            };
         }
     }
 
@@ -126,7 +152,7 @@ final class Refresher {
             return new Missing();
         }
         try (ThalwegClient client = client(document);
-                Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents.addMissing()))) {
+                Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
             log(Level.WARNING, document, draft.read(tree::changes),
                     "is locked, so its form cannot be rebuilt until it is unlocked");
         } catch (RuntimeException e) {
@@ -138,17 +164,32 @@ final class Refresher {
     /* All documents of a link usually have the same changes, so only the first one is named. */
     private void log(Level level, DocumentKey document, List<String> changes, String consequence) {
         for (String change : changes) {
-            if (logged.size() < MAX_LOGGED && logged.add(change + consequence)) {
+            if (isFirst(change + consequence)) {
                 LOG.log(level, "The record has changed since " + document + " was opened: " + change
                         + ". This document, like each with that change, " + consequence);
             }
         }
     }
 
-    private Result mergeRepeatedly(ThalwegClient client, OpenForm form) {
+    private void warnOfUnlinked(DocumentKey document, List<String> values) {
+        for (String value : values) {
+            if (isFirst(value)) {
+                LOG.log(Level.WARNING, document + " still has " + value + ", which this release does not link. Everyone"
+                        + " who opens such a document gets its last value. If that is secret, call"
+                        + " RowLink.removeUnlinked when no instance of another release is running");
+            }
+        }
+    }
+
+    private boolean isFirst(String message) {
+        return logged.size() < MAX_LOGGED && logged.add(message);
+    }
+
+    /** @param removal edits the draft before it gets the rows */
+    private Result mergeRepeatedly(ThalwegClient client, OpenForm form, BiConsumer<Container, Row> removal) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             try {
-                return merge(client, form.document(), form.texts());
+                return merge(client, form.document(), form.texts(), removal);
             } catch (ServiceException e) {
                 if (e.failure().equals(RejectedEdits.failure(OTHER_RECORD))) {
                     break;
@@ -177,8 +218,9 @@ final class Refresher {
     }
 
     /* The draft comes first: the rows then have all its edits, and any later edit makes the merge fail. */
-    private Result merge(ThalwegClient client, DocumentKey document, TextColumns known) {
-        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents.addMissing()))) {
+    private Result merge(ThalwegClient client, DocumentKey document, TextColumns known,
+            BiConsumer<Container, Row> removal) {
+        try (Draft<Container> draft = waitFor(client.draft(document.documentId(), tree.documents))) {
             Row rows = load(document);
             if (rows == null) {
                 return new Missing();
@@ -186,6 +228,7 @@ final class Refresher {
             Set<String> uneditable = new HashSet<>();
             List<String> changes = new ArrayList<>();
             draft.edit(container -> {
+                removal.accept(container, rows);
                 changes.addAll(tree.update(container, rows));
                 uneditable.addAll(tree.texts.update(container, rows, known));
             });
@@ -201,6 +244,7 @@ final class Refresher {
                 waitFor(draft.mergeIfUnchanged());
             }
             log(Level.INFO, document, changes, "gets a new form from its row");
+            warnOfUnlinked(document, draft.read(unlinked::describe));
             return new Current(rows, uneditable);
         }
     }

@@ -139,6 +139,11 @@ final class RunningLink implements LinkDefinition.Running {
     }
 
     @Override
+    public boolean removeUnlinked(@Nullable String tenantId, String documentId, List<String> names) {
+        return refresher.removeUnlinked(polls.form(document(tenantId, documentId)), names);
+    }
+
+    @Override
     public void delete(@Nullable String tenantId, String documentId) {
         DocumentKey document = document(tenantId, documentId);
         refresher.delete(document);

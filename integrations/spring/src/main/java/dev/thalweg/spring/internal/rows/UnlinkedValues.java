@@ -1,0 +1,78 @@
+package dev.thalweg.spring.internal.rows;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.TreeNode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** The fields and texts that another release has left in a document. Refreshes keep them, because it may still run. */
+final class UnlinkedValues {
+    private final LinkedTree tree;
+    private final Table table;
+
+    UnlinkedValues(LinkedTree tree, Table table) {
+        this.tree = tree;
+        this.table = table;
+    }
+
+    /** Describes each that has content, such as {@code the field lines.cost}. */
+    List<String> describe(Container container) {
+        List<String> found = new ArrayList<>();
+        fields(container).forEach(field -> found.add("the field " + field));
+        container.initialObjects().forEach((name, part) -> {
+            if (part instanceof SharedString text && text.getLength() > 0 && !tree.texts.isDeclared(name)) {
+                found.add("the text " + name);
+            }
+        });
+        return found;
+    }
+
+    private Set<String> fields(Container container) {
+        Set<String> found = new TreeSet<>();
+        TreeNode root = tree.in(container).tree().root();
+        if (root != null && !tree.hasOwnSchema(container)) {
+            collect(root, List.of(), "", found);
+        }
+        return found;
+    }
+
+    /* The keys have the indexes of rows, which the name lacks. */
+    private void collect(TreeNode node, List<String> keys, String name, Set<String> found) {
+        if (table.undeclared(keys, null) != null) {
+            found.add(name);
+        } else if (node.kind() != TreeNode.Kind.LEAF) {
+            for (TreeNode child : node.children()) {
+                List<String> longer = new ArrayList<>(keys);
+                longer.add(Objects.requireNonNullElseGet(child.key(), () -> Integer.toString(child.index())));
+                collect(child, longer, Table.join(name, Objects.toString(child.key(), "")), found);
+            }
+        }
+    }
+
+    /**
+     * Removes all such fields, and empties some texts.
+     *
+     * @throws IllegalArgumentException if one of these is linked, or is another kind of part
+     */
+    void remove(Container container, Row stored, List<String> texts) {
+        List<SharedString> strings = new ArrayList<>();
+        for (String name : texts) {
+            SharedObject<?, ?> part = container.initialObjects().get(name);
+            Table.require(!tree.texts.isLinked(name), name, "is still linked, so its column would fill it again");
+            Table.require(part == null || part instanceof SharedString, name, "is a part, but no text");
+            if (part instanceof SharedString text && text.getLength() > 0) {
+                strings.add(text);
+            }
+        }
+        strings.forEach(text -> text.removeText(0, text.getLength()));
+        if (!fields(container).isEmpty()) {
+            // A required field can be removed only together with its place in the schema.
+            tree.rebuild(container, stored);
+        }
+    }
+}

@@ -1,0 +1,170 @@
+package dev.thalweg.spring.rollouts;
+
+import static dev.thalweg.spring.internal.rows.Edits.result;
+import static dev.thalweg.spring.internal.rows.Edits.save;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.dds.tree.SharedTree;
+import dev.thalweg.dds.tree.TreeContent;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TokenIssuer;
+import dev.thalweg.jvm.tree.Identifier;
+import dev.thalweg.jvm.tree.TreeTypes;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DocumentType;
+import dev.thalweg.spring.RowLink;
+import dev.thalweg.testkit.process.ChildProcess;
+import jakarta.persistence.CascadeType;
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+import jakarta.persistence.JoinColumn;
+import jakarta.persistence.OneToMany;
+import jakarta.persistence.Version;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.web.client.RestClient;
+
+/** The second release of an application no longer shares a field, a field of its rows, and two texts. */
+@Tag("slow")
+@ExtendWith(OutputCaptureExtension.class)
+class UnlinkedValuesTest {
+    @Entity(name = "Employee")
+    static class Employee {
+        @Id
+        long id;
+        @Version
+        int version;
+        String name;
+        String account;
+        String appraisal;
+        String biography;
+        @OneToMany(cascade = CascadeType.ALL)
+        @JoinColumn(name = "employee")
+        List<Absence> absences;
+    }
+
+    @Entity(name = "Absence")
+    static class Absence {
+        @Id
+        long id;
+        int days;
+        String cause;
+    }
+
+    interface First {
+        record AbsenceForm(@Identifier String id, int days, Optional<String> cause) {}
+
+        record Form(String name, String account, List<AbsenceForm> absences) {}
+    }
+
+    interface Second {
+        record AbsenceForm(@Identifier String id, int days) {}
+
+        record Form(String name, List<AbsenceForm> absences) {}
+    }
+
+    private static final List<String> SECRETS = List.of("IBAN-4711", "Appendicitis", "Unpunctual");
+
+    private final Installation installation = new Installation();
+    @TempDir
+    private Path folder;
+    private int port;
+
+    private static DocumentType<?> type(Class<? extends Record> record, String... texts) {
+        return DocumentType.of(parts -> {
+            List.of(texts).forEach(text -> parts.object(text, SharedString.TYPE));
+            return parts.tree("form", TreeTypes.of("staff", record));
+        });
+    }
+
+    private void deploy(RowLink link, BiConsumer<RowLink, ThalwegClient> steps) {
+        installation.application(folder, port).withBean(RowLink.class, () -> link).run(context -> {
+            LoggingSystem.get(getClass().getClassLoader()).setLogLevel(RowLink.class.getName(), LogLevel.WARN);
+            steps.accept(link, context.getBean(ThalwegClient.class));
+        });
+    }
+
+    private static String content(Container document) {
+        return document.object("form", SharedTree.TYPE).root().toJson().toJson()
+                + document.object("appraisal", SharedString.TYPE).getText()
+                + document.object("biography", SharedString.TYPE).getText();
+    }
+
+    @Test
+    void theyStayWithAWarningUntilTheApplicationRemovesThem(CapturedOutput log) throws IOException {
+        port = ChildProcess.freePort();
+        deploy(RowLink.of("employee-", type(First.Form.class, "appraisal", "biography"), First.Form.class,
+                Employee.class).text("appraisal").html("biography"), (link, backend) -> {
+                    for (int key = 1; key <= 2; key++) {
+                        installation.sql
+                                .update("insert into employee (id, version, name, account, appraisal, biography)"
+                                        + " values (?, 0, 'Kim', 'IBAN-4711', 'Unpunctual', '<p>Engineer</p>')", key);
+                        installation.sql.update("insert into absence (id, employee, days, cause)"
+                                + " values (?, ?, 3, 'Appendicitis')", key, key);
+                        assertThat(link.prepare(key)).isPresent();
+                    }
+                });
+        assertThat(log.getAll()).doesNotContain("removeUnlinked");
+
+        DocumentType<Container> second = DocumentType.of(type(Second.Form.class).schema());
+        deploy(RowLink.of("employee-", type(Second.Form.class), Second.Form.class, Employee.class), (link, backend) -> {
+            try (var open = result(backend.openExisting(link.prepare(1).orElseThrow(), second))) {
+                assertThat(link.prepare(2)).isPresent();
+                assertThat(open.read(UnlinkedValuesTest::content)).contains(SECRETS);
+                assertThat(log.getAll().lines().filter(line -> line.contains("removeUnlinked"))
+                        .map(line -> line.replaceFirst(".* still has (the \\w+ [\\w.]+),.*", "$1")))
+                        .containsExactlyInAnyOrder("the field account", "the field absences.cause",
+                                "the text appraisal", "the text biography");
+
+                open.disconnect();
+                open.edit(now -> now.object("form", SharedTree.TYPE).root().set("name", TreeContent.of("Kim Lee")));
+                assertThat(link.removeUnlinked(1, "appraisal", "neverAdded")).contains("employee-1");
+                open.connect();
+                save(open, now -> {});
+                assertThat(open.read(UnlinkedValuesTest::content)).doesNotContain(SECRETS).contains("Engineer");
+            }
+            assertThat(installation.sql.queryForObject(
+                    "select concat_ws(' ', name, account, appraisal) from employee where id = 1", String.class))
+                    .isEqualTo("Kim Lee IBAN-4711 Unpunctual");
+
+            assertThat(link.removeUnlinked(3)).isEmpty();
+            assertThatIllegalArgumentException().isThrownBy(() -> link.removeUnlinked(2, "form"))
+                    .withMessage("'form' is a part, but no text");
+            result(backend.lock("employee-2"));
+            assertThatThrownBy(() -> link.removeUnlinked(2)).isInstanceOf(ServiceException.class)
+                    .hasMessageContaining("locked");
+            result(backend.unlock("employee-2"));
+            result(backend.eraseHistory("employee-2"));
+            assertThat(download("employee-2")).contains(SECRETS);
+            result(backend.eraseHistory("employee-1"));
+            assertThat(download("employee-1")).doesNotContain(SECRETS).contains("Engineer");
+        });
+    }
+
+    /* Returns what a reader gets to open a document. */
+    private String download(String id) {
+        String token = new TokenIssuer("acme", Installation.KEY).sign(id, JsonObject.of("id", JsonValue.of("ada")),
+                List.of(Scopes.READ));
+        return RestClient.create().get()
+                .uri("http://127.0.0.1:" + port + "/repos/acme/commits?count=1&contents=1&packed=1")
+                .headers(headers -> headers.setBasicAuth("acme", token)).retrieve().body(String.class);
+    }
+}
