@@ -11,7 +11,7 @@
   <groupId>org.example</groupId>
   <artifactId>mvc</artifactId>
   <version>1</version>
-  <description>One template as a plain form of Spring MVC and as a shared form, which SpringMvcIT compares.</description>
+  <description>Templates as plain forms of Spring MVC and as shared forms, which SpringMvcIT compares.</description>
 
   <properties>
     <java.version>21</java.version>

@@ -31,6 +31,12 @@ class Application {
                 .allowReference("referenceSet", Label.class, (label, write) -> true);
     }
 
+    @Bean
+    RowLink customers() {
+        var type = DocumentType.of(parts -> parts.tree("customer", TreeTypes.of("mvc", Customer.Form.class)));
+        return RowLink.of("customer-", type, Customer.Form.class, Customer.class);
+    }
+
     /** Spring Data would do the same for an entity with a repository. */
     @Bean
     WebMvcConfigurer labels(EntityManager entities) {

@@ -4,6 +4,7 @@ import static dev.thalweg.e2e.samples.FormCase.NULL;
 import static dev.thalweg.e2e.samples.FormCase.REFUSED;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
+import static java.util.concurrent.TimeUnit.MINUTES;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -13,8 +14,10 @@ import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import dev.thalweg.e2e.support.BrowserControl;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
+import dev.thalweg.e2e.support.WebDriver;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.net.URLEncoder;
@@ -27,16 +30,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Does the same in a plain form of Spring MVC and in a shared form from the same template, and compares the two rows. A page
- * has one case of each field, so that the cases need few page loads and still cannot affect each other.
+ * has one case of each field, so that the cases need few page loads and still cannot affect each other. Whole pages
+ * with scripts are compared by {@link PageComparison}.
  */
 @Tag("interop")
 class SpringMvcIT {
@@ -53,6 +62,9 @@ class SpringMvcIT {
                 await new Promise((done) => setTimeout(done));
                 return place.querySelector(".thalweg-error")?.textContent ?? "";
             }""";
+
+    private static final Set<String> SAMPLE = Set.of("emptied city", "masks of a button", "search by htmx",
+            "labels in rows");
 
     private static ChildProcess application;
     private static String address;
@@ -74,11 +86,13 @@ class SpringMvcIT {
     static void start() throws Exception {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
+        Path libraries = Samples.install("e2e/mvc").resolve("node_modules");
         int port = ChildProcess.freePort();
         address = "http://127.0.0.1:" + port;
         application = ProcessCommand.java(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Duser.timezone=UTC",
                 "-jar", Path.of(System.getProperty("thalweg.root"), "e2e/mvc/target/mvc.jar").toString(),
-                "--server.port=" + port)).limit(Duration.ofMinutes(20)).start();
+                "--server.port=" + port, "--spring.web.resources.static-locations=" + libraries.toUri()))
+                .limit(Duration.ofMinutes(45)).start();
         application.awaitLine("Ready");
     }
 
@@ -98,6 +112,40 @@ class SpringMvcIT {
     @Test
     void allOtherCases() {
         compare(rounds().stream().skip(1).toList());
+    }
+
+    @Test
+    @Tag("gate")
+    void aSampleOfWholePages() throws Exception {
+        inChromium().compare(journeys(SAMPLE::contains));
+    }
+
+    @Test
+    @Timeout(value = 10, unit = MINUTES)
+    void allOtherPages() throws Exception {
+        inChromium().compare(journeys(name -> !SAMPLE.contains(name)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"geckodriver", "WebKitWebDriver"})
+    @Tag("deep")
+    @Timeout(value = 15, unit = MINUTES)
+    void allPagesInAnotherBrowser(String program) throws Exception {
+        try (WebDriver driver = WebDriver.start(program)) {
+            new PageComparison(new Visitor(driver, false), address).compare(journeys(name -> true));
+        }
+    }
+
+    private PageComparison inChromium() throws Exception {
+        browser.expect("status of 503 ");
+        Page page = browser.blank(new Browser.NewContextOptions().setLocale("en-US"));
+        return new PageComparison(new Visitor(BrowserControl.of(page), true), address);
+    }
+
+    private static List<Journey> journeys(Predicate<String> chosen) {
+        assertThat(Journeys.all()).extracting(Journey::name).containsAll(SAMPLE);
+        Predicate<String> wanted = Pattern.compile(System.getProperty("thalweg.journeys", "")).asPredicate();
+        return Journeys.all().stream().filter(each -> chosen.and(wanted).test(each.name())).toList();
     }
 
     /** Divides the cases into pages. */
