@@ -2,6 +2,7 @@ package org.example.releases;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.TypeScriptSchema;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
@@ -28,6 +29,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -73,6 +75,12 @@ class Releases {
 
         record Renamed(String name) {}
     }
+
+    private static final String WITH_SAVE = """
+            <form method="dialog">
+              <label>Name <input name="name"></label> <label>Weight <input name="weight"></label>
+              <button type="button" data-thalweg-save>Save</button> <button formnovalidate>Cancel</button>
+            </form>""";
 
     private final boolean isFirst;
     private final JdbcClient database;
@@ -146,6 +154,46 @@ class Releases {
                   <form method="dialog"><label>Name <input name="name"></label> %s <thalweg-editor text="notes"></thalweg-editor></form>
                   <thalweg-threads></thalweg-threads>
                 </thalweg-document>""".formatted(link, id, further);
+    }
+
+    @GetMapping(path = "/dialog/{id}", produces = MediaType.TEXT_HTML_VALUE)
+    String dialog(@PathVariable long id) {
+        return """
+                <!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">
+                <script src="/press/webjars/thalweg/document.js"></script>
+                <thalweg-status></thalweg-status>
+                <thalweg-document name="changed-%d">
+                  <thalweg-editor text="notes"></thalweg-editor>
+                  <button type="button" onclick="this.nextElementSibling.showModal()">Edit</button>
+                  <dialog>%s</dialog>
+                </thalweg-document>""".formatted(id, WITH_SAVE);
+    }
+
+    /** A page without the tag and without a store. */
+    @GetMapping(path = "/bound/{id}", produces = MediaType.TEXT_HTML_VALUE)
+    String bound(@PathVariable long id, @RequestParam(defaultValue = "false") boolean status) {
+        return """
+                <!doctype html><html lang="en"><meta charset="utf-8"><link rel="icon" href="data:,">
+                <script src="/press/webjars/thalweg/importmap.js"></script>
+                %s %s
+                <script type="module">
+                  import { ThalwegClient } from "thalweg/app";
+                  import { backendOptions } from "thalweg/backend";
+                  import "thalweg/elements";
+                  import { bindForm } from "thalweg/forms";
+                  import { configurations, schema } from "/press/changed.js";
+                  const container = await new ThalwegClient(await backendOptions("/press/thalweg")).openExisting("changed-%d", schema);
+                  bindForm(document.forms[0], { container, value: container.initialObjects.form.viewWith(configurations.form).root });
+                  Object.assign(document.querySelector("thalweg-status") ?? {}, { container });
+                  Object.assign(globalThis, { container, saves: 0 });
+                  addEventListener("thalweg-saved", () => saves++);
+                </script>""".formatted(status ? "<thalweg-status></thalweg-status>" : "", WITH_SAVE, id);
+    }
+
+    @GetMapping(path = "/changed.js", produces = "text/javascript")
+    String schema() {
+        var type = DocumentType.of(parts -> parts.tree("form", TreeTypes.of("shop", First.Changed.class)));
+        return TypeScriptSchema.of(type).importing("thalweg/app").withFormats().asJavaScript().text();
     }
 
     @GetMapping("/lock/{document}")

@@ -9,11 +9,13 @@ import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.assertions.LocatorAssertions;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -80,6 +82,7 @@ class DocumentReleasesIT {
         assertThat(status(page)).hasAttribute("data-thalweg-state", "closed");
         assertThat(button(page, "Reload")).isVisible();
         assertThat(control(page, "Name")).not().isEditable();
+        assertThat(page.locator(".ProseMirror")).hasText("Quiet");
         assertThat(page.locator("[contenteditable=true]")).hasCount(0);
         assertThat(page.evaluate(CONTAINER + " === undefined")).isEqualTo(true);
     }
@@ -95,6 +98,45 @@ class DocumentReleasesIT {
         assertThat(status(page)).containsText("The record is locked, and was saved by another version");
         assertThat(button(page, "Reload")).hasCount(0);
         assertThat(control(page, "Name")).not().isEditable();
+    }
+
+    @Test
+    void aSaveDuringARebuildIsReturnedWhole() throws Exception {
+        deploy(1);
+        Page tagged = browser.visit(application.address() + "/dialog/6", new Browser.NewContextOptions());
+        await(tagged, Articles.STARTED);
+        tagged.evaluate("() => { globalThis.container = " + CONTAINER + "; }");
+        button(tagged, "Edit").click();
+        Page bound = browser.visit(application.address() + "/bound/7?status=true", new Browser.NewContextOptions());
+        Page bare = browser.visit(application.address() + "/bound/8", new Browser.NewContextOptions());
+        for (Page page : List.of(tagged, bound, bare)) {
+            await(page, "globalThis.container?.connectionState === 'connected'");
+            page.evaluate("container.disconnect()");
+            control(page, "Name").fill("Valve");
+            control(page, "Weight").fill("93");
+            button(page, "Save").click();
+        }
+        bound.evaluate("() => { import('thalweg/stores').then(({ whenSaved }) => whenSaved()); }");
+
+        deploy(2);
+        reconnect(tagged, bound, bare);
+        assertThat(status(tagged)).hasText("Reload needed");
+        assertThat(button(tagged, "Save")).isDisabled();
+        button(tagged, "Cancel").click();
+        assertThat(status(tagged)).containsText("NameValve");
+        assertThat(status(tagged)).containsText("Weight93");
+        button(tagged, "Reload").click(new Locator.ClickOptions().setTrial(true));
+        assertThat(tagged.locator(".ProseMirror")).hasText("Quiet");
+
+        assertThat(bound.locator("dialog")).containsText("One of your changes is not saved");
+        assertThat(status(bound)).hasAttribute("data-thalweg-state", "unsaved");
+        for (Page page : List.of(bound, bare)) {
+            assertThat(page.locator("form").first()).containsText("An update of the application changed the form");
+            assertThat(page.locator("[name=name]")).hasValue("Valve");
+            assertThat(page.locator("[name=weight]")).hasValue("93");
+            assertThat(page.evaluate("saves")).isEqualTo(0);
+        }
+        assertThat(List.of("6", "7", "8")).map(application::row).containsOnly("Pump||7.00");
     }
 
     @Test
@@ -145,6 +187,7 @@ class DocumentReleasesIT {
 
         assertOutdated(decimal);
         assertThat(control(offline, "Weight")).isEditable();
+        assertThat(offline.locator("[contenteditable=true]")).hasText("Quiet");
         assertThat(control(offline, "Weight")).hasValue("8");
         assertThat(status(offline)).containsText("Weight93");
         button(offline, "Dismiss").click();
