@@ -64,7 +64,6 @@ final class Refresher {
             .build();
     private static final int MAX_ATTEMPTS = 3;
     private static final int WAIT_SECONDS = 15;
-    private static final BiConsumer<Container, Row> KEEP_UNLINKED = (container, rows) -> {};
 
     private final EmbeddedService service;
     private final LinkedTree tree;
@@ -102,11 +101,11 @@ final class Refresher {
                     : state == State.LOCKED ? openLocked(document) : create(document, form.texts());
         }
         try (ThalwegClient client = client(document)) {
-            Result result = mergeRepeatedly(client, form, KEEP_UNLINKED);
+            Result result = mergeRepeatedly(client, form);
             if (!(result instanceof Skipped) || opens || tables.root.texts.isEmpty()) {
                 return result;
             }
-            return form.refreshUrgently(() -> mergeRepeatedly(client, form, KEEP_UNLINKED));
+            return form.refreshUrgently(() -> mergeRepeatedly(client, form));
         }
     }
 
@@ -183,6 +182,10 @@ final class Refresher {
 
     private boolean isFirst(String message) {
         return logged.size() < MAX_LOGGED && logged.add(message);
+    }
+
+    private Result mergeRepeatedly(ThalwegClient client, OpenForm form) {
+        return mergeRepeatedly(client, form, (container, rows) -> {});
     }
 
     /** @param removal edits the draft before it gets the rows */
