@@ -16,6 +16,16 @@
  * it compares the rows with each {@code OpenForm}. If they differ, {@code Refresher} merges a draft with the rows into
  * the document, on {@code refreshes}. It runs on {@code requests} for {@code RowLink.refresh}, and on the caller's thread
  * for a token or {@code RowLink.prepare}. The queries of all these steps run on {@code calls}.
+ *
+ * <p><b>A text</b> is a part of the document and a column of the root. {@code LinkedTexts} puts its export into the
+ * {@code Row}, in the {@code TextFormat} of its column. The column can differ from that export, by its markup or through
+ * a hook, so the {@code TextColumns} of each document remember which value an export stands for. They also compute the
+ * value that an edit writes. {@code HookChanges} finds the words that a hook has removed or replaced.
+ *
+ * <p><b>Another release</b> may have written a document. At each refresh, {@code LinkedTree.update} upgrades the schema
+ * of its tree, or rebuilds the tree if no upgrade is enough. {@code EditWriter} defers edits until then. It rejects those
+ * for a part that only their author links, as its {@code LinkedScope} tells. {@code UnlinkedValues} are what the other
+ * release has left.
  */
 @NullMarked
 package dev.thalweg.spring.internal.rows;
