@@ -105,6 +105,7 @@ final class BeanValidation {
                 violations.stream().map(each -> describe(each, locale)).collect(Collectors.joining("; "))));
     }
 
+    /* Forms parse "name: message; name: message" to mark the fields, and released pages cannot be changed. */
     private String describe(ConstraintViolation<?> violation, @Nullable Locale locale) {
         String path = violation.getPropertyPath().toString();
         return (path.isEmpty() ? "" : path + ": ") + message(violation, locale);
