@@ -17,6 +17,7 @@ import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.Edits;
 import dev.thalweg.spring.internal.rows.LinkedScope;
 import dev.thalweg.spring.rollouts.Release.Column;
+import dev.thalweg.spring.rollouts.Release.Use;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -31,6 +32,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -44,7 +46,9 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 /**
  * Deploys four random links of one entity, forwards and back, while pages of earlier deployments have pending values,
- * Saves and words. An application has one link and one row for each seed. {@code -Dseeds=200} plays more of them, and
+ * Saves and words. Then a user restores a random version.
+ *
+ * <p>An application has one link and one row for each seed. {@code -Dseeds=200} plays more of them, and
  * {@code -DfirstSeed=7 -Dseeds=1} a single one.
  */
 @Tag("slow")
@@ -56,6 +60,8 @@ class RandomRolloutsTest {
      * @param edit    a number that the values of one Save share
      */
     private record Intention(Column column, JsonValue content, Predicate<Object> isIn, int edit) {}
+
+    private record Version(int point, Release release, Map<Column, Object> row) {}
 
     private static final int RELEASES = 4;
     private static final List<Integer> DEPLOYMENTS = List.of(0, 1, 2, 1, 3);
@@ -69,6 +75,7 @@ class RandomRolloutsTest {
     private Path folder;
     private int saved;
     private int returned;
+    private int restored;
 
     @Test
     @Timeout(900)
@@ -87,6 +94,7 @@ class RandomRolloutsTest {
         assertThat(String.join("\n", failures.values())).isEmpty();
         assertThat(saved).as("saved edits").isGreaterThan(all.size());
         assertThat(returned).as("returned edits").isGreaterThanOrEqualTo(all.size() / 2);
+        assertThat(restored).as("restored columns").isGreaterThanOrEqualTo(all.size() / 2);
     }
 
     private URLClassLoader compile(List<Scenario> all) throws Exception {
@@ -114,7 +122,7 @@ class RandomRolloutsTest {
             // Each step is begun for all rows, so that their waits overlap.
             for (Consumer<Scenario> step : List.<Consumer<Scenario>>of(Scenario::reconnect, Scenario::check,
                     Scenario::open, Scenario::editInNewPage, Scenario::check, Scenario::editInOldPage, Scenario::check,
-                    Scenario::editOffline)) {
+                    clients.size() < DEPLOYMENTS.size() ? Scenario::editOffline : Scenario::restore)) {
                 visited.forEach(each -> each.attempt(step));
             }
         });
@@ -132,6 +140,7 @@ class RandomRolloutsTest {
         private final Random random;
         private final List<String> story = new ArrayList<>();
         private final List<Intention> intentions = new ArrayList<>();
+        private final List<Version> versions = new ArrayList<>();
         /* The row at the last check. */
         private Map<Column, Object> before = Map.of();
         private Release.Built deployed;
@@ -193,6 +202,7 @@ class RandomRolloutsTest {
             String id = deployed.link().prepare(seed).orElseThrow();
             newPage = new TagPage(clients.getLast(), id, deployed);
             newPage.assertShows(before);
+            versions.add(new Version(newPage.document.sequenceNumber(), deployed.release(), before));
             if (deployed.release().hasComments()) {
                 assertThat(newPage.document.<Integer>read(now -> COMMENTS.in(now).threads().size())).as("comments")
                         .isEqualTo(comments++);
@@ -285,6 +295,52 @@ class RandomRolloutsTest {
             returned += missing.size();
             intentions.clear();
             before = now;
+        }
+
+        void restore() {
+            List<Version> candidates = versions.stream().filter(each -> !hasOutdatedValue(each)).toList();
+            Version version = candidates.get(random.nextInt(candidates.size()));
+            story.add("restores " + version);
+            Release then = version.release();
+            Release now = deployed.release();
+            // Only the two types of an amount can be equal, as numbers.
+            boolean fieldsStay = now.fields().stream()
+                    .anyMatch(field -> then.use(field).isField() && !hasSameType(then.use(field), now.use(field))
+                            && (field != Column.amount || !version.row().get(field).equals(before.get(field))));
+            Map<Column, Object> expected = new EnumMap<>(before);
+            for (Column column : Column.values()) {
+                Use use = now.use(column);
+                if (use.isText() ? use == then.use(column)
+                        : use.isField() && !fieldsStay && hasSameType(then.use(column), use)) {
+                    expected.put(column, version.row().get(column));
+                    restored += expected.get(column).equals(before.get(column)) ? 0 : 1;
+                }
+            }
+            List<String> omitted = Edits.result(clients.getLast().restore(newPage.document.id(), version.point()))
+                    .omitted();
+            assertThat(row()).as("the row %s after a restore without %s", before, omitted).isEqualTo(expected);
+            for (Column column : Column.values()) {
+                if (now.use(column) != Use.ABSENT && !expected.get(column).equals(version.row().get(column))) {
+                    assertThat(omitted).anyMatch(line -> line.startsWith(
+                            now.use(column).isText() ? column + ": " : "form: the field " + column + ", "));
+                }
+            }
+        }
+
+        /* No version tells which of its values were only kept from an earlier release. That is one of the rare faults. */
+        private boolean hasOutdatedValue(Version version) {
+            return versions.subList(0, versions.indexOf(version)).stream().map(Version::release)
+                    .anyMatch(earlier -> isKept(earlier, version, Release::fields)
+                            || isKept(earlier, version, Release::texts));
+        }
+
+        private boolean isKept(Release earlier, Version version, Function<Release, List<Column>> linked) {
+            return linked.apply(deployed.release()).stream().anyMatch(column -> linked.apply(earlier).contains(column)
+                    && !linked.apply(version.release()).contains(column));
+        }
+
+        private static boolean hasSameType(Use first, Use second) {
+            return first.name().replace("OPTIONAL_", "").equals(second.name().replace("OPTIONAL_", ""));
         }
 
         private Map<Column, Object> row() {

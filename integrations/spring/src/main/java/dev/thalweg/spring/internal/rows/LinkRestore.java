@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 final class LinkRestore implements LinkedParts {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
     private static final Pattern END_TAG = Pattern.compile("</\\w+>");
+    private static final Pattern BLOCK_START = Pattern
+            .compile("(?i)\\s*<(?:p|div|h[1-6]|[ou]l|table|pre|blockquote)[\\s>]");
 
     private final LinkedTree tree;
     private final Table table;
@@ -76,11 +78,17 @@ final class LinkRestore implements LinkedParts {
         return reason != null;
     }
 
-    /* No document records the format. Rich text has markers, and words without them are also valid HTML. */
+    /* No document records the format. A rich text with one paragraph needs no marker, so tags must tell the rest. */
     private static boolean hadOtherFormat(Table.Text text, SharedString then, SharedString now) {
-        return text.format() instanceof HtmlText
-                ? !hasMarkers(then) && hasMarkers(now) && END_TAG.matcher(then.getText()).find()
-                : hasMarkers(then) && !hasMarkers(now);
+        if (text.format() instanceof HtmlText) {
+            return !hasMarkers(then) && hasTags(then) && !hasTags(now);
+        }
+        return !hasMarkers(now)
+                && (hasMarkers(then) || (!hasTags(then) && BLOCK_START.matcher(now.getText()).lookingAt()));
+    }
+
+    private static boolean hasTags(SharedString text) {
+        return END_TAG.matcher(text.getText()).find();
     }
 
     private static boolean hasMarkers(SharedString text) {
