@@ -37,6 +37,7 @@ test("so have the sentences with names and values", () => {
         "+12000-01-01 is not in the years 1 to 9999", "This text cannot be edited here, because it would lose <figure>",
         "This record cannot be read, because city is empty in the database", "This record does not exist or has been deleted",
         "This version cannot be restored, because that would delete rows of lines", "This version cannot be restored, because that would empty body",
+        "This version cannot be restored, because a deleted row of lines would lack some of its values",
     ].filter((each) => shown(each, "de") === each), []);
     assert.match(shown("This change cannot be saved, because it would also change or move the template tag {{#if due}}", "de"), /^Diese .+: \{\{#if due\}\}$/);
 });

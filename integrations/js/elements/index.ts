@@ -23,6 +23,8 @@ export type { Person } from "./types.js";
 export type { HistoryProperties, PeopleProperties, StatusProperties };
 
 wording.translate = formText;
+// The importing module may still add its own messages.
+setTimeout(() => wording.waiting.forEach((show) => show()));
 onColorsChanged(updateAvatars);
 updateAvatars();
 BaseElement.define("thalweg-history", HistoryElement);

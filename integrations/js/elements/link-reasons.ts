@@ -29,6 +29,7 @@ const SENTENCES: { readonly [Key in keyof typeof ENGLISH]?: RegExp } = {
     linkRecordMissing: /^This record (does not exist or )?has been deleted$/,
     linkUnreadable: /^This record cannot be read( from the database|, because \S+ is empty in the database)$/,
     linkNoRestore: /^This version cannot be restored, because that would (delete rows of|empty) \S+$/,
+    linkNoReturn: /^This version cannot be restored, because a deleted row of \S+ would lack /,
     linkNoImages: /^This text cannot have attached images$/,
     linkMarkup: /^This change cannot be saved, because it would also change formatting /,
     linkTemplateTag: /^This change cannot be saved, because it would also change or move the template tag (.*)/s,

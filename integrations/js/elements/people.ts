@@ -2,6 +2,7 @@ import { safeColor } from "../internal/safe.js";
 import { NAMESPACE, SELECTION, usersOf } from "../internal/users.js";
 import { watchPresence } from "../stores/presence.js";
 import { all, same, type Unsubscribe } from "../stores/store.js";
+import { nameOf } from "./authors.js";
 import { avatar } from "./avatar.js";
 import { BaseElement } from "./base.js";
 import { h, setAttributes, setChildren, setText } from "./dom.js";
@@ -56,7 +57,7 @@ export class PeopleElement extends BaseElement implements PeopleProperties {
         }
         this.#shown = shown;
         const items = people.map(({ user, self, picture, color }, index) => {
-            const name = user.name || texts.unknownUser;
+            const name = nameOf(user, texts);
             const label = self ? texts.peopleSelf(name) : name;
             return h("li", "", { title: label }, avatar(user, () => picture, color), h("bdi", index < max ? "visually-hidden" : "", {}, label));
         });

@@ -3,7 +3,7 @@ import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
 import type { Kept } from "./kept.js";
 import type { Answer } from "./options.js";
-import { originOf } from "./origin.js";
+import { keptOf } from "./origin.js";
 import type { Scope } from "./scope.js";
 import { snapshot, type Slot } from "./sources.js";
 import type { Control, Parsed } from "./values.js";
@@ -136,7 +136,7 @@ export abstract class FieldBase {
 
     /** Returns a text of this field as a value that does not go back into its control. */
     detached(text: string): Kept {
-        return { name: this.name, text, ...originOf(this.controls) };
+        return keptOf(this.name, text, this.controls);
     }
 
     protected giveBack(text: string): void {

@@ -14,6 +14,8 @@ const LOCK_WAIT_MILLIS = 2000;
 export interface Kept {
     readonly name: string;
     readonly text: string;
+    /** The texts of its options, if it was chosen. */
+    readonly words?: string | undefined;
     /** That of its control. */
     readonly label?: string | undefined;
     /** Whether it must be neither stored on the device nor shown outside its control. */
@@ -26,10 +28,12 @@ export interface Kept {
 
 const isKept = (value: unknown): value is Kept => isObject(value) && typeof value.name === "string" && typeof value.text === "string";
 
+const ifString = (value: unknown) => (typeof value === "string" ? value : undefined);
+
 function parse(record: string | null): Kept[] {
     try {
         return [JSON.parse(record ?? "[]") as unknown].flat().filter(isKept)
-            .map(({ name, text, label, key, context }) => ({ name, text, label: typeof label === "string" ? label : undefined, key, context }));
+            .map(({ name, text, words, label, key, context }) => ({ name, text, words: ifString(words), label: ifString(label), key, context }));
     } catch {
         return [];
     }

@@ -5,6 +5,7 @@ import { isActive } from "../internal/focus.js";
 import { randomId } from "../internal/hash.js";
 import { addLook } from "../internal/look.js";
 import { overlay } from "../internal/overlay.js";
+import { wording } from "../internal/wording.js";
 import type { ReturnedValue } from "../stores/typed.js";
 import type { Answer, Problem } from "./options.js";
 import { DISMISS, RETURNED } from "./problems.js";
@@ -65,9 +66,9 @@ export function setAttribute(element: Element, name: string, value: string): voi
 }
 
 /** Returns the element that gives a value back to its author. */
-export function returnedNote({ text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
+export function returnedNote({ text, words = text, label, dismiss }: ReturnedValue, describe: (problem: Problem) => string): HTMLElement {
     const note = markAdded(Object.assign(document.createElement("p"), { className: "thalweg-returned" }));
-    const quote = Object.assign(document.createElement("q"), { textContent: text });
+    const quote = Object.assign(document.createElement("q"), { textContent: words });
     quote.style.whiteSpace = "pre-wrap";
     note.setAttribute("role", "alert");
     note.append(describe(RETURNED), " ", quote, label ? ` (${label}) ` : " ", button(describe(DISMISS), dismiss));
@@ -90,6 +91,7 @@ export class Note {
     #answers: readonly Answer[] = [];
     #buttons: Element | undefined;
     #endOverlay: (() => void) | undefined;
+    #translate: (() => void) | undefined;
 
     /**
      * @param find returns the page's own element
@@ -102,8 +104,17 @@ export class Note {
         private readonly insert: (element: Element) => void,
     ) {}
 
+    /** Shows a problem or none, and again when translations arrive. */
+    show(problem: Problem | undefined, scope: { describe(problem: Problem): string }): void {
+        this.set(problem ? scope.describe(problem) : "");
+        if (problem && !wording.translate) {
+            wording.waiting.add(this.#translate = () => this.show(problem, scope));
+        }
+    }
+
     /** @param text is empty to remove the note */
     set(text: string): void {
+        wording.waiting.delete(this.#translate!);
         if (text !== "" && !this.#element) {
             const own = this.find();
             this.#created = !own;

@@ -11,7 +11,7 @@ import type { Form } from "./form.js";
 import type { Kept } from "./kept.js";
 import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./marks.js";
 import type { Answer, Problem } from "./options.js";
-import { originOf } from "./origin.js";
+import { keptOf } from "./origin.js";
 import { afterPress } from "./press.js";
 import { problemOf, REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
@@ -126,7 +126,7 @@ export class NewRow {
 
     #entered(): Kept[] {
         return this.#inputs.filter(({ controls }) => isChanged(controls))
-            .map(({ name, controls }) => ({ name, text: textIn(controls), ...originOf(controls) }));
+            .map(({ name, controls }) => keptOf(name, textIn(controls), controls));
     }
 
     /** Whether it has values that the user could still add. */
@@ -143,7 +143,7 @@ export class NewRow {
 
     #setError({ controls: [control], error }: Input, problem: Problem | undefined): void {
         const hasEnter = isActive(control) && control!.localName === "input";
-        error.set(problem ? this.form.describe(hasEnter ? problem : withoutEnter(problem)) : "");
+        error.show(problem && !hasEnter ? withoutEnter(problem) : problem, this.form);
     }
 
     #showProblem(input: Input, problem?: Problem, answers: readonly Answer[] = []): void {

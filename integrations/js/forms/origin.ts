@@ -14,9 +14,19 @@ export function wordsIn(node: Node | null | undefined): string {
 
 export function labelOf(element: Element): string {
     const references = element.getAttribute("aria-labelledby")?.split(/\s+/).map((id) => wordsIn(element.ownerDocument.getElementById(id)));
+    const { labels, id } = element as HTMLInputElement;
+    // A control that has left the page has no labels, although they have left with it.
+    const removed = () => [...(element.getRootNode() as ParentNode).querySelectorAll("label")].find((each) => (each.htmlFor ? each.htmlFor === id : each.contains(element)));
     const text = references?.join(" ").trim() || element.getAttribute("aria-label")
-        || wordsIn((element as HTMLInputElement).labels?.[0] ?? element.querySelector(":scope > legend"));
+        || wordsIn(labels?.[0] ?? (labels && !element.isConnected ? removed() : undefined) ?? element.querySelector(":scope > legend"));
     return text.replace(/\s+/g, " ").trim();
+}
+
+/* Returns the text of the option, radio button or checkbox with a value. */
+function choiceIn(controls: readonly Element[], value: string): string | undefined {
+    const choice = controls.flatMap((control) => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
+        .find((each) => (each as Control).value === value);
+    return choice && (labelOf(choice) || choice.textContent.trim());
 }
 
 /** Returns a value as its controls show it, for example the label of an option. */
@@ -24,9 +34,13 @@ export function wordsOf(value: unknown, controls: readonly Control[], slot: Slot
     if (Array.isArray(value)) {
         return value.map((each) => wordsOf(each, controls, slot)).join(", ");
     }
-    const choice = controls.flatMap((control): Element[] => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
-        .find((each) => (each as Control).value === String(value));
-    return typeof value === "boolean" ? value : choice && (labelOf(choice) || choice.textContent!.trim()) || textOf(controls[0], withValue(slot, value));
+    return typeof value === "boolean" ? value : choiceIn(controls, String(value)) || textOf(controls[0], withValue(slot, value));
+}
+
+/** Describes the text of some controls, in which each chosen value has a line. */
+export function keptOf(name: string, text: string, controls: readonly Element[]): Kept {
+    const words = text.split("\n").map((value) => choiceIn(controls, value));
+    return { name, text, ...originOf(controls), words: words.every(Boolean) ? words.join(", ") : undefined };
 }
 
 /** Returns the label of a field's controls, and whether their text is a secret. Several choices have the label of their group. */

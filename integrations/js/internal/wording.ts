@@ -64,5 +64,5 @@ export function formProblem(code: Problem["code"], key: Message["key"], ...value
     return problem;
 }
 
-/** Importing `thalweg/elements` sets `translate`, so that forms use its messages. */
-export const wording: { translate?: (problem: Problem, element: Element | undefined) => string } = {};
+/** Importing `thalweg/elements` sets `translate`, so that forms use its messages. Those who are `waiting` then show their texts again. */
+export const wording: { translate?: (problem: Problem, element: Element | undefined) => string; readonly waiting: Set<() => void> } = { waiting: new Set() };

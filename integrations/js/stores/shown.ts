@@ -65,8 +65,8 @@ class Displays {
     #statuses = 0;
     /** Called when `hasStatus` may have changed. */
     onStatus: (() => void) | undefined;
-    /** Returns the bound controls of a field, whose name is its path without the indexes of rows. */
-    controlsOf: ((part: string, name: string) => readonly Element[] | undefined) | undefined;
+    /** Returns the controls of each binding of a field. Its name is its path without the indexes of rows, and empty for a text that is a part. */
+    controlsOf: ((part: string, name: string) => readonly (readonly Element[])[]) | undefined;
     unsavedFields: (() => readonly UnsavedField[]) | undefined;
     forms: Forms | undefined;
     /** Oldest first. */

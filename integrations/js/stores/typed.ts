@@ -9,6 +9,8 @@ export interface ReturnedValue {
     /** The label of its control, if that had one. */
     readonly label?: string | undefined;
     readonly text: string;
+    /** If it was chosen, the texts of its options. `text` then has their values. */
+    readonly words?: string | undefined;
     /** Not API. Whether it returns to its control when a dialog opens. */
     readonly awaitsDialog?: boolean;
     /** Removes it from the list and from the device. */

@@ -1,5 +1,6 @@
 // Shows the result of changesHtml, in which the service has escaped all text.
 
+import { isDatabase } from "../authors.js";
 import { h } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 
@@ -23,6 +24,7 @@ export function changedBlocks(html: string, texts: Messages): Element[] {
     // The path of an attachment is no address.
     content.querySelectorAll<HTMLImageElement>("img[src^='/_blobs/']").forEach((image) => image.replaceWith(h("span", "tag", {}, image.alt || texts.valueImage)));
     content.querySelectorAll("[id]").forEach((element) => element.removeAttribute("id"));
+    content.querySelectorAll<HTMLElement>("[data-author]").forEach((element) => isDatabase({ id: element.dataset.author! }) && (element.title = texts.databaseUser));
     // Words that an undo or a restore has brought back count as deleted and inserted.
     for (const changed of content.querySelectorAll("del, ins")) {
         const next = changed.nextSibling as Element | null;

@@ -4,6 +4,7 @@ import { same } from "../../stores/store.js";
 import type { StoredChange, StoredEdit } from "../../thalweg.js";
 import { bodyOf, isResolution, memberOf, titleOf } from "../values.js";
 import { isElement, isEmpty, isIndex, isObject, isText, repeatedIn } from "./changes.js";
+import { isSameNumber } from "./rebuilds.js";
 
 /* A longer number is the key of a map. */
 const MAX_INDEX_DIGITS = 5;
@@ -75,7 +76,8 @@ class Place {
         if (indexes.some((index, i) => index < indexes[i - 1]!)) {
             return [{ kind: "order", change }];
         }
-        const isEqual = !value || same(value.before, value.after) || isEmpty(value.before) && isEmpty(value.after);
+        const isEqual = !value || same(value.before, value.after) || isEmpty(value.before) && isEmpty(value.after)
+            || typeof value.before !== typeof value.after && isSameNumber(value.before, value.after);
         // The difference of a new element has its title.
         return isEqual || parent!.change && !parent!.origin && titleOf(parent!.#valueIn("after")) === value.after ? [] : [{ kind: "value", change, ...value }];
     }

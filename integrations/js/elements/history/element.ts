@@ -1,12 +1,11 @@
+import { adapterListeners } from "../../internal/adapters.js";
 import { all, type Unsubscribe } from "../../stores/store.js";
 import type { Container, ThalwegError } from "../../thalweg.js";
 import { BaseElement } from "../base.js";
 import { button, h, icon, setAttributes, setChildren, setText } from "../dom.js";
-import { linkReason } from "../link-reasons.js";
-import type { Messages } from "../messages/index.js";
-import { bareReason, isAboutComments, reasonKeyOf } from "../reasons.js";
 import { inWords } from "../values.js";
 import { Names } from "./names.js";
+import { failureOf, resultOf } from "./results.js";
 import { RESTORE, Row, type Host } from "./row.js";
 import { Timeline, type Entry } from "./timeline.js";
 import type { HistoryProperties } from "./types.js";
@@ -24,31 +23,6 @@ function dayOf(time: Date, language: string): string {
     const days = Math.round((new Date(time).setHours(0, 0, 0, 0) - new Date().setHours(0, 0, 0, 0)) / DAY);
     return days === 0 || days === -1 ? inWords(new Intl.RelativeTimeFormat(language, { numeric: "auto" }).format(days, "day"))
         : time.toLocaleDateString(language, { dateStyle: "full" });
-}
-
-/* Returns what a user reads about a failed request, and logs what a developer needs. */
-function failureOf(error: unknown, texts: Messages): string {
-    console.warn("Thalweg:", error);
-    const { status = -1, message = "" } = error as Partial<ThalwegError>;
-    const reason = bareReason(message);
-    const key = reasonKeyOf({ reason });
-    // Such a refusal has the text of a rule.
-    if (!key && status === 403) {
-        return linkReason(reason, texts) ?? reason;
-    }
-    return key ? texts[key] : {
-        0: texts.reasonOffline, 401: texts.reasonSignedOut, 410: texts.historyGone, 413: texts.reasonTooLarge,
-        503: texts.historyUncertain, 507: texts.reasonStorageFull,
-    }[status] ?? texts.reasonFailed;
-}
-
-/* Each omission begins with the name of its part. The rest is for developers. */
-function resultOf(omitted: readonly string[], texts: Messages): string {
-    const others = omitted.filter((line) => !isAboutComments(line));
-    others.forEach((line) => console.warn(`Thalweg: not restored: ${line}`));
-    const parts = new Set(others.map((line) => inWords(line.split(/: | at \//)[0]!)));
-    return [texts.historyRestored, others.length < omitted.length && texts.historyCommentsStay, parts.size > 0 && texts.historyOmitted([...parts].join(", "))]
-        .filter(Boolean).join(" ");
 }
 
 /** The element `thalweg-history`. */
@@ -91,6 +65,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     /* Requests for periods run one after the other, because each continues the list of the previous one. */
     #requests = Promise.resolve();
     #refreshWaits = false;
+    /* Counts the changes of the page that can have brought labels. */
+    #bindings = 0;
 
     constructor() {
         super();
@@ -129,11 +105,19 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
                 this.#timer = setTimeout(resume);
             }
         };
+        const bound = (element: Element) => {
+            // An editor reports each keystroke.
+            if (!element.matches(".ProseMirror")) {
+                this.#bindings++;
+                this.update();
+            }
+        };
         const observer = new ResizeObserver(look);
         const approach = new IntersectionObserver((entries) => entries.some(({ isIntersecting }) => isIntersecting) && this.#approach(),
             { rootMargin: APPROACH_MARGIN });
         const listening = new AbortController();
         this.#visible = false;
+        adapterListeners.add(bound);
         observer.observe(this);
         approach.observe(this);
         this.addEventListener("focusin", () => this.#approach(), { signal: listening.signal });
@@ -145,6 +129,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             container.on("connectionStateChanged", this.update),
             container.onReadOnlyChanged(this.update),
             () => {
+                adapterListeners.delete(bound);
                 observer.disconnect();
                 approach.disconnect();
                 listening.abort();
@@ -164,7 +149,7 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
         const everything = Object.keys(container?.initialObjects ?? {});
         const mayEdit = (some: readonly string[]) => parts?.length !== 0 && !container?.disposed && some.every((part) => container?.canEdit(part));
         const entries = timeline?.entries(this.#onlyNamed.checked) ?? [];
-        const names = container && new Names(container, texts, language);
+        const names = container && this.#names(container);
         this.#rows = new Map(entries.map((entry) => [entry.key, Object.assign(this.#rows.get(entry.key) ?? new Row(entry, host!), { entry })]));
         if (this.#open && this.#rows.get(this.#open.entry.key) !== this.#open) {
             this.#select();
@@ -196,6 +181,11 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
             entries.length > 0 && this.#list,
             timeline?.hasEarlier && !this.#onlyNamed.checked && this.#earlier,
         ]);
+    }
+
+    #names(container: Container): Names {
+        const page = this.closest("thalweg-document") ?? this.getRootNode() as ParentNode;
+        return new Names(container, this.texts, this.language, page, this.#bindings);
     }
 
     #start(): void {
@@ -330,7 +320,8 @@ export class HistoryElement extends BaseElement implements HistoryProperties {
     }
 
     async #restore(point: number): Promise<string | undefined> {
-        const failure = await this.#write(async ({ client, id }) => resultOf((await client.restore(id, point, { parts: this.parts })).omitted, this.texts));
+        const { container } = this.#host!;
+        const failure = await this.#write(async ({ client, id }) => resultOf(await client.restore(id, point, { parts: this.parts }), this.#names(container)));
         if (!failure) {
             this.#result.focus();
             this.#select();

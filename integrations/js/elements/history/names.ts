@@ -1,11 +1,11 @@
 // Names the fields and values of changes as the user knows them from the page.
 
-import { originOf } from "../../forms/origin.js";
-import { displaysOf } from "../../stores/shown.js";
+import { labelOf, originOf } from "../../forms/origin.js";
 import type { Container, StoredChange } from "../../thalweg.js";
 import type { Messages } from "../messages/index.js";
 import { bodyOf, inWords, isUuid, memberOf, titleOf } from "../values.js";
 import { isIndex } from "./changes.js";
+import { labelled, type Labelled } from "./labels.js";
 
 const MAX_QUOTE_LENGTH = 120;
 
@@ -15,9 +15,14 @@ const nameOf = (path: readonly string[]) => path.slice(path.findLastIndex(isInde
 /** It caches what it reads from the document and the page, so use it for one update only. */
 export class Names {
     readonly #rows = new Map<string, Map<unknown, object>>();
-    readonly #controls = new Map<string, readonly Element[]>();
+    readonly #labelled = new Map<string, Labelled>();
 
-    constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string) {}
+    /**
+     * @param page has the forms of the document
+     * @param version differs from that of earlier instances if the page may have further labels
+     */
+    constructor(private readonly container: Container, readonly texts: Messages, private readonly language: string, private readonly page: ParentNode,
+        readonly version: number) {}
 
     /** Returns some words in quotation marks, or the empty string if there are none. */
     quote(text = "", limit = MAX_QUOTE_LENGTH): string {
@@ -34,7 +39,7 @@ export class Names {
     field({ part, path: whole, identifiers = [] }: StoredChange, path = whole): string {
         const index = path.findLastIndex(isIndex);
         const name = nameOf(path);
-        const label = originOf(this.#controlsOf(part, path)).label?.replace(/[\s:*]+$/, "") ?? inWords(name || part);
+        const label = this.#label(part, path);
         if (index < 0) {
             // The keys of a map can be the identifiers of another part's rows.
             const id = path.find(isUuid);
@@ -52,18 +57,25 @@ export class Names {
             // The values of the change name the row.
             return label;
         }
-        const row = this.quote(title) || `${inWords(nameOf(path.slice(0, index)) || part)} ${number}`;
+        const row = this.quote(title) || `${this.#label(part, path.slice(0, index))} ${number}`;
         return name ? this.texts.valueField(label, row) : row;
+    }
+
+    /** Names a field in all rows of its list. */
+    column(part: string, path: readonly string[]): string {
+        const index = path.findLastIndex(isIndex);
+        const list = index < 0 ? "" : this.#label(part, path.slice(0, index));
+        return !list ? this.#label(part, path) : nameOf(path) ? `${this.#label(part, path)} (${list})` : list;
     }
 
     /** Whether the value of a field must not be shown. */
     isSecret(part: string, path: readonly string[]): boolean {
-        return originOf(this.#controlsOf(part, path)).secret === true;
+        return originOf(this.#find(part, path).controls).secret === true;
     }
 
     /** Returns a value in words, or the empty string if it is empty or has none. A string is shortened to `limit` characters. */
     value(value: unknown, part: string, path: readonly string[], limit?: number): string {
-        const controls = this.#controlsOf(part, path);
+        const { controls } = this.#find(part, path);
         if (this.isSecret(part, path)) {
             return "";
         }
@@ -80,9 +92,9 @@ export class Names {
         const choice = controls.flatMap((control) => (control.matches("[type=radio], [type=checkbox]") ? [control] : [...control.querySelectorAll("option")]))
             .find((each) => text !== "" && memberOf(each, "value") === text) as HTMLInputElement | undefined;
         if (choice) {
-            return this.quote((choice.labels?.[0] ?? choice).textContent || text);
+            return this.quote((choice.labels?.[0] ?? choice).textContent || labelOf(choice) || text);
         }
-        if (typeof value === "number" || /^-?\d+(\.\d+)?$/.test(text) && controls[0]?.matches("[inputmode=decimal], [type=number]")) {
+        if (typeof value === "number" || /^-?\d+(\.\d+)?$/.test(text) && controls.some((control) => control.matches("[inputmode=decimal], [type=number]"))) {
             // As in the controls of forms, digits are not grouped: the number may be a year.
             return text.replace(".", (1.5).toLocaleString(this.language).charAt(1));
         }
@@ -92,10 +104,15 @@ export class Names {
         return this.quote(text, limit);
     }
 
-    #controlsOf(part: string, path: readonly string[]): readonly Element[] {
+    #label(part: string, path: readonly string[]): string {
+        // The row of a list has no label of its own.
+        return (nameOf(path) || path.length === 0 ? this.#find(part, path).label : undefined) ?? inWords(nameOf(path) || part);
+    }
+
+    #find(part: string, path: readonly string[]): Labelled {
         const name = path.filter((each) => !isIndex(each)).join(".");
         const key = `${part}/${name}`;
-        return this.#controls.get(key) ?? this.#controls.set(key, displaysOf(this.container).controlsOf?.(part, name) ?? []).get(key)!;
+        return this.#labelled.get(key) ?? this.#labelled.set(key, labelled(this.container, part, name, this.page)).get(key)!;
     }
 
     /* Returns the objects that the arrays of a tree have now, by each string that may be their identifier. */

@@ -2,6 +2,7 @@
 
 import { same } from "../../stores/store.js";
 import type { StoredChange, StoredEdit } from "../../thalweg.js";
+import { nameOf } from "../authors.js";
 import { avatar } from "../avatar.js";
 import { button, h, icon, iconButton, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
@@ -9,6 +10,7 @@ import { relativeTime } from "../time.js";
 import { bodyOf } from "../values.js";
 import { changedBlocks } from "./comparison.js";
 import type { Names } from "./names.js";
+import { withoutRebuild } from "./rebuilds.js";
 import { stepsOf, type Step } from "./steps.js";
 import { hasEdits, type Entry, type Timeline } from "./timeline.js";
 import type { HistoryProperties } from "./types.js";
@@ -99,7 +101,7 @@ export class Row {
         setAttributes(this.#head, { "aria-expanded": String(this.#open) });
         if (!same(shown, this.#shownHead)) {
             this.#shownHead = shown;
-            const authors = users.map(({ name }) => name || texts.unknownUser).join(", ");
+            const authors = users.map((user) => nameOf(user, texts)).join(", ");
             // The heading above the row has the day.
             const when = time && (Date.now() - time.getTime() < HOUR ? relativeTime(time.getTime(), language)
                 : h("time", "muted", { datetime: time.toISOString() }, time.toLocaleTimeString(language, { timeStyle: "short" })));
@@ -118,11 +120,11 @@ export class Row {
         if (edits !== this.#described[0]) {
             this.#comments = edits?.flatMap(({ changes }) => changes.filter(({ after }) => bodyOf(after))) ?? [];
         }
-        const inputs = [edits, describe, language, ...this.#comments.map((change) => names.comment(change))];
+        const inputs = [edits, describe, language, names.version, ...this.#comments.map((change) => names.comment(change))];
         if (inputs.some((input, i) => input !== this.#described[i])) {
             this.#described = inputs;
             this.#steps = user && (restore || point === 0) ? [{ kind: "other", user, point, text: restore ? names.texts.changeRestored : names.texts.changeCreated }]
-                : stepsOf(edits ?? [], names, describe);
+                : stepsOf(edits?.map(withoutRebuild) ?? [], names, describe);
         }
     }
 
@@ -133,7 +135,7 @@ export class Row {
             const key = JSON.stringify([point, text, restorable]);
             const create = () => {
                 const restore: HTMLElement = iconButton(RESTORE, texts.historyRestoreStep, () => this.#ask(point, restore));
-                return h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, user.name || texts.unknownUser), " ", h("span", "", {}, text)), restorable && restore);
+                return h("li", "", {}, h("span", "", { dir: "auto" }, h("bdi", "", {}, nameOf(user, texts)), " ", h("span", "", {}, text)), restorable && restore);
             };
             return [key, this.#items.get(key) ?? create()];
         }));

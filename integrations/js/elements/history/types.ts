@@ -4,7 +4,9 @@ import type { CommonProperties } from "../types.js";
 /**
  * The properties of `thalweg-history`.
  *
- * The element takes the names of fields and choices from the labels of a bound form, or else from their keys. It names a row by its
+ * The element takes the names of fields and choices from the labels of all forms that have been bound, or else from their keys. A list has
+ * the label of its element, its table or its own fieldset. For the rebuild of a linked form, it hides equal numbers and the fields that
+ * the new record lacks. It names a row by its
  * present title, or by its number if it was deleted or has no identifier. It shortens quotations to 120 characters, and shows a
  * placeholder for an attached image. Its buttons are not printed.
  *

@@ -2,6 +2,7 @@
 
 import { same } from "../../stores/store.js";
 import type { Handle } from "../../thalweg.js";
+import { nameOf } from "../authors.js";
 import { button, h, iconButton, setAttributes, setChildren, setText } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import { isUuid } from "../values.js";
@@ -9,6 +10,7 @@ import { isEmpty, isText } from "./changes.js";
 import { changedBlocks } from "./comparison.js";
 import { Differences, type Difference } from "./differences.js";
 import type { Names } from "./names.js";
+import { withoutRebuild } from "./rebuilds.js";
 import type { Host } from "./row.js";
 import type { Entry } from "./timeline.js";
 
@@ -26,7 +28,7 @@ const CLOSE = "M4 4l8 8M12 4l-8 8";
 const PRESENT = "present";
 
 function labelOf({ names, users, time }: Entry, texts: Messages, language: string): string {
-    const title = names.join(", ") || users.map(({ name }) => name || texts.unknownUser).join(", ") || texts.historyEarliest;
+    const title = names.join(", ") || users.map((user) => nameOf(user, texts)).join(", ") || texts.historyEarliest;
     return time ? `${title} · ${time.toLocaleString(language, { dateStyle: "medium", timeStyle: "short" })}` : title;
 }
 
@@ -99,7 +101,7 @@ export class VersionComparison {
         const { texts } = names;
         const { language, describe } = this.host.element;
         this.#renderOptions(texts, language);
-        const inputs = [this.#differences, describe, language];
+        const inputs = [this.#differences, describe, language, names.version];
         if (inputs.some((input, i) => input !== this.#shownResult[i])) {
             this.#shownResult = inputs;
             setChildren(this.#result, this.#differences?.filter(({ change }) => describe?.(change.stored) !== "").map((each) => this.#itemOf(each, names)) ?? []);
@@ -141,7 +143,7 @@ export class VersionComparison {
         const loaded = known?.from === from && known.to <= to && known.oldest === oldest ? known
             : { from, to: from, oldest, differences: new Differences(), html: new Map<string, string>() };
         for (const edit of loaded.to < to ? await client.changes(id, loaded.to, to) : []) {
-            loaded.differences.add(edit);
+            loaded.differences.add(withoutRebuild(edit));
             edit.changes.filter(isText).forEach(({ structure }) => loaded.html.delete(structure!));
         }
         this.#loaded = Object.assign(loaded, { to });

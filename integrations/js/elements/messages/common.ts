@@ -5,6 +5,7 @@ export const en = {
     cancel: "Cancel",
     save: "Save",
     unknownUser: "Unknown user",
+    databaseUser: "Database",
 };
 
 export const de: typeof en = {
@@ -12,4 +13,5 @@ export const de: typeof en = {
     cancel: "Abbrechen",
     save: "Speichern",
     unknownUser: "Unbekannte Person",
+    databaseUser: "Datenbank",
 };

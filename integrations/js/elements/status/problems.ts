@@ -182,7 +182,7 @@ class Problems {
                 title: texts.noticeNotSaved,
                 text: !workOf(this.container).shown ? texts.reasonLeft
                     : returnedValues.every(({ awaitsDialog }) => awaitsDialog) ? texts.reasonDialogClosed : texts.reasonFieldChanged,
-                words: returnedValues.map(({ name, label, text }) => ({ label: label ?? inWords(name), text })),
+                words: returnedValues.map(({ name, label, text, words }) => ({ label: label ?? inWords(name), text: words ?? text })),
                 dismiss: () => returnedValues.forEach((value) => value.dismiss()),
             },
         ];

@@ -1,0 +1,45 @@
+// What thalweg-history says about rebuilds and failed restores.
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { nameOf } from "./node_modules/thalweg/elements/authors.js";
+import { withoutRebuild } from "./node_modules/thalweg/elements/history/rebuilds.js";
+import { failureOf } from "./node_modules/thalweg/elements/history/results.js";
+import { messagesFor } from "./node_modules/thalweg/elements/messages/index.js";
+
+const DATABASE = { id: "thalweg#database", name: "Database" };
+const german = messagesFor("de");
+const field = (type) => ({ kind: "Value", types: [type] });
+const SCHEMA = { version: 1, root: field("Form"), nodes: {
+    Form: { object: { weight: field("string"), lines: field("Lines") } },
+    Lines: { object: { "": field("Line") } },
+    Line: { object: { price: field("string") } },
+    string: { leaf: 1 },
+} };
+
+const change = (path, before, after) => ({ part: "form", path, kind: after === undefined ? "remove" : "set", before, after });
+const shown = (user, ...changes) => withoutRebuild({ user, changes: [{ ...change([], {}, SCHEMA), kind: "schema" }, ...changes] }).changes.slice(1);
+
+test("only the id identifies the database", () => {
+    assert.deepEqual([DATABASE, { id: "7", name: "Database" }].map((user) => nameOf(user, german)), ["Datenbank", "Database"]);
+});
+
+test("a rebuild hides equal numbers and fields that the schema lacks, also in replaced nodes", () => {
+    const hidden = [change(["weight"], 50, "50.00"), change(["note"], "Fragile"), change(["lines", "0", "code"], "S1"),
+        change([], { weight: 1.5, note: "Fragile", lines: [{ price: 3, code: "S1" }] }, { weight: "1.50", lines: [{ price: "3.0" }] })];
+    assert.deepEqual(shown(DATABASE, ...hidden), []);
+    assert.deepEqual(shown({ id: "7", name: "Database" }, ...hidden), hidden);
+});
+
+test("it still shows what has changed in the table", () => {
+    const changes = [change(["weight"], 50, "5.00"), change(["weight"], "9007199254740992", "9007199254740993"), change(["lines", "0", "price"], 3)];
+    assert.deepEqual(shown(DATABASE, ...changes), changes);
+});
+
+test("a refusal shows the reason of a rule, and nothing that is meant for developers", (context) => {
+    context.mock.method(console, "warn", () => {});
+    const refused = (message) => failureOf({ status: 403, message }, german);
+    assert.equal(refused("POST /documents/acme/vet-1/restore gave 403: Der Dienstplan ist abgeschlossen"), "Der Dienstplan ist abgeschlossen");
+    assert.equal(refused("tokenProvider: GET /thalweg/token gave 403"), german.reasonNoAccess);
+    assert.equal(refused('form cannot be {"room":null} (room is required)'), german.reasonInvalid);
+    assert.equal(refused('{"error":"Forbidden"}'), german.reasonFailed);
+});

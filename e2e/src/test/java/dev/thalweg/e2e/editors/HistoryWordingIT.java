@@ -1,0 +1,15 @@
+package dev.thalweg.e2e.editors;
+
+import dev.thalweg.e2e.support.EditorPages;
+import java.io.IOException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** What the history says about rebuilds and failed restores. */
+@Tag("interop")
+class HistoryWordingIT {
+    @Test
+    void itIsWordedForUsers() throws IOException {
+        EditorPages.runInNode("history-wording");
+    }
+}
