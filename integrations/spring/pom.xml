@@ -29,6 +29,7 @@
     <micrometer.version>1.15.12</micrometer.version>
     <slf4j-api.version>2.0.17</slf4j-api.version>
     <spring-security.version>6.5.11</spring-security.version>
+    <thymeleaf.version>3.1.7.RELEASE</thymeleaf.version>
   </properties>
 
   <dependencies>
@@ -193,6 +194,12 @@
       <groupId>org.springframework.security</groupId>
       <artifactId>spring-security-oauth2-client</artifactId>
       <version>${spring-security.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.thymeleaf</groupId>
+      <artifactId>thymeleaf-spring6</artifactId>
+      <version>${thymeleaf.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

@@ -9,14 +9,21 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.Collectors;
 import org.springframework.jdbc.core.JdbcTemplate;
 
 /** A PostgreSQL or MariaDB server with an empty database. */
 public record DatabaseServer(String url, long pid, Closeable process) implements Closeable {
     public static DatabaseServer postgres() throws IOException {
-        EmbeddedPostgres server = EmbeddedPostgres.builder().setPort(ChildProcess.freePort())
-                .setPGStartupWait(Duration.ofMinutes(1)).start();
+        return postgres(Map.of());
+    }
+
+    public static DatabaseServer postgres(Map<String, String> settings) throws IOException {
+        EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder().setPort(ChildProcess.freePort())
+                .setPGStartupWait(Duration.ofMinutes(1));
+        settings.forEach(builder::setServerConfig);
+        EmbeddedPostgres server = builder.start();
         String url = server.getJdbcUrl("postgres", "postgres");
         String file = new JdbcTemplate(server.getPostgresDatabase())
                 .queryForObject("select pg_read_file('postmaster.pid')", String.class);

@@ -9,6 +9,7 @@ import dev.thalweg.spring.internal.rows.Clinic.Form;
 import dev.thalweg.spring.internal.rows.Clinic.Owner;
 import dev.thalweg.spring.internal.rows.Clinic.OwnerForm;
 import dev.thalweg.spring.test.TestClients;
+import dev.thalweg.spring.visits.VisitBenchmark;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import java.io.IOException;
@@ -37,7 +38,7 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.jdbc.core.JdbcTemplate;
 
-/** Measures the edits and polls of a link with PostgreSQL, for {@code ./dev bench linked-rows}. Builds do not run it. */
+/** Measures the edits, polls and visits of a link with PostgreSQL, for {@code ./dev bench linked-rows}. Builds do not run it. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.MethodName.class)
 class LinkBenchmark {
@@ -113,6 +114,12 @@ class LinkBenchmark {
     @Timeout(1800)
     void texts(@TempDir Path folder) throws Exception {
         new LinkedTextBenchmark(report).measure(folder);
+    }
+
+    @Test
+    @Timeout(1800)
+    void visits(@TempDir Path folder) throws Exception {
+        report.addAll(VisitBenchmark.measure(folder));
     }
 
     @AfterAll
