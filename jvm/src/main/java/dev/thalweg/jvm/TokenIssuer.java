@@ -4,7 +4,7 @@ import dev.thalweg.bytes.Utf8;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
-import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.CompactToken;
@@ -67,8 +67,8 @@ public final class TokenIssuer {
         return sign(claims(documentId, user, scopes), key);
     }
 
-    /** Returns a token that can be revoked with the other ones of its login. Not API. */
-    public String sign(String documentId, JsonObject user, List<String> scopes, LoginId login) {
+    /** Returns a token that also describes its login. Not API. */
+    public String sign(String documentId, JsonObject user, List<String> scopes, IssuerClaim login) {
         return CompactToken.sign(login.addTo(claims(documentId, user, scopes).toJson()), key);
     }
 

@@ -20,6 +20,8 @@ import org.jspecify.annotations.Nullable;
  * The first check follows the first token. It must not set `refresh`, on which a page may reload or a guest lose her id. So
  * it learns nothing from a provider with a cache, and a second check follows when a token would be refused. By then the
  * guests may be those after a logout, which is why the earlier tokens must also look like theirs.
+ *
+ * Neither check is made if the first token says that its id is fixed.
  */
 final class GuestIds {
     private static final int DIFFERENT_IDS = 3;
@@ -71,11 +73,18 @@ final class GuestIds {
     void accepted(TokenProvider.Request request, String token) {
         compare(lastToken, token);
         lastToken = token;
+        boolean isFixed = JsonValue.of(true).equals(claim(token, "fixedUserId"));
+        if (isFixed) {
+            exclude(Objects.requireNonNull(userIdOf(token)));
+        }
         if (firstRequest != null) {
             return;
         }
         firstRequest = request;
         firstToken = token;
+        if (isFixed) {
+            return;
+        }
         List<String> tokens = new ArrayList<>(List.of(token));
         collect(tokens, false, failure -> {
             detected = tokens.size() == DIFFERENT_IDS;

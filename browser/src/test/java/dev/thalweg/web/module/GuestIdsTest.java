@@ -14,6 +14,7 @@ import java.util.Queue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which providers count as those of guests, and when they are asked with {@code refresh}. */
 class GuestIdsTest {
@@ -26,12 +27,17 @@ class GuestIdsTest {
         OTHER_ID("'id':'ada','name':'Guest'", "doc:write"),
         OTHER_SCOPES("'id':'ada','name':'Guest'", "doc:manage"),
         MORE_MEMBERS("'id':'ada','name':'Guest','team':'locks'", "doc:write"),
-        FEWER_MEMBERS("'id':'ada'", "doc:write");
+        FEWER_MEMBERS("'id':'ada'", "doc:write"),
+        FIXED_ID("'id':'ada','name':'Guest'", "doc:write", ",'fixedUserId':true");
 
         private final String claims;
 
         Login(String user, String scope) {
-            claims = "'user':{" + user + "},'scopes':['" + scope + "']";
+            this(user, scope, "");
+        }
+
+        Login(String user, String scope, String further) {
+            claims = "'user':{" + user + "},'scopes':['" + scope + "']" + further;
         }
     }
 
@@ -140,6 +146,21 @@ class GuestIdsTest {
             assertThat(page.renewAs(next)).isEqualTo(result);
             assertThat(page.refreshes).filteredOn(refresh -> refresh).hasSize(refreshes);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTokenThatCallsItsIdFixedNeedsNoCheck(boolean caches) {
+        Page page = new Page(Login.FIXED_ID, caches, false).settle();
+        assertThat(page.renewAs(Login.GUEST)).isEqualTo("refused");
+        assertThat(page.refreshes).isEmpty();
+    }
+
+    @Test
+    void suchATokenAlsoProtectsAUserAfterGuests() {
+        Page page = new Page(Login.GUEST, false, true).settle();
+        page.accept(Login.FIXED_ID);
+        assertThat(List.of("g1", "ada")).filteredOn(page.guests::contains).containsExactly("g1");
     }
 
     @Test

@@ -13,6 +13,11 @@ final class BearerTokens {
 
     private BearerTokens() {}
 
+    /** Returns whether a user has sent a JWT or an opaque token. */
+    static boolean isUsedBy(Authentication user) {
+        return PRESENT && user.getCredentials() instanceof OAuth2Token;
+    }
+
     /** Returns when the JWT or opaque token of a user expires, or null if there is none or it does not say. */
     static @Nullable Instant expiry(Authentication user) {
         return PRESENT && user.getCredentials() instanceof OAuth2Token token ? token.getExpiresAt() : null;

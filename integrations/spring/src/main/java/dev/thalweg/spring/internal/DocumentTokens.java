@@ -5,7 +5,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.TokenIssuer;
-import dev.thalweg.jvm.internal.LoginId;
+import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Authorities;
@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -75,9 +76,9 @@ public final class DocumentTokens {
     interface Logins {
         Logins NONE = grant -> null;
 
-        /** Returns the login of this thread's request, or null if it has no session. */
+        /** Returns what a token says about the login of this thread's request, or null if it has no session. */
         @Nullable
-        LoginId of(Grant grant) throws Refusal;
+        IssuerClaim of(Grant grant) throws Refusal;
     }
 
     /** Returns whether a user has logged in. */
@@ -135,9 +136,8 @@ public final class DocumentTokens {
             Grant grant = grant(user, tenantId, documentId, true);
             List<String> scopes = new ArrayList<>(grant.scopes());
             scopes.addAll(stated);
-            LoginId login = logins.of(grant);
-            String token = login == null ? grant.signer().sign(documentId, grant.user(), scopes)
-                    : grant.signer().sign(documentId, grant.user(), scopes, login);
+            String token = grant.signer().sign(documentId, grant.user(), scopes,
+                    Objects.requireNonNullElse(logins.of(grant), IssuerClaim.NONE));
             issued.increment();
             return token;
         } catch (Refusal refusal) {

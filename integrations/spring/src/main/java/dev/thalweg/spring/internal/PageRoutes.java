@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal;
 
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.internal.IssuerClaim;
 import dev.thalweg.server.auth.internal.LocaleScope;
 import dev.thalweg.spring.RowLink;
 import dev.thalweg.spring.internal.rows.LinkedScope;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.commons.logging.LogFactory;
@@ -82,7 +84,9 @@ public final class PageRoutes {
             String id = request.param("document").orElse("");
             List<String> stated = new ArrayList<>(LocaleScope.of(request.param("language").orElse("")));
             stated.addAll(linkedScopes(id, request.param("linked").orElse("")));
-            String token = tokens.issue(user(request), tenant(request), id, stated, logins);
+            Authentication user = user(request);
+            String token = tokens.issue(user, tenant(request), id, stated,
+                    grant -> login(request, Objects.requireNonNull(user), grant));
             return json(200, JsonObject.of("token", JsonValue.of(token)));
         } catch (DocumentTokens.Refusal refusal) {
             return refusal.failure().code() != 403 ? refused(refusal) : json(403, JsonObject.builder()
@@ -100,6 +104,12 @@ public final class PageRoutes {
         } catch (IllegalArgumentException e) {
             throw new DocumentTokens.Refusal(400, String.valueOf(e.getMessage()));
         }
+    }
+
+    private IssuerClaim login(ServerRequest request, Authentication user, DocumentTokens.Grant grant)
+            throws DocumentTokens.Refusal {
+        IssuerClaim claim = Objects.requireNonNullElse(logins.of(grant), IssuerClaim.NONE);
+        return FixedIds.isFixed(user, grant.user(), request.servletRequest()) ? claim.withFixedId() : claim;
     }
 
     /* A page that has outlived a login learns from it that the unsaved work in its status is another user's. */
