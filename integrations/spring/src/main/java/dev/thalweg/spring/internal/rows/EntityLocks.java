@@ -86,10 +86,11 @@ final class EntityLocks {
     }
 
     private static void lockWithHibernate(EntityManager entities, EntityMapping.Keyed entity, List<?> keys, Kind kind) {
-        TypedQuery<?> query = entities
-                .createQuery("select e from " + entity.type().getName() + " e where e." + entity.id().getName()
-                        + " in :keys", entity.type().getJavaType())
-                .setParameter("keys", keys).setLockMode(LockModeType.PESSIMISTIC_WRITE);
+        // With another text, a lock that must not wait cannot get the cached SQL of one that does.
+        String alias = kind == Kind.ROOT ? "r" : "e";
+        TypedQuery<?> query = KeyQueries.of(entities, "select " + alias + " from " + entity.type().getName() + " "
+                + alias + " where " + alias + "." + entity.id().getName() + KeyQueries.IN_KEYS,
+                entity.type().getJavaType(), keys).setLockMode(LockModeType.PESSIMISTIC_WRITE);
         if (kind == Kind.ROOT) {
             query.setHint("jakarta.persistence.query.timeout", 1000 * WAIT_SECONDS);
         } else {

@@ -156,7 +156,7 @@ final class JpaStore implements RowStore {
 
     /* With @SoftDelete, Hibernate makes a join an outer one, so that an empty list has a row without a key. */
     private List<Object[]> select(String query, List<?> keys) {
-        return entities().createQuery(query, Object[].class).setParameter("keys", keys).getResultList().stream()
+        return KeyQueries.of(entities(), query, Object[].class, keys).getResultList().stream()
                 .filter(values -> values[0] != null).toList();
     }
 
