@@ -149,7 +149,7 @@ final class LinkedTables {
                     .or(() -> validation == null ? Optional.empty() : validation.rejection(e, edit, author.locale()))
                     .or(() -> Failures.ofConstraint(e, edit)).or(() -> Failures.ofAccess(e));
             if (known.isEmpty() && Failures.isTransient(e)) {
-                LOG.log(form.deferred() ? Level.WARNING : Level.DEBUG,
+                LOG.log(!transactions.outage.isOngoing() && form.deferred() ? Level.WARNING : Level.DEBUG,
                         "An edit of " + document + " waits for the database or a hook", e);
                 return new Decision.Defer(UNAVAILABLE, 1);
             }

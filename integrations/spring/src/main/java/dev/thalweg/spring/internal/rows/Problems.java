@@ -4,6 +4,8 @@ import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.server.session.internal.FailureLog;
+import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
 import java.util.LinkedHashMap;
@@ -38,7 +40,8 @@ final class Problems {
         }
         Problem earlier = problems.put(subject.toString(), new Problem(failure.message(), System.nanoTime()));
         if (earlier == null || !earlier.reason.equals(failure.message())) {
-            LOG.log(Level.WARNING, "Cannot refresh " + subject, cause);
+            String message = "Cannot refresh " + subject;
+            LOG.log(isLoggedAlready(message, cause) ? Level.DEBUG : Level.WARNING, message, cause);
         }
         if (problems.size() > MAX_ENTRIES) {
             problems.remove(problems.keySet().iterator().next());
@@ -46,6 +49,13 @@ final class Problems {
         ServiceException exception = new ServiceException(failure);
         exception.initCause(cause);
         return exception;
+    }
+
+    /* An outage concerns all documents. That of the tables is logged by Outage. */
+    private static boolean isLoggedAlready(String message, RuntimeException cause) {
+        return cause instanceof ServiceException
+                ? cause.getCause() instanceof StoreException && !FailureLog.SHARED.isNew(message, cause)
+                : Failures.isTransient(cause);
     }
 
     synchronized void clear(Object subject) {

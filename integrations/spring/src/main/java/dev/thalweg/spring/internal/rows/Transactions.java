@@ -32,6 +32,7 @@ final class Transactions {
     final boolean needsKeys;
     final Database.Use writes;
     final WriteOrder order;
+    final Outage outage;
     /* The databases that are set up, by tenant. Tenants can have schemas of their own. */
     final Map<String, Database> databases = new ConcurrentHashMap<>();
 
@@ -47,13 +48,14 @@ final class Transactions {
         this.needsKeys = needsKeys;
         writes = link.source instanceof LinkDefinition.Entity ? Database.Use.WRITE_ENTITIES : Database.Use.WRITE_ROWS;
         order = new WriteOrder(millis);
+        outage = new Outage(prefix);
         jdbc = new JdbcTemplate(source);
         sql = JdbcClient.create(jdbc);
     }
 
     /** Runs work that sees one state of all tables. */
     <T> T read(String tenantId, Supplier<T> work) {
-        return new TransactionCall<>(this, tenantId, Database.Use.READ, work).await();
+        return outage.watch(tenantId, new TransactionCall<>(this, tenantId, Database.Use.READ, work)::await);
     }
 
     /**
