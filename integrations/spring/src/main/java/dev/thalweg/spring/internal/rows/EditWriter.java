@@ -86,7 +86,7 @@ final class EditWriter {
         if (decision instanceof Decision.Accept) {
             shown.rows = after;
             shown.fits = fits;
-            polls.shows(submission.document(), fits ? after : null);
+            polls.shows(submission.document(), fits ? after : null, isRefresh);
         }
         return decision;
     }

@@ -1,10 +1,12 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.dds.tree.internal.SchemaConflicts;
+import dev.thalweg.dds.tree.internal.SchemaRules;
 import dev.thalweg.dds.tree.internal.TreeRebuild;
 import dev.thalweg.rules.Change;
 import dev.thalweg.schema.DocumentType;
@@ -15,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The part of a link's documents that has the record. */
@@ -27,11 +28,13 @@ final class LinkedTree {
     private final TreeType<Object> type;
     private final TreeSchema schema;
     private final Table table;
+    private final List<Declarations.Part> parts;
 
     @SuppressWarnings("unchecked") // The table creates only records of this type.
     LinkedTree(LinkDefinition link, Table table) {
         this.table = table;
-        List<Declarations.Part> trees = Stream.ofNullable(Declarations.get().parts(link.type)).flatMap(List::stream)
+        parts = Objects.requireNonNullElse(Declarations.get().parts(link.type), List.of());
+        List<Declarations.Part> trees = parts.stream()
                 .filter(each -> each.root() != null && Declarations.get().values(each.root()) == link.record).toList();
         Table.require(trees.size() == 1 && trees.getFirst().initial() == null, link.record.getName(),
                 "must be the root of exactly one tree of the document's type, without an initial value");
@@ -97,6 +100,18 @@ final class LinkedTree {
     /** Gives a document the record's schema, and removes the values that have no component. An update must follow. */
     void rebuild(Container container, Row stored) {
         TreeRebuild.apply(in(container).tree(), schema, type.content(record(stored)));
+    }
+
+    /** Returns whether a document has all parts of the type, and a tree that needs neither a rebuild nor an upgrade. */
+    boolean isComplete(Container container) {
+        Map<String, SharedObject<?, ?>> present = container.initialObjects();
+        if (!parts.stream().allMatch(each -> present.containsKey(each.key())
+                && present.get(each.key()).type().equals(each.type()))) {
+            return false;
+        }
+        TreeSchema stored = in(container).tree().schema();
+        return conflicts(container).isEmpty()
+                && SchemaRules.missing(stored, SchemaConflicts.upgrade(schema, stored)) == null;
     }
 
     /** Returns why the tree of a document must be rebuilt, for the log. It is empty if an upgrade is enough. */

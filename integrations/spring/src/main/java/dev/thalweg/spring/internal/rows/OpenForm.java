@@ -18,6 +18,8 @@ final class OpenForm {
     private final DocumentKey document;
     private final TextColumns texts;
     private @Nullable Row shown;
+    /* Whether the stored document has all parts and the record's schema. Only a refresh can take these away. */
+    private boolean complete;
     private NormalizedValues normalized = NormalizedValues.NONE;
     /* Null until a token or a poll has compared the texts. */
     private @Nullable Set<String> uneditable;
@@ -51,6 +53,30 @@ final class OpenForm {
     /** Notes the rows after an accepted edit. All edits of the document pass through this instance. */
     synchronized void edited(@Nullable Row rows) {
         shown = rows;
+    }
+
+    /** Notes the rows after an accepted refresh, which may be that of another release, and is not stored yet. */
+    synchronized void refreshAccepted(@Nullable Row rows) {
+        shown = rows;
+        complete = false;
+    }
+
+    /** Returns {@link #shown}, or null unless a refresh could change nothing but these rows. */
+    synchronized @Nullable Row shownIfComplete() {
+        return complete ? shown : null;
+    }
+
+    /**
+     * Notes that the stored document has all parts and the record's schema, unless it has been edited meanwhile.
+     *
+     * @param earlier what {@link #shown} returned before the document was read
+     * @param rows    those that it has shown then
+     */
+    synchronized void foundComplete(@Nullable Row earlier, Row rows) {
+        if (shown == earlier && (earlier == null || earlier.matches(rows))) {
+            shown = earlier == null ? rows : earlier;
+            complete = true;
+        }
     }
 
     /**

@@ -20,17 +20,19 @@ final class Polls {
     private final Map<DocumentKey, OpenForm> open;
     private final LinkedTables tables;
     private final Refresher refresher;
+    private final Comparison comparison;
     private final Problems problems;
     private final LinkThreads threads;
     private final Set<String> busyTenants = ConcurrentHashMap.newKeySet();
 
     /** @param open the documents of all links */
-    Polls(String prefix, Map<DocumentKey, OpenForm> open, LinkedTables tables, Refresher refresher, Problems problems,
-            LinkThreads threads) {
+    Polls(String prefix, Map<DocumentKey, OpenForm> open, LinkedTables tables, Refresher refresher,
+            Comparison comparison, Problems problems, LinkThreads threads) {
         this.prefix = prefix;
         this.open = open;
         this.tables = tables;
         this.refresher = refresher;
+        this.comparison = comparison;
         this.problems = problems;
         this.threads = threads;
     }
@@ -41,8 +43,12 @@ final class Polls {
     }
 
     /** Called for each accepted edit of the record. */
-    void shows(DocumentKey document, @Nullable Row rows) {
-        form(document).edited(rows);
+    void shows(DocumentKey document, @Nullable Row rows, boolean isRefresh) {
+        if (isRefresh) {
+            form(document).refreshAccepted(rows);
+        } else {
+            form(document).edited(rows);
+        }
     }
 
     /** Starts a poll for each tenant whose last one has ended. */
@@ -139,7 +145,10 @@ final class Polls {
         Row earlier = form.shown();
         boolean refused = false;
         try {
-            if (refresher.refresh(form, false) instanceof Refresher.Current current) {
+            // A document that has just been loaded has usually been refreshed for a token.
+            Refresher.Result result = earlier == null ? comparison.refreshIfChanged(form, false)
+                    : refresher.refresh(form, false);
+            if (result instanceof Refresher.Current current) {
                 form.refreshed(earlier, current.rows());
                 updateRights(form, current.uneditable());
             }

@@ -170,6 +170,11 @@ final class Refresher {
         }
     }
 
+    /** Logs what a refresh would, for a document that needs none. */
+    void warnOfUnlinked(DocumentKey document, Container container) {
+        warnOfUnlinked(document, unlinked.describe(container));
+    }
+
     private void warnOfUnlinked(DocumentKey document, List<String> values) {
         for (String value : values) {
             if (isFirst(value)) {

@@ -159,7 +159,8 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
         }
     }
 
-    private @Nullable RunningLink linkOf(String documentId) {
+    @Nullable
+    RunningLink linkOf(String documentId) {
         for (RunningLink link : links) {
             if (documentId.startsWith(link.prefix)) {
                 return link;

@@ -21,6 +21,7 @@ final class RunningLink implements LinkDefinition.Running {
     final Polls polls;
     final EditWriter writer;
     final LinkedTables tables;
+    final Comparison comparison;
     private final Refresher refresher;
     private final LinkedTexts texts;
     private final LinkRestore restore;
@@ -40,7 +41,8 @@ final class RunningLink implements LinkDefinition.Running {
         texts = tree.texts;
         restore = new LinkRestore(tree, tables.root);
         refresher = new Refresher(service, tree, tables);
-        polls = new Polls(prefix, open, tables, refresher, problems, threads);
+        comparison = new Comparison(service.server().replicas(), tree, tables, refresher);
+        polls = new Polls(prefix, open, tables, refresher, comparison, problems, threads);
         writer = new EditWriter(tree, tables, polls);
         if (link.tenantScope == null) {
             tables.setUp(service.tenant());
@@ -67,7 +69,7 @@ final class RunningLink implements LinkDefinition.Running {
         try {
             requireValidId(document);
             OpenForm refreshed = polls.form(document);
-            Refresher.Result result = refresher.refresh(refreshed, true);
+            Refresher.Result result = comparison.refreshIfChanged(refreshed, true);
             problems.clear(document);
             // The refresh may have loaded the document.
             OpenForm form = polls.form(document);

@@ -77,6 +77,12 @@ final class TextColumns {
         return pair != null && hookChanges(text, export, value, pair) == null;
     }
 
+    /** Returns whether {@link #update} would leave a text as it is. Unlike {@link #knows}, it may parse the value. */
+    boolean agrees(Table.Text text, String export, String value) {
+        Pair pair = agreeing(text, export, value);
+        return pair != null && hookChanges(text, export, value, pair) == null;
+    }
+
     /** Makes a text stand for a value, and returns its export then. */
     String update(Table.Text text, SharedString string, String value) {
         TextFormat format = text.format();

@@ -15,7 +15,8 @@
  * <p><b>A change of the table</b> is found by {@code Polls}, which {@code timer} starts once a second. On {@code polls},
  * it compares the rows with each {@code OpenForm}. If they differ, {@code Refresher} merges a draft with the rows into
  * the document, on {@code refreshes}. It runs on {@code requests} for {@code RowLink.refresh}, and on the caller's thread
- * for a token or {@code RowLink.prepare}. The queries of all these steps run on {@code calls}.
+ * for a token or {@code RowLink.prepare}, unless {@code Comparison} finds that the document needs no refresh. The queries
+ * of all these steps run on {@code calls}, and {@code Outage} logs when they begin to fail.
  *
  * <p><b>A text</b> is a part of the document and a column of the root. {@code LinkedTexts} puts its export into the
  * {@code Row}, in the {@code TextFormat} of its column. The column can differ from that export, by its markup or through

@@ -91,4 +91,19 @@ class OpenFormTest {
         form.readSucceeded();
         assertThat(form.isUnreadable()).isFalse();
     }
+
+    @Test
+    void tokensTrustTheShownRowsOnlyUntilTheNextRefresh() {
+        Row stored = new Row(table);
+        form.foundComplete(null, stored);
+        assertThat(form.shownIfComplete()).isSameAs(stored);
+        Row edited = new Row(table);
+        form.edited(edited);
+        assertThat(form.shownIfComplete()).isSameAs(edited);
+        form.refreshAccepted(new Row(table));
+        assertThat(form.shownIfComplete()).isNull();
+        // This comparison has read the document before that refresh.
+        form.foundComplete(edited, edited);
+        assertThat(form.shownIfComplete()).isNull();
+    }
 }
