@@ -6,15 +6,21 @@ const SAVE_BUTTON = ":is(button, input)[data-thalweg-save]";
 const EDITING = `${SAVE_BUTTON}, input:not([type=button], [type=reset], [type=submit]), textarea, select, label, [role=option]`;
 /* Some libraries close a dialog when a press outside begins. */
 const ACTIONS = ["keydown", "pointerdown", "click", "input"];
+const POLL_MILLIS = 50;
 
 /* The page's address at the user's last action, if that can have dismissed a dialog. */
 let dismissedAt: string | undefined;
+let actions = 0;
+
+/** Returns how many actions of the user the page has seen. */
+export const actionCount = (): number => actions;
 
 function record(event: Event): void {
     const { type, key, repeat, isTrusted } = event as KeyboardEvent;
     if (isTrusted && !repeat) {
         const dismisses = type === "keydown" ? key === "Escape" : type !== "input" && !(event.composedPath()[0] as Partial<Element>).closest?.(EDITING);
         dismissedAt = dismisses ? location.href : undefined;
+        actions++;
     }
 }
 
@@ -41,15 +47,11 @@ export function isDismissed(dialog: Element): boolean {
         && ![...document.querySelectorAll(`thalweg-document ${SAVE_BUTTON}`)].some(awaitsBinding);
 }
 
-/** Waits until a dialog that is shown has gone, and calls the listener if the user has dismissed it. */
+/** Waits until a dialog has gone, and calls the listener if the user has dismissed it. No event tells of that. */
 export function onDismissal(dialog: Element, listener: () => void): void {
-    const observer = new ResizeObserver(() => {
-        if (!isShown(dialog)) {
-            observer.disconnect();
-            if (isDismissed(dialog)) {
-                listener();
-            }
-        }
-    });
-    observer.observe(dialog);
+    if (isShown(dialog)) {
+        setTimeout(() => onDismissal(dialog, listener), POLL_MILLIS);
+    } else if (isDismissed(dialog)) {
+        listener();
+    }
 }

@@ -1,4 +1,4 @@
-import { DIALOG } from "./dismissal.js";
+import { actionCount, DIALOG } from "./dismissal.js";
 import { currentEvent } from "./focus.js";
 import type { Group } from "./group.js";
 import type { Kept } from "./kept.js";
@@ -14,6 +14,8 @@ export abstract class FieldBase {
     element: HTMLElement | undefined;
     /** The element that a component has passed to `controlRef`. */
     anchor: Element | undefined;
+    /** The count of the user's actions when the binding began. */
+    readonly boundAt = actionCount();
     /** The text of the controls when they last showed the stored value. */
     protected shown: string | undefined;
     /** Whether it has taken over a value from an earlier binding. */

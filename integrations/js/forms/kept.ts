@@ -24,6 +24,8 @@ export interface Kept {
     readonly key?: string | undefined;
     /** That of its field. The value returns to the control only if this is still the same. */
     readonly context?: string | undefined;
+    /** For a value from a dialog, the count of the user's actions when its binding ended. It is not stored. */
+    readonly unboundAt?: number | undefined;
 }
 
 const isKept = (value: unknown): value is Kept => isObject(value) && typeof value.name === "string" && typeof value.text === "string";
