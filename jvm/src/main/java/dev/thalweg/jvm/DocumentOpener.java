@@ -14,32 +14,23 @@ import dev.thalweg.jvm.internal.FileDocuments;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.jvm.journal.BlockingJournal;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.ReservedIds;
-import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.schema.DocumentType;
-import dev.thalweg.sync.internal.Replica;
-import dev.thalweg.sync.internal.StoredDocument;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Opens documents by name for {@link ThalwegClient}, and closes them with it. */
+/** Opens service documents by name for {@link ThalwegClient}, and closes all its documents with it. */
 final class DocumentOpener {
     /** Documents of programs that declare no type. */
     static final DocumentType<SharedMap> ROOT = DocumentType.of(parts -> parts.object("root", SharedMap.TYPE));
@@ -53,11 +44,8 @@ final class DocumentOpener {
     private final JvmPlatform platform;
     private final ClientSettings settings;
     private final KeptStates states;
+    private final DeviceStores stores;
     private final List<SharedDocument<?>> documents = new ArrayList<>();
-    private final Map<Path, TextFolder> folders = new HashMap<>();
-    private final IdentityHashMap<BlockingJournal, TextFolder> journals = new IdentityHashMap<>();
-    /* What waits for a store to be cleared, or null if none is being cleared. */
-    private @Nullable List<Runnable> afterClearing;
     private boolean closing;
     private final Set<Object> drafts = new HashSet<>();
     private int draftsToWarn = 100;
@@ -66,6 +54,7 @@ final class DocumentOpener {
         this.platform = platform;
         this.settings = settings;
         states = new KeptStates(platform.platform().timers());
+        stores = new DeviceStores(platform);
     }
 
     ClientSettings settings() {
@@ -74,6 +63,10 @@ final class DocumentOpener {
 
     KeptStates states() {
         return states;
+    }
+
+    DeviceStores stores() {
+        return stores;
     }
 
     /**
@@ -114,14 +107,11 @@ final class DocumentOpener {
                     .accept(Outcome.then(outcome, container -> outcome.succeeded(opened(container, type)))));
         }
         Path path = store.toAbsolutePath().normalize();
-        return ask(result, outcome -> afterClearing(() -> StoredContainer.open(storeOrSubstitute(path), url, services,
-                type.schema(), online, Outcome.then(outcome, stored -> {
+        return ask(result, outcome -> stores.afterClearing(() -> StoredContainer.open(stores.storeOrSubstitute(path),
+                url, services, type.schema(), online, Outcome.then(outcome, stored -> {
                     SharedDocument<T> document = kept(
                             end -> new ContainerDocument<>(platform, stored.container(), stored, type, end));
-                    TextFolder folder = folders.get(path);
-                    if (folder != null) {
-                        folder.reportDamage(document::reportStoreFailure);
-                    }
+                    stores.reportDamage(path, document::reportStoreFailure);
                     outcome.succeeded(document);
                 }))));
     }
@@ -139,32 +129,8 @@ final class DocumentOpener {
         };
     }
 
-    /* A service document continues online without its store. */
-    private DeviceStore storeOrSubstitute(Path path) {
-        try {
-            return folder(path).store();
-        } catch (IOException e) {
-            return DeviceStore.unusable(path.toString(), platform.platform().ids(),
-                    Failure.permanent(0, String.valueOf(e.getMessage())));
-        }
-    }
-
-    private void inStore(DocumentUrl url, Storage storage, Outcome<?> outcome, Consumer<TextFolder> task) {
-        afterClearing(() -> {
-            TextFolder folder;
-            try {
-                folder = storage.open();
-            } catch (IOException e) {
-                outcome.failed(Failure.permanent(0, "the document " + url.documentId() + " cannot be opened: "
-                        + e.getMessage()));
-                return;
-            }
-            task.accept(folder);
-        });
-    }
-
-    /* Futures of a closed client would be cancelled, without a reason. */
-    private <R extends @Nullable Object> CompletableFuture<R> ask(Consumer<Outcome<R>> question) {
+    /** Runs a task on the client's thread. A closed client refuses it, because its futures are cancelled without a reason. */
+    <R extends @Nullable Object> CompletableFuture<R> ask(Consumer<Outcome<R>> question) {
         return ask(platform.future(), question);
     }
 
@@ -369,11 +335,12 @@ final class DocumentOpener {
         return kept(end -> new ContainerDocument<>(platform, container, null, type, end));
     }
 
-    private interface Maker<D> {
+    interface Maker<D> {
         D make(Runnable onEnd);
     }
 
-    private <D extends SharedDocument<?>> D kept(Maker<D> maker) {
+    /** Creates a document that is closed with the client. */
+    <D extends SharedDocument<?>> D kept(Maker<D> maker) {
         List<D> made = new ArrayList<>(1);
         made.add(maker.make(() -> documents.removeAll(made)));
         documents.addAll(made);
@@ -384,144 +351,15 @@ final class DocumentOpener {
         return made.get(0);
     }
 
-    /**
-     * Opens a local-first document that is kept in memory.
-     *
-     * @param kind creates empty contents for the name of a replica
-     */
-    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl,
-            Function<String, LocalContents<T, C>> kind) {
-        DocumentUrl url = locateLocal(nameOrUrl);
-        return ask(outcome -> local(url, empty(kind), null).start(outcome));
-    }
-
-    /** Opens a local-first document that is stored in a folder. */
-    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
-            Path folder, boolean adopt) {
-        return openLocal(nameOrUrl, kind, adopt, () -> folder(folder.toAbsolutePath().normalize()));
-    }
-
-    /** Opens a local-first document that is stored in a journal. */
-    <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
-            BlockingJournal journal, boolean adopt) {
-        return openLocal(nameOrUrl, kind, adopt, () -> journal(journal));
-    }
-
-    private interface Storage {
-        TextFolder open() throws IOException;
-    }
-
-    private DocumentUrl locateLocal(String nameOrUrl) {
-        if (settings.service() != null && !(settings.service() instanceof LocalFirstService)) {
-            throw new IllegalStateException(
-                    "this client opens no texts, tables or lists, because its service has no URL");
-        }
-        return settings.locate(nameOrUrl);
-    }
-
-    private <T, C> CompletableFuture<SharedDocument<T>> openLocal(String nameOrUrl,
-            Function<String, LocalContents<T, C>> kind, boolean adopt, Storage storage) {
-        DocumentUrl url = locateLocal(nameOrUrl);
-        return ask(outcome -> inStore(url, storage, outcome, folder -> {
-            LocalContents<T, C> contents = empty(kind);
-            StoredDocument.open(folder.store(), url, adopt, contents.replica(), platform.platform().timers(),
-                    Outcome.then(outcome, stored -> {
-                        SyncedDocument<T, C> document = local(url, contents, stored);
-                        folder.reportDamage(document::reportStoreFailure);
-                        document.start(outcome);
-                    }));
-        }));
-    }
-
-    private <K> K empty(Function<String, K> kind) {
-        return kind.apply(Replica.newName(platform.platform().ids()));
-    }
-
-    private <T, C> SyncedDocument<T, C> local(DocumentUrl url, LocalContents<T, C> contents,
-            @Nullable StoredDocument<C> stored) {
-        return kept(end -> new SyncedDocument<>(platform, url, settings, contents, stored, end));
-    }
-
     /** Deletes the documents and the files of a folder. */
     CompletableFuture<@Nullable Void> clearStore(Path folder, boolean force) {
         Path path = folder.toAbsolutePath().normalize();
-        return clearing(outcome -> {
-            Consumer<IOException> failed = e -> outcome.failed(
-                    Failure.permanent(0, "the store " + path + " cannot be cleared: " + e.getMessage()));
-            if (!folders.containsKey(path) && !Files.exists(path)) {
-                outcome.succeeded(true);
-                return;
-            }
-            try {
-                TextFolder texts = folder(path);
-                texts.clear(force, Outcome.then(outcome, empty -> {
-                    folders.remove(path);
-                    texts.close();
-                    try {
-                        if (empty) {
-                            TextFolder.deleteFiles(path);
-                        }
-                        outcome.succeeded(true);
-                    } catch (IOException e) {
-                        failed.accept(e);
-                    }
-                }));
-            } catch (IOException e) {
-                failed.accept(e);
-            }
-        });
+        return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> stores.clear(path, force, outcome));
     }
 
     /** Deletes the documents of a journal. */
     CompletableFuture<@Nullable Void> clearStore(BlockingJournal journal, boolean force) {
-        return clearing(outcome -> journal(journal).clear(force, outcome));
-    }
-
-    private CompletableFuture<@Nullable Void> clearing(Consumer<Outcome<Boolean>> task) {
-        return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> afterClearing(() -> {
-            List<Runnable> later = new ArrayList<>();
-            afterClearing = later;
-            task.accept(new Outcome<>() {
-                @Override
-                public void succeeded(Boolean done) {
-                    proceed(later);
-                    outcome.succeeded(null);
-                }
-
-                @Override
-                public void failed(Failure failure) {
-                    proceed(later);
-                    outcome.failed(failure);
-                }
-            });
-        }));
-    }
-
-    private void proceed(List<Runnable> later) {
-        afterClearing = null;
-        later.forEach(this::afterClearing);
-    }
-
-    /* A text that was opened while its store is being cleared would lose its folder. */
-    private void afterClearing(Runnable task) {
-        if (afterClearing == null) {
-            task.run();
-        } else {
-            afterClearing.add(task);
-        }
-    }
-
-    private TextFolder journal(BlockingJournal journal) {
-        return journals.computeIfAbsent(journal, opened -> TextFolder.of(platform, opened));
-    }
-
-    private TextFolder folder(Path path) throws IOException {
-        TextFolder open = folders.get(path);
-        if (open == null) {
-            open = TextFolder.open(platform, path);
-            folders.put(path, open);
-        }
-        return open;
+        return this.<@Nullable Void>ask((Outcome<@Nullable Void> outcome) -> stores.clear(journal, force, outcome));
     }
 
     /** Starts to close all documents; returns them. Called on the client's thread. */
@@ -531,13 +369,5 @@ final class DocumentOpener {
         List<SharedDocument<?>> open = List.copyOf(documents);
         open.forEach(SharedDocument::startClosing);
         return open;
-    }
-
-    /** Closes the folders and journals. Called on the client's thread. */
-    void closeFolders() {
-        folders.values().forEach(TextFolder::close);
-        folders.clear();
-        journals.values().forEach(TextFolder::close);
-        journals.clear();
     }
 }

@@ -62,12 +62,14 @@ import org.jspecify.annotations.Nullable;
 public final class ThalwegClient extends ContainerClient implements AutoCloseable {
     final DocumentOpener documents;
     final DocumentManager manager;
+    private final LocalFirstOpener localFirst;
     private final Map<String, RunningProjection> projections = new ConcurrentHashMap<>();
 
     ThalwegClient(JvmPlatform machine, ClientSettings settings) {
         super(machine, settings.services(machine.platform(), settings.endpoint()));
         documents = new DocumentOpener(machine, settings);
         manager = new DocumentManager(machine, settings);
+        localFirst = new LocalFirstOpener(machine, documents);
     }
 
     private static ThalwegClient start(JvmPlatform machine, Function<Platform, ClientSettings> configuration) {
@@ -632,7 +634,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @return completes when the text has been fetched
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name) {
-        return documents.openLocal(name, LocalContents::text);
+        return localFirst.open(name, LocalContents::text);
     }
 
     /**
@@ -644,7 +646,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      *         text belongs to another service
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, Path folder) {
-        return documents.openLocal(name, LocalContents::text, folder, false);
+        return localFirst.open(name, LocalContents::text, folder, false);
     }
 
     /**
@@ -654,7 +656,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @param journal for any number of texts; used by this client only, and closed with it
      */
     public CompletableFuture<SharedDocument<RichText>> openText(String name, BlockingJournal journal) {
-        return documents.openLocal(name, LocalContents::text, journal, false);
+        return localFirst.open(name, LocalContents::text, journal, false);
     }
 
     /**
@@ -662,12 +664,12 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * one. From then on it belongs to this service.
      */
     public CompletableFuture<SharedDocument<RichText>> adoptText(String name, Path folder) {
-        return documents.openLocal(name, LocalContents::text, folder, true);
+        return localFirst.open(name, LocalContents::text, folder, true);
     }
 
     /** Like {@link #adoptText(String, Path)}, for a text that is stored in a journal. */
     public CompletableFuture<SharedDocument<RichText>> adoptText(String name, BlockingJournal journal) {
-        return documents.openLocal(name, LocalContents::text, journal, true);
+        return localFirst.open(name, LocalContents::text, journal, true);
     }
 
     /**
@@ -676,27 +678,27 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @return fails with a {@link ServiceException} with the code 409 if the service has another kind under the name
      */
     public CompletableFuture<SharedDocument<Tables>> openTables(String name) {
-        return documents.openLocal(name, LocalContents::tables);
+        return localFirst.open(name, LocalContents::tables);
     }
 
     /** Like {@link #openText(String, Path)}, for tables. */
     public CompletableFuture<SharedDocument<Tables>> openTables(String name, Path folder) {
-        return documents.openLocal(name, LocalContents::tables, folder, false);
+        return localFirst.open(name, LocalContents::tables, folder, false);
     }
 
     /** Like {@link #openText(String, BlockingJournal)}, for tables. */
     public CompletableFuture<SharedDocument<Tables>> openTables(String name, BlockingJournal journal) {
-        return documents.openLocal(name, LocalContents::tables, journal, false);
+        return localFirst.open(name, LocalContents::tables, journal, false);
     }
 
     /** Like {@link #adoptText(String, Path)}, for tables. */
     public CompletableFuture<SharedDocument<Tables>> adoptTables(String name, Path folder) {
-        return documents.openLocal(name, LocalContents::tables, folder, true);
+        return localFirst.open(name, LocalContents::tables, folder, true);
     }
 
     /** Like {@link #adoptText(String, BlockingJournal)}, for tables. */
     public CompletableFuture<SharedDocument<Tables>> adoptTables(String name, BlockingJournal journal) {
-        return documents.openLocal(name, LocalContents::tables, journal, true);
+        return localFirst.open(name, LocalContents::tables, journal, true);
     }
 
     /**
@@ -705,29 +707,29 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @return fails with a {@link ServiceException} with the code 409 if the service has another kind under the name
      */
     public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec) {
-        return documents.openLocal(name, agent -> LocalContents.list(agent, codec));
+        return localFirst.open(name, agent -> LocalContents.list(agent, codec));
     }
 
     /** Like {@link #openText(String, Path)}, for a list. */
     public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec, Path folder) {
-        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), folder, false);
+        return localFirst.open(name, agent -> LocalContents.list(agent, codec), folder, false);
     }
 
     /** Like {@link #openText(String, BlockingJournal)}, for a list. */
     public <E> CompletableFuture<SharedDocument<TypedList<E>>> openList(String name, Codec<E> codec,
             BlockingJournal journal) {
-        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), journal, false);
+        return localFirst.open(name, agent -> LocalContents.list(agent, codec), journal, false);
     }
 
     /** Like {@link #adoptText(String, Path)}, for a list. */
     public <E> CompletableFuture<SharedDocument<TypedList<E>>> adoptList(String name, Codec<E> codec, Path folder) {
-        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), folder, true);
+        return localFirst.open(name, agent -> LocalContents.list(agent, codec), folder, true);
     }
 
     /** Like {@link #adoptText(String, BlockingJournal)}, for a list. */
     public <E> CompletableFuture<SharedDocument<TypedList<E>>> adoptList(String name, Codec<E> codec,
             BlockingJournal journal) {
-        return documents.openLocal(name, agent -> LocalContents.list(agent, codec), journal, true);
+        return localFirst.open(name, agent -> LocalContents.list(agent, codec), journal, true);
     }
 
     /**
@@ -786,7 +788,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     private void end() {
-        machine.run(documents::closeFolders).exceptionally(closed -> null).join();
+        machine.run(documents.stores()::close).exceptionally(closed -> null).join();
         machine.close();
     }
 }
