@@ -1,7 +1,7 @@
 // What the bindings of all editors share: options, read-only mode, undo, input methods, cursors and initial content.
 
 import type { Presence } from "../thalweg.js";
-import type { CollaborativeText, Edit, Session, TextDocument, TextUndo } from "../thalweg-local.js";
+import type { CollaborativeText, Edit, Session, TextDocument } from "../thalweg-local.js";
 import { selectionHiders } from "./adapters.js";
 import { Batches } from "./batches.js";
 import { NULL_PREFIX, type Span } from "./blocks.js";
@@ -14,9 +14,9 @@ import { isActive, refocus } from "./focus.js";
 import { hash } from "./hash.js";
 import { textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
-import { hasSuggestionKeys, type Adopted, type Suggester, type SuggestingUndo } from "./suggested.js";
+import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
+import { UndoSteps } from "./undo.js";
 
-const UNDO_PAUSE_MILLIS = 500;
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
 /** A `SharedString`, a local-first `TextDocument`, or what their method `collaborative` returns. */
@@ -140,9 +140,7 @@ export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): (
 export class TextBinding {
     readonly text: CollaborativeText;
     readonly #isReadOnly: () => boolean;
-    readonly #undo: TextUndo;
-    /* It has the same steps, and is used while the user suggests. */
-    readonly #history: SuggestingUndo | undefined;
+    readonly #steps: UndoSteps;
     readonly #cursors: Cursors | undefined;
     /* Only the cursors of a shared string follow the undo of another user. */
     readonly #caret: Caret | undefined;
@@ -151,11 +149,6 @@ export class TextBinding {
     readonly #ends: (() => void)[] = [];
     /* The origin of edits that cannot be undone. */
     readonly #unrecorded = {};
-    /* The origin of edits that can be undone here, but that the editor has not made. */
-    readonly #adopted = {};
-    #lastEdit = 0;
-    /* The changes of the running undo or redo. */
-    #undone: (readonly Edit[])[] | undefined;
     /* The changes that the text has and the editor lacks, because they would end a composition or are part of a batch. */
     #delayed: (readonly Edit[])[] = [];
     /* Whether they are a batch. */
@@ -174,8 +167,10 @@ export class TextBinding {
         const { container, session, user } = options;
         this.text = collaborativeText(options.text);
         this.#isReadOnly = readOnlyCheck(options, suggester);
-        this.#undo = this.text.undoManager([this, this.#adopted]);
-        this.#history = suggester?.undoManager();
+        this.#steps = new UndoSteps(this.text, this, editor, suggester, () => {
+            this.#composition.reverted();
+            this.#showDelayed();
+        });
         // A session has one text.
         const key = (options.text as { handle?: { url: string } }).handle?.url ?? "";
         const channel = container ? cursors?.presenceChannel(container) : session && cursors?.sessionChannel(session);
@@ -190,18 +185,7 @@ export class TextBinding {
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             editor.follow?.(edits);
             this.#cursors?.edited(edits);
-            if (suggester && local && [this, this.#undo, this.#adopted, undefined].includes(origin as object)) {
-                suggester.revertLatest = undefined;
-            }
-            if (origin === this.#undo || origin === this.#adopted) {
-                this.#undone?.push(edits);
-            }
-            if (origin === this.#undo || local && origin === undefined) {
-                // This may have reverted a step: it can be an undo of the document, or a rejection.
-                this.#history?.clear();
-            } else if (origin !== this && origin !== this.#adopted) {
-                this.#history?.follow(edits);
-            }
+            this.#steps.follow(edits, origin, local);
             if (origin !== this && origin !== this.#unrecorded) {
                 // Only a shared string has a key. A local-first text needs no batches, because a merge is one change.
                 this.#changed(this.#checked(edits), !local && key !== "" && this.#batches.arrive());
@@ -213,14 +197,7 @@ export class TextBinding {
             }
         }));
         if (suggester) {
-            const record = (step?: Adopted) => {
-                this.stopCapturing();
-                if (step) {
-                    this.#recorded(step.edits, step.isDecision, () => step.write(this.#adopted));
-                    this.stopCapturing();
-                    suggester.revertLatest = (again) => this.#revert(again, false);
-                }
-            };
+            const record = (step?: Adopted) => this.#steps.adopt(step);
             suggester.editors.add(record);
             this.#ends.push(() => suggester.editors.delete(record), () => (suggester.revertLatest = undefined));
         }
@@ -366,12 +343,8 @@ export class TextBinding {
     apply(edits: readonly Edit[], undoable = true, moved = false): void {
         const recomposes = this.#composition.changesDraft;
         if (undoable) {
-            const now = Date.now();
-            if (now - this.#lastEdit > UNDO_PAUSE_MILLIS && !recomposes) {
-                this.stopCapturing();
-            }
+            this.#steps.begin(recomposes);
             this.#composition.edited();
-            this.#lastEdit = now;
         }
         let own = edits;
         this.#delayed = this.#delayed.map((others) => {
@@ -386,7 +359,7 @@ export class TextBinding {
             this.#striking = true;
         }
         const origin = undoable ? this : this.#unrecorded;
-        this.#recorded(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
+        this.#steps.record(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
         if (correction.length > 0 && !this.#composition.hasDraft && !this.#hiding) {
             this.#showDelayed();
         }
@@ -399,17 +372,6 @@ export class TextBinding {
             this.suggester.write(this.suggester.translate(edits, false, false).stored, origin);
         } else {
             this.text.apply(edits, { origin });
-        }
-    }
-
-    #recorded(edits: readonly Edit[], isDecision: boolean, write: () => void): void {
-        try {
-            this.#history?.record(edits, isDecision);
-            write();
-        } catch (error) {
-            // The steps may no longer fit the text.
-            this.#history?.clear();
-            throw error;
         }
     }
 
@@ -426,75 +388,24 @@ export class TextBinding {
         }
     }
 
-    #suggestingUndo(): SuggestingUndo | undefined {
-        return this.suggester?.suggesting() ? this.#history : undefined;
-    }
-
     get canUndo(): boolean {
-        return !this.readOnly && (this.#suggestingUndo()?.canRevert(false) ?? this.#undo.canUndo);
+        return !this.readOnly && this.#steps.canRevert(false);
     }
 
     get canRedo(): boolean {
-        return !this.readOnly && (this.#suggestingUndo()?.canRevert(true) ?? this.#undo.canRedo);
+        return !this.readOnly && this.#steps.canRevert(true);
     }
 
     stopCapturing(): void {
-        this.#undo.stopCapturing();
-        this.#history?.stopCapturing();
+        this.#steps.stopCapturing();
     }
 
     undo(): boolean {
-        return this.canUndo && this.#revert(false);
+        return this.canUndo && this.#steps.revert(false);
     }
 
     redo(): boolean {
-        return this.canRedo && this.#revert(true);
-    }
-
-    #revert(again: boolean, selects = true): boolean {
-        this.#composition.reverted();
-        this.#showDelayed();
-        const history = this.#suggestingUndo();
-        const changes: (readonly Edit[])[] = this.#undone = [];
-        this.stopCapturing();
-        const changed = history ? history.revert(again, this.#adopted) : again ? this.#undo.redo() : this.#undo.undo();
-        this.stopCapturing();
-        this.#undone = undefined;
-        // A suggestion is written in several changes, of which the last can only remove an attribute.
-        const last = changes.findLast((edits) => edits.some((edit) => !("retain" in edit))) ?? changes.at(-1);
-        if (last && selects) {
-            this.#selectChange(last);
-        }
-        return changed;
-    }
-
-    /* The caret goes after the last insertion or deletion. After a change of formatting, a selection stays if it is there. */
-    #selectChange(edits: readonly Edit[]): void {
-        const selection = this.editor.selection();
-        let [position, isThere] = [0, false];
-        let edited: number | undefined;
-        let formatted: number | undefined;
-        let marker: number | undefined;
-        for (const edit of edits) {
-            const start = position;
-            position += "retain" in edit ? edit.retain : "insert" in edit ? edit.insert.length : 0;
-            if (!("retain" in edit)) {
-                edited = position;
-            } else if (edit.attributes) {
-                formatted = position;
-                if (selection && start <= selection.head) {
-                    isThere ||= selection.head <= position;
-                    marker = Object.keys(edit.attributes).some((name) => name.startsWith("$")) ? position : marker;
-                }
-            }
-        }
-        // The attributes of a block are those of its marker.
-        isThere ||= edited === undefined && marker !== undefined
-            && !this.text.contents(marker, selection!.head).some((span) => "insert" in span && span.insert.includes("\n"));
-        const target = edited ?? (!isThere ? formatted : selection!.anchor === selection!.head ? selection!.head : undefined);
-        if (target !== undefined) {
-            this.editor.select(target);
-        }
+        return this.canRedo && this.#steps.revert(true);
     }
 
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */
@@ -515,7 +426,7 @@ export class TextBinding {
         this.#endDrag?.();
         this.#cursors?.close();
         this.#caret?.forget();
-        this.#undo.close();
+        this.#steps.close();
         this.#delayed = [];
         this.#composition.endHold();
     }
