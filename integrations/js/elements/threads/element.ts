@@ -1,36 +1,34 @@
-// The element thalweg-threads: which items it lists, which one is selected, and where the focus goes.
+// The element thalweg-threads: which items it lists, what its keys do, and where the focus goes.
 
-import type { Comment, Comments } from "../../comments/index.js";
-import { anchorsOf, INTERNAL_NOT_PRINTED, internalsOf } from "../../comments/shared.js";
+import type { Comments } from "../../comments/index.js";
+import { INTERNAL_NOT_PRINTED, internalsOf } from "../../comments/shared.js";
 import { activeElement, refocus } from "../../internal/focus.js";
-import { randomId } from "../../internal/hash.js";
 import { labelListeners } from "../../internal/labels.js";
 import { addStyle } from "../../internal/styles.js";
-import { all, same, type Unsubscribe } from "../../stores/store.js";
+import { all, type Unsubscribe } from "../../stores/store.js";
 import type { Suggestions } from "../../suggestions/index.js";
-import { wordsOfThread } from "../../suggestions/threads.js";
 import { BaseElement } from "../base.js";
 import { h, icon, setAttributes, setChildren } from "../dom.js";
 import type { Messages } from "../messages/index.js";
 import type { Person } from "../types.js";
-import { followAvailability } from "./audience.js";
 import { Card, type Context } from "./card.js";
 import { decide, LatestDecision, type Decision } from "./decisions.js";
 import { Drafts, hasWords, type Draft } from "./drafts.js";
 import { groupInId, groupsOf } from "./groups.js";
 import { BUBBLE } from "./icons.js";
-import { hasId, idOf, inPageOrder, itemsOf, type Item } from "./items.js";
+import { inPageOrder, itemsOf, type Item } from "./items.js";
 import { Layout } from "./layout.js";
 import { PageLink } from "./link.js";
 import { watchSurroundings } from "./numbers.js";
 import { Parts } from "./parts.js";
 import { adaptersOf, Places } from "./places.js";
 import { proposalOf } from "./proposal.js";
-import { isGone, itemWithId, whyGone } from "./requested.js";
-import { linkListeners, reportCards, threadIn } from "./shown.js";
-import { containerOf, forAudience, holdTarget, holdWords, type Subject } from "./subjects.js";
+import { ItemSelection } from "./selection.js";
+import { linkListeners, reportCards } from "./shown.js";
+import { containerOf } from "./subjects.js";
 import { Toolbar } from "./toolbar.js";
 import type { ThreadsProperties } from "./types.js";
+import { allowedChoices, Writing } from "./writing.js";
 
 /** Finds among the connected users and those whom the comments name. */
 function knownUsers(sources: readonly Comments[], query: string): Person[] {
@@ -65,7 +63,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     readonly #decided = new LatestDecision(() => this.#undo(), this.update);
     readonly #link: PageLink = new PageLink(this, this.#places, {
         open: () => this.#items.filter(({ resolved, comments }) => !resolved && !(comments?.internal && this.#toolbar.filter.hidesInternal)),
-        select: (item) => this.#select(item),
+        select: (item) => this.#selection.select(item),
         start: () => this.#act(() => this.#start()),
         step: (by) => this.#step(by, true),
         edited: () => this.#layout.placeLater(),
@@ -77,8 +75,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         act: (change) => this.#act(change),
         relist: (change) => this.#act(() => {
             change();
-            if (this.#toolbar.filter.apply(this.#items.filter(({ key }) => key === this.#current)).length === 0) {
-                this.#select(undefined);
+            if (this.#toolbar.filter.apply(this.#items.filter(({ key }) => key === this.#selection.key)).length === 0) {
+                this.#selection.select(undefined);
             }
         }),
         decide: (items, kind) => this.#act(() => {
@@ -93,20 +91,17 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         step: (by) => this.#step(by, false),
         deselect: () => this.#deselect(),
     });
+    readonly #selection: ItemSelection = new ItemSelection(this, this.#places, this.#toolbar, {
+        changed: (id) => this.emit("thalweg-select", { id }),
+        reveal: () => (this.#afterRender ??= () => this.#layout.reveal()),
+        notify: (notice) => (this.#notice = notice),
+        revealNotice: () => (this.#afterRender ??= () => this.#toolbar.feedback.scrollIntoView?.({ block: "nearest" })),
+    });
+    readonly #writing: Writing = new Writing(this, this.#places, this.#drafts, this.#selection, (draft) => this.#focus(draft));
     #items: readonly Item[] = [];
     #cards: readonly Card[] = [];
     #isInvalid = false;
     #notice = "";
-    /* The key of the selected item, which can also be a draft, and the value of `selected` that it stands for. */
-    #current: string | undefined;
-    #applied: string | undefined;
-    #hasReadAddress = false;
-    /* The thread of the notification that the user has clicked, until it is listed. It may belong to another document. */
-    #linked: string | undefined;
-    /* The key of the item that `selected` has named, and whether its words or its control were in the page when it was revealed. */
-    #requested: { readonly key: string; isPlaced: boolean } | undefined;
-    /* The value of `selected` that the notice has reported as deleted. */
-    #missing: string | undefined;
     /* What the next update does once the cards are in the page. */
     #afterRender: (() => void) | undefined;
     /* Where the user was when they started a thread. */
@@ -127,7 +122,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const unfold = () => this.#act(() => this.#cards.forEach((card) => card.unfold()));
         addEventListener("beforeprint", unfold);
         addStyle({ dom: this, root: this.getRootNode() as Document }, INTERNAL_NOT_PRINTED);
-        const follow = (id: string | undefined) => ((this.#linked = id), update());
+        const follow = (id: string | undefined) => (this.#selection.expect(id), update());
         labelListeners.add(update);
         linkListeners.add(follow);
         this.addEventListener("input", this.#drafts.report);
@@ -171,7 +166,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
     protected override render(): void {
         const { texts, target } = this;
-        const { sources, ofTargets, editors, form, roots, lacksInternal, internalProblem } = this.#places;
+        const { sources, ofTargets, editors, form, roots, internalProblem } = this.#places;
         const suggestions = target ? [] : this.#places.suggestions;
         const { list, overflow } = this.#layout;
         const active = activeElement(this.ownerDocument) ?? null;
@@ -180,15 +175,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
 
         const items = itemsOf(sources, suggestions, target);
         this.#items = [...items.values()];
-        this.#selectFromAddress();
-        this.#applySelected();
-        this.#reportMissing(texts);
-        this.#drafts.follow(sources);
-        this.#offerTarget();
-        this.#drafts.all.forEach((draft) => followAvailability(draft, lacksInternal, sources));
-        this.#drafts.report();
-        this.#closeFollowUps(items);
-        this.#showRestored(items);
+        this.#selection.follow(this.#items, texts);
+        this.#writing.follow(items);
         this.#places.hideInternal(this.#toolbar.filter.hidesInternal);
         this.#parts.begin();
         const matching = this.#toolbar.filter.apply(this.#items);
@@ -223,7 +211,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     }
 
     get #card(): Card | undefined {
-        return this.#cards.find(({ item }) => item.key === this.#current);
+        return this.#cards.find(({ item }) => item.key === this.#selection.key);
     }
 
     #cardsOf(items: Map<string, Item>, matching: ReadonlySet<Item>, texts: Messages): Card[] {
@@ -250,23 +238,23 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             proposalOf: (item) => proposalOf(item, this.#places, texts, this.update),
             act: (change) => this.#act(change),
             finish: (card, change, others) => this.#act(() => this.#finish(card, change, others)),
-            write: (item, comment) => this.#write(item, comment),
-            send: (item, draft) => this.#act(() => this.#send(item, draft)),
+            write: (item, comment) => this.#writing.write(item, comment),
+            send: (item, draft) => this.#act(() => this.#writing.send(item, draft)),
             cancel: (draft) => this.#act(() => this.#end(draft)),
         };
         // The filter does not hide what the user has selected in the text, or has just written.
         const shown = [...items.values()].filter((item) => draftsOf(item).length > 0
-            || (item.resolved === true) === this.#toolbar.showsResolved && (matching.has(item) || item.key === this.#current));
+            || (item.resolved === true) === this.#toolbar.showsResolved && (matching.has(item) || item.key === this.#selection.key));
         const ordered = inPageOrder(shown, (item) => this.#places.elementOf(item));
         const groups = groupsOf(ordered);
         return ordered.map((item) => {
             const group = groups.get(item) ?? [];
             const card = this.#parts.keep(item.key, [], () => this.#createCard());
-            if (item.key === this.#requested?.key) {
+            if (item.key === this.#selection.requested) {
                 card.unfold();
             }
-            card.show(item, draftsOf(item), context, item === group[0] || item.key === this.#current ? group : []);
-            setAttributes(card.element, { "aria-current": item.key === this.#current && "true" });
+            card.show(item, draftsOf(item), context, item === group[0] || item.key === this.#selection.key ? group : []);
+            setAttributes(card.element, { "aria-current": item.key === this.#selection.key && "true" });
             return card;
         });
     }
@@ -283,7 +271,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #createCard(): Card {
         const card = new Card();
         const { element } = card;
-        const choose = () => element.isConnected && (this.#current !== card.item.key || this.#layout.isDismissed) && this.#go(card, false);
+        const choose = () => element.isConnected && (this.#selection.key !== card.item.key || this.#layout.isDismissed) && this.#go(card, false);
         element.addEventListener("click", (event) => event.defaultPrevented || choose());
         // Selecting moves cards, which must not happen between pressing and releasing a button of the mouse.
         element.addEventListener("focusin", ({ target }) => (target as Element).matches(":focus-visible:not(select)") && choose());
@@ -325,7 +313,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
     #go(card: Card | undefined, takesFocus: boolean): void {
         if (card) {
             const next = this.#afterRender;
-            this.#select(card.item);
+            this.#selection.select(card.item);
             this.#afterRender = () => {
                 this.#layout.reveal();
                 if (takesFocus) {
@@ -350,7 +338,7 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         const next = cards[index + 1] ?? cards[index - 1];
         this.#decided.set(change());
         this.#drafts.all.filter((draft) => draft.isFollowUp && !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
-        if (card.item.key === this.#current || this.#layout.inMargin) {
+        if (card.item.key === this.#selection.key || this.#layout.inMargin) {
             // Safari gives no focus to a button that is clicked.
             this.#go(next, !this.#toolbar.element.contains(activeElement(this.ownerDocument) ?? null));
         }
@@ -387,76 +375,8 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
                 active.blur();
             }
         }
-        this.#dropEmptyDrafts();
-        this.#select(undefined);
-    }
-
-    /* A page can have an element for each of many targets, of which only one has the thread. */
-    #selectFromAddress(): void {
-        if (!this.#hasReadAddress && this.#places.sources.length + this.#places.suggestions.length > 0) {
-            const id = threadIn(location.href);
-            this.#hasReadAddress = true;
-            this.selected ??= !this.target || this.#items.some((each) => hasId(each, id)) ? id : undefined;
-        }
-        if (itemWithId(this.#items, this.#linked)) {
-            // It may be selected already, but out of view.
-            [this.selected, this.#applied, this.#linked] = [this.#linked, undefined, undefined];
-        }
-    }
-
-    /* The thread that a link names may arrive later than the property, and its editor later than the thread. */
-    #applySelected(): void {
-        if (this.selected !== this.#applied) {
-            const item = itemWithId(this.#items, this.selected);
-            [this.#current, this.#applied] = [item?.key, item && this.selected];
-            this.#requested = item && { key: item.key, isPlaced: false };
-            if (item) {
-                this.#toolbar.showsResolved = item.resolved === true;
-                this.#afterRender ??= () => this.#layout.reveal();
-            }
-        }
-        const requested = this.#requested;
-        if (requested?.isPlaced === false && this.#items.some((item) => item.key === requested.key && this.#places.elementOf(item))) {
-            requested.isPlaced = true;
-            this.#afterRender ??= () => this.#layout.reveal();
-        }
-    }
-
-    #reportMissing(texts: Messages): void {
-        const { selected, target } = this;
-        const isWanted = selected !== this.#applied && selected && !target;
-        if (isWanted && selected !== this.#missing && isGone(selected, this.#places)) {
-            this.#missing = selected;
-            this.#notice = whyGone(selected, this.#places, texts);
-            this.#afterRender ??= () => this.#toolbar.feedback.scrollIntoView?.({ block: "nearest" });
-        } else if (this.#missing !== undefined && (!isWanted || selected !== this.#missing)) {
-            [this.#missing, this.#notice] = [undefined, ""];
-        }
-    }
-
-    /* In a long document, the user would not find the comment that they were writing before a reload. */
-    #showRestored(items: ReadonlyMap<string, Item>): void {
-        for (const draft of this.#drafts.all.filter(({ isRestored }) => isRestored)) {
-            draft.isRestored = false;
-            if (this.#current === undefined && this.selected === undefined) {
-                this.#select(items.get(draft.key), draft.key);
-                this.#afterRender ??= () => this.#layout.reveal();
-            }
-        }
-    }
-
-    #select(item: Item | undefined, key = item?.key, id = idOf(item)): void {
-        if (key !== this.#current) {
-            const isOther = id !== this.selected;
-            this.#current = key;
-            this.#requested = undefined;
-            this.selected = this.#applied = id;
-            this.#toolbar.showsResolved &&= key === undefined || item?.resolved === true;
-            this.update();
-            if (isOther) {
-                this.emit("thalweg-select", { id });
-            }
-        }
+        this.#writing.dropEmpty();
+        this.#selection.select(undefined);
     }
 
     #act(change: () => unknown): void {
@@ -470,73 +390,16 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
         this.update();
     }
 
-    #dropEmptyDrafts(): void {
-        this.#drafts.all.filter((draft) => !hasWords(draft)).forEach((draft) => this.#drafts.end(draft));
-    }
-
-    /* A box that the user has not asked for keeps no item in the list, and gives way to a comment that the service has returned. */
-    #closeFollowUps(items: ReadonlyMap<string, Item>): void {
-        const drafts = this.#drafts.all;
-        for (const draft of drafts.filter((each) => each.isFollowUp && !hasWords(each))) {
-            const { key, subject } = draft;
-            if (key !== this.#current || !items.has(key) || items.get(key)!.resolved || !subject.comments.canComment || drafts.some((each) => each !== draft && each.key === key)) {
-                this.#drafts.end(draft);
-            }
-        }
-    }
-
-    #newThread(choices: readonly Subject[]): Draft {
-        return this.#drafts.add({ key: randomId(), subject: choices[0]!, choices, body: "", mentions: [] });
-    }
-
-    /* A target always has a draft. One with words stays with its target when the property changes. */
-    #offerTarget(): void {
-        const [{ target }, comments] = [this, this.#places.ofTargets];
-        const subject = target && comments?.canComment ? holdTarget(comments, target, target.quote ?? target.field ?? "") : undefined;
-        const isOffered = ({ choices, subject: its }: Draft) => choices && same(its.target, subject?.target);
-        const isOutdated = (draft: Draft) => !hasWords(draft) && !this.#items.some(({ key }) => key === draft.key)
-            && !(isOffered(draft) && draft.subject.quote === subject?.quote && (draft.hasAudience || draft.subject.comments === comments)
-                && !this.#drafts.all.some((other) => isOffered(other) && hasWords(other)));
-        if (target) {
-            this.#drafts.all.filter(isOutdated).forEach((draft) => this.#drafts.end(draft));
-        }
-        if (subject && !this.#drafts.all.some(isOffered)) {
-            this.#newThread([subject]);
-        }
-    }
-
     #start(): void {
         const { sources } = this.#places;
-        const possible = this.target ? [] : this.#link.choices(this.texts).filter(({ comments }) => comments.canComment);
-        // Choosing another subject must not change who sees the thread.
-        const choices = sources.some(({ internal }) => internal) && possible[0] ? forAudience(possible, possible[0].comments.internal, sources) : possible;
+        const choices = this.target ? [] : allowedChoices(this.#link.choices(this.texts), sources);
         if (choices.length === 0) {
             this.#notice = this.target ? "" : sources.some(({ canComment }) => canComment) ? this.texts.selectWords : this.texts.commentNotAllowed;
             return;
         }
         const active = activeElement(this.ownerDocument);
         this.#origin = adaptersOf(active)[0] ?? active;
-        this.#dropEmptyDrafts();
-        const lost = this.#drafts.all.find(({ key, subject }) => !subject.target && !subject.range?.() && (choices[0]!.comments.internal || !subject.comments.internal)
-            && !this.#items.some((item) => item.key === key));
-        const draft = lost ? Object.assign(lost, { subject: choices[0], choices, error: undefined }) : this.#newThread(choices);
-        this.#select(undefined, draft.key);
-        this.#focus(draft);
-    }
-
-    #write(item: Item, comment: Comment | undefined, isFollowUp = false): void {
-        // A reply that the user has begun keeps its words and its audience.
-        const begun = !comment && this.#drafts.all.find(({ key, commentId }) => key === item.key && commentId === undefined);
-        this.#select(item);
-        if (begun) {
-            this.#focus(Object.assign(begun, { isFollowUp: false }));
-            return;
-        }
-        const [comments, quote, target] = [item.comments!, item.thread?.quote ?? "", item.thread?.target];
-        const range = item.suggestion ? wordsOfThread(anchorsOf.get(comments)!.characters, item.range()!) : item.range();
-        const subject = target ? { comments, quote, target, element: this.#places.elementOf(item) } : holdWords(comments, range) ?? { comments, quote };
-        this.#dropEmptyDrafts();
-        this.#focus(this.#drafts.add({ key: item.key, subject, isFollowUp, commentId: comment?.id, body: comment?.body ?? "", mentions: comment?.mentions ?? [] }));
+        this.#writing.start(choices);
     }
 
     #focus(draft: Draft): void {
@@ -545,23 +408,6 @@ export class ThreadsElement extends BaseElement implements ThreadsProperties {
             this.#layout.reveal(composer?.element);
             composer?.input.focus({ preventScroll: true });
         };
-    }
-
-    #send(item: Item, draft: Draft): void {
-        const id = this.#drafts.send(draft, item);
-        if (id === undefined) {
-            return;
-        }
-        // A user who expects Enter to begin a line goes on typing, so the focus stays in a box.
-        const { sources, suggestions } = this.#places;
-        const sent = [...itemsOf(sources, this.target ? [] : suggestions, undefined).values()].find((each) => hasId(each, id))!;
-        if (this.target && draft.choices) {
-            this.#select(sent);
-            this.#offerTarget();
-            this.#focus(this.#drafts.all.findLast(({ choices }) => choices) ?? draft);
-        } else {
-            this.#write(sent, undefined, true);
-        }
     }
 
     #end(draft: Draft): void {
