@@ -29,6 +29,20 @@ class SaveButtonIT extends SavingForms {
     }
 
     @Test
+    void aSaveThatHasWaitedDoesNotTakeTheFocusFromAnotherControl() throws IOException {
+        show("<form><fieldset data-thalweg-save>" + FIELDS + BUTTONS + "</fieldset>" + ROWS + "</form>");
+        ada.evaluate("container.disconnect()");
+        enter(field("title"), "Spades");
+        enter(field("budget"), "x");
+        type(field("article"), "ha");
+        ada.evaluate("void container.connect()");
+
+        assertThat(button("Save")).not().hasAttribute("aria-busy", "true");
+        assertThat(field("article")).isFocused();
+        assertEquals("saw", ada.evaluate("order.lines[0].article"));
+    }
+
+    @Test
     void changesWaitAndAreOneEdit() throws IOException {
         show(FORM);
         type(field("title"), "Spades");
