@@ -157,6 +157,27 @@ class DependentSelectsIT extends SavingForms {
         assertQuiet("Germany/");
     }
 
+    @Test
+    void theOtherFieldCanBeAComponent() throws IOException {
+        show("components");
+        ada.evaluate("""
+                () => {
+                    const form = document.body.appendChild(document.createElement("form"));
+                    form.innerHTML = "<select name=city id=city data-name=address.city><option>Ulm</select>";
+                    bindForm(form, { container, value: order, careful: true });
+                }""");
+        ada.locator("#urgent").click();
+        editElsewhere("order.title = 'Italy'");
+        ada.evaluate("city.innerHTML = '<option>Pisa'");
+        assertThat(field("city")).hasValue("");
+
+        ada.evaluate("city.innerHTML = '<option>Ulm'");
+        assertThat(field("city")).hasValue("Ulm");
+        ada.locator("#urgent").click();
+        ada.evaluate("city.innerHTML = '<option>Pisa'");
+        assertThat(errors()).hasText(UNFINISHED);
+    }
+
     /* With the manual's lines for Select2, the listeners of jQuery run before the native event. */
     @Test
     void aWidgetMayReportItsChangeAfterTheEmptiedSelect() throws IOException {
