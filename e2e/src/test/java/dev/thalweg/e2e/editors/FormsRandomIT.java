@@ -35,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,7 +53,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
  * React with MUI, and Vue. Between two keys, the other user edits, adds, moves and removes rows. Whenever a page says "Saved", the
  * service has accepted all that it shows. No field gets a value that its user has not intended and finished. In the end,
  * each intended value has been in the document, or its author has replaced it or sees that it is not saved. Where a page has
- * Save and Cancel, a value is finished only by Save or Enter.
+ * Save and Cancel, a value is finished only by Save or Enter. The rule accepts some titles and amounts only together.
  *
  * <p>{@code -Dthalweg.forms.first} and {@code -Dthalweg.forms.cases} choose the seeds. A seed does not fix the timing.
  */
@@ -116,9 +117,15 @@ class FormsRandomIT {
         return value.value().matches(".*\\d{3}3");
     }
 
-    /** Whether both the form and the rule accept a value. */
+    /** Whether a value is half of a pair, such as the title t1019 with the amount 1019. */
+    private static boolean isPaired(Value value) {
+        return value.key().startsWith("/") && value.value().matches("t?\\d{3}9");
+    }
+
+    /** Whether both the form and the rule accept a value by itself. */
     static boolean isValid(Value value) {
-        return !isForbidden(value) && (!isNumber(value.key()) || value.value().matches("\\d{1,9}"));
+        return !isForbidden(value) && !isPaired(value)
+                && (!isNumber(value.key()) || value.value().matches("\\d{1,9}"));
     }
 
     private boolean isOfNewRow(Value value) {
@@ -126,10 +133,16 @@ class FormsRandomIT {
     }
 
     private void check(Edit<Parts> edit) {
-        List<Value> changed = new ArrayList<>(edit.after().order().root().value().values());
+        Order order = edit.after().order().root().value();
+        List<Value> changed = new ArrayList<>(order.values());
         changed.removeIf(accepted::contains);
         changed.stream().filter(value -> isText(value.key()) && !finished.contains(value) && !isOfNewRow(value))
                 .forEach(unintended::add);
+        Optional<Value> half = changed.stream().filter(FormsRandomIT::isPaired).findFirst();
+        if (half.isPresent() && !order.title().equals("t" + order.amount())) {
+            edit.reject(half.get().key().substring(1), "row-invalid-value", "Only together");
+            return;
+        }
         changed.stream().filter(FormsRandomIT::isForbidden).findFirst().ifPresentOrElse(value -> {
             if (value.key().startsWith("/")) {
                 edit.reject(value.key().substring(1), "Not this one");
@@ -199,7 +212,8 @@ class FormsRandomIT {
                 boolean withStore = random.nextInt(3) > 0;
                 String token = new TokenIssuer(TENANT, KEY).sign(id,
                         JsonObject.of("id", JsonValue.of(user.name), "name", JsonValue.of(user.name)), Scopes.ALL);
-                user.isCareful = random.nextBoolean();
+                // Even a single seed must reach a repetition.
+                user.isCareful = random.nextBoolean() || seed == 0 && user == users.getFirst();
                 user.hasSave = user == users.getFirst() ? seed % 5 == 2 : seed % 2 == 0;
                 String options = (user.isCareful ? "&careful" : "") + (user.hasSave ? "&save" : "");
                 steps.add(user.name + " opens " + page + options + (withStore ? " with a store" : ""));
@@ -207,6 +221,7 @@ class FormsRandomIT {
                         accepted, finished);
                 user.awaitRights(false);
             }
+            users.stream().filter(user -> user.isCareful || user.hasSave).forEach(this::savePair);
             for (int i = 0; i < STEPS; i++) {
                 FormUser user = users.get(random.nextInt(2));
                 user.lookPastNotice();
@@ -312,6 +327,21 @@ class FormsRandomIT {
                 (isNumber(key) ? "" : "t") + ++typed + List.of("5", "5", "5", "7", "3", "x").get(random.nextInt(6)));
     }
 
+    private List<Value> newPair() {
+        typed++;
+        return List.of(new Value("/title", "t" + typed + "9"), new Value("/amount", typed + "9"));
+    }
+
+    /** While nothing disturbs the user, a pair must be saved: by the Save button, or else by a repetition. */
+    private void savePair(FormUser user) {
+        List<Value> pair = newPair();
+        assertThat(user.hits(user.look().controls().getFirst())).as("%s is in the title", user.name).isTrue();
+        enter(user, pair, "Enter", false);
+        await(user.name + " saves " + pair).atMost(Duration.ofSeconds(30)).pollInSameThread()
+                .until(() -> user.look().status().equals("Saved") && accepted.containsAll(pair));
+        otherThan(user).receiveFrom(user);
+    }
+
     /** Replaces a value, and perhaps that of the next control. After the first click, the user does not look at the page. */
     private void replace(FormUser user, Predicate<String> keys, boolean isDisturbed) {
         Element control = pick(user.lookPastNotice().controls().stream()
@@ -329,8 +359,13 @@ class FormsRandomIT {
         if (!isNumber(key) && random.nextBoolean()) {
             values.add(newValue(key.replace("/title", "/amount").replace("/article", "/count")));
         }
-        boolean doubleClicks = random.nextBoolean();
         String end = List.of("Enter", "Tab", "Enter", "Escape", "", "").get(random.nextInt(isDisturbed ? 6 : 2));
+        enter(user, key.equals("/title") && random.nextBoolean() ? newPair() : values, end, isDisturbed);
+    }
+
+    /** Types values into the control with the focus and the next one, and then presses a key unless that is empty. */
+    private void enter(FormUser user, List<Value> values, String end, boolean isDisturbed) {
+        boolean doubleClicks = random.nextBoolean();
         log(user, (doubleClicks ? "double-clicks" : "selects") + " and types " + values + " " + end);
         List<Runnable> acts = new ArrayList<>();
         acts.add(doubleClicks ? user::clickAgain : () -> user.page.keyboard().press("Control+a"));
