@@ -1215,6 +1215,8 @@ export interface RestoreResult {
   sequenceNumber: number;
   /** Each thing that differs and was not restored. */
   omitted: string[];
+  /** True if it has made no edit. */
+  unchanged?: boolean;
 }
 
 /** What a user can do in a tenant. Each role includes the earlier ones. */
