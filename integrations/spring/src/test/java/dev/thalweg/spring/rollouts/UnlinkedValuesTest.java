@@ -31,20 +31,17 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiConsumer;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.web.client.RestClient;
 
 /** The second release of an application no longer shares a field, a field of its rows, and two texts. */
 @Tag("slow")
-@ExtendWith(OutputCaptureExtension.class)
 class UnlinkedValuesTest {
     @Entity(name = "Employee")
     static class Employee {
@@ -84,6 +81,7 @@ class UnlinkedValuesTest {
     private static final List<String> SECRETS = List.of("IBAN-4711", "Appendicitis", "Unpunctual");
 
     private final Installation installation = new Installation();
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
     @TempDir
     private Path folder;
     private int port;
@@ -97,8 +95,16 @@ class UnlinkedValuesTest {
 
     private void deploy(RowLink link, BiConsumer<RowLink, ThalwegClient> steps) {
         installation.application(folder, port).withBean(RowLink.class, () -> link).run(context -> {
-            LoggingSystem.get(getClass().getClassLoader()).setLogLevel(RowLink.class.getName(), LogLevel.WARN);
-            steps.accept(link, context.getBean(ThalwegClient.class));
+            // Whether the log reaches the console depends on the applications that have run in this JVM.
+            Logger log = Logger.getLogger(RowLink.class.getName());
+            log.setLevel(Level.WARNING);
+            log.setFilter(entry -> warnings.add(entry.getMessage()));
+            try {
+                steps.accept(link, context.getBean(ThalwegClient.class));
+            } finally {
+                log.setFilter(null);
+                log.setLevel(null);
+            }
         });
     }
 
@@ -109,7 +115,7 @@ class UnlinkedValuesTest {
     }
 
     @Test
-    void theyStayWithAWarningUntilTheApplicationRemovesThem(CapturedOutput log) throws IOException {
+    void theyStayWithAWarningUntilTheApplicationRemovesThem() throws IOException {
         port = ChildProcess.freePort();
         deploy(RowLink.of("employee-", type(First.Form.class, "appraisal", "biography"), First.Form.class,
                 Employee.class).text("appraisal").html("biography"), (link, backend) -> {
@@ -122,14 +128,14 @@ class UnlinkedValuesTest {
                         assertThat(link.prepare(key)).isPresent();
                     }
                 });
-        assertThat(log.getAll()).doesNotContain("removeUnlinked");
+        assertThat(warnings).isEmpty();
 
         DocumentType<Container> second = DocumentType.of(type(Second.Form.class).schema());
         deploy(RowLink.of("employee-", type(Second.Form.class), Second.Form.class, Employee.class), (link, backend) -> {
             try (var open = result(backend.openExisting(link.prepare(1).orElseThrow(), second))) {
                 assertThat(link.prepare(2)).isPresent();
                 assertThat(open.read(UnlinkedValuesTest::content)).contains(SECRETS);
-                assertThat(log.getAll().lines().filter(line -> line.contains("removeUnlinked"))
+                assertThat(warnings.stream().filter(line -> line.contains("removeUnlinked"))
                         .map(line -> line.replaceFirst(".* still has (the \\w+ [\\w.]+),.*", "$1")))
                         .containsExactlyInAnyOrder("the field account", "the field absences.cause",
                                 "the text appraisal", "the text biography");
