@@ -11,6 +11,7 @@ import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.SharedDocument;
+import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.schema.DocumentType;
@@ -39,6 +40,21 @@ class ForeignRefreshTest {
         return result(service.client(new DocumentAccess("acme", JsonObject.of("id", JsonValue.of("other")),
                 List.of(Scopes.READ, Scopes.WRITE, Scopes.MANAGE, WriteThrough.REFRESH, "linked:" + parts)))
                 .openExisting("item-1", TYPE));
+    }
+
+    @Test
+    void aReleaseCanEvenRenameThePartWithTheRecord(@TempDir Path folder) {
+        Installation installation = new Installation();
+        for (String part : List.of("form", "fields")) {
+            var type = DocumentType.of(parts -> parts.tree(part, TreeTypes.of("shop", Form.class)));
+            RowLink link = RowLink.of("item-", type, Form.class, Release.Item.class);
+            installation.application(folder, 0).withBean(RowLink.class, () -> link).run(context -> {
+                installation.sql.update("merge into item (id, version, title, due) values (1, 0, ?, '2030-05-06')", part);
+                String title = result(context.getBean(ThalwegClient.class).read(link.prepare(1).orElseThrow(), type,
+                        form -> form.root().value().title()));
+                assertThat(title).isEqualTo(part);
+            });
+        }
     }
 
     @Test

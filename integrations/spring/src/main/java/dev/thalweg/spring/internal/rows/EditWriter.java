@@ -46,6 +46,10 @@ final class EditWriter {
      * reject even the edits of unchanged fields.
      */
     Decision admit(Submission submission, Replica.Batch batch, boolean isRefresh) {
+        if (isRefresh && addsPart(batch)) {
+            // That may be the tree.
+            return Decision.ACCEPT;
+        }
         Shown shown = batch.replica().companion(Shown.class, replica -> new Shown(
                 tree.read(replica.container(), null, Set.of()), tree.conflicts(replica.container()).isEmpty()));
         return !isRefresh && (shown.rows == null || !shown.fits) && polls.rebuildSoon(submission.document())
