@@ -31,6 +31,11 @@ record Author(Authentication authentication, @Nullable Locale locale, boolean is
                 isApplication);
     }
 
+    /** Returns the user's id. The name of the principal that the option {@code author} makes of it need not be stable. */
+    String id() {
+        return authentication.getName();
+    }
+
     private static Set<String> authorities(TokenClaims claims) {
         try {
             return Authorities.in(claims.scopes());

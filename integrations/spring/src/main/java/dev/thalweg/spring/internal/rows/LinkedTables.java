@@ -139,7 +139,7 @@ final class LinkedTables {
         Contended contended = new Contended();
         try {
             form.committed(transactions.write(document, author,
-                    () -> write(document, edit, author.locale(), form.normalized(), form.texts(), contended)));
+                    () -> write(document, edit, author, form.normalized(), form.texts(), contended)));
             return Decision.ACCEPT;
         } catch (RuntimeException e) {
             Failures.cause(e, TextColumns.Outdated.class).ifPresent(outdated -> {
@@ -159,15 +159,16 @@ final class LinkedTables {
         }
     }
 
-    private NormalizedValues write(DocumentKey document, Difference edit, @Nullable Locale locale,
+    private NormalizedValues write(DocumentKey document, Difference edit, Author author,
             NormalizedValues normalized, TextColumns texts, Contended contended) {
+        Locale locale = author.locale();
         if (validation != null) {
             validation.check(edit, locale);
         }
         String key = key(document);
         RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
         Merge merge = store.lock(document.tenantId(), key, contended,
-                rows -> new Merge(edit, keys.identify(existing(rows)), keys, normalized, texts));
+                rows -> new Merge(edit, author, keys.identify(existing(rows)), keys, normalized, texts));
         if (merge.isEmpty()) {
             return normalized;
         }

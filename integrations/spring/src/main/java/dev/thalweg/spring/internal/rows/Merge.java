@@ -37,6 +37,7 @@ final class Merge {
     /** The values that the store has written for other code than the edit, such as a hook. It adds them in the write. */
     final Set<Difference.Cell> sideEffects = new HashSet<>();
     private final Difference edit;
+    private final Author author;
     private final RowKeys keys;
     private final NormalizedValues normalized;
     private final TextColumns texts;
@@ -46,8 +47,9 @@ final class Merge {
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Row root, RowKeys keys, NormalizedValues normalized, TextColumns texts) {
+    Merge(Difference edit, Author author, Row root, RowKeys keys, NormalizedValues normalized, TextColumns texts) {
         this.edit = edit;
+        this.author = author;
         this.root = root;
         this.keys = keys;
         this.normalized = normalized;
@@ -115,7 +117,7 @@ final class Merge {
         } else if (column.text != null) {
             Table.Text text = column.text;
             String value = texts.edited(text, before.text(text), cell.row().text(text), row.text(text),
-                    edit.restores);
+                    author.id(), edit.restores);
             if (value != null) {
                 row.set(column, value);
                 updates.add(new Difference.Cell(row, column));

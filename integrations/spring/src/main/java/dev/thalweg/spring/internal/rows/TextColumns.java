@@ -19,8 +19,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.springframework.security.core.Authentication;
-import org.springframework.security.core.context.SecurityContextHolder;
 
 /** Tells whether the texts of one document stand for the values of their columns, and finds their new values. Thread-safe. */
 /*
@@ -117,11 +115,12 @@ final class TextColumns {
     /**
      * Returns the value to write for an edited text, or null if the column has it, as for an edit that a client repeats.
      *
+     * @param user the id of the author, whose undo gets back the markup that they have removed
      * @throws Rejected if that would damage the column
      * @throws Outdated if it would revert a change of other code
      */
     @Nullable
-    String edited(Table.Text text, String before, String after, String value, boolean restores) {
+    String edited(Table.Text text, String before, String after, String value, String user, boolean restores) {
         Pair pair = agreeing(text, before, value);
         if (pair == null) {
             if (agreeing(text, after, value) != null) {
@@ -140,7 +139,7 @@ final class TextColumns {
         } else if (text.format().hasAttachments(after)) {
             throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
         }
-        TextFormat.Written written = pair.writer.write(value, before, after, user(), restores);
+        TextFormat.Written written = pair.writer.write(value, before, after, user, restores);
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {
@@ -152,12 +151,6 @@ final class TextColumns {
         }
         note(text, after, written.value(), new Pair(written.next(), null));
         return written.value().equals(value) && !value.equals(after) ? null : written.value();
-    }
-
-    /* The transaction of a write runs as the author of its edit. */
-    private static String user() {
-        Authentication author = SecurityContextHolder.getContext().getAuthentication();
-        return author == null ? "" : author.getName();
     }
 
     /** Notes what the hooks of a write have made of the texts that it has changed. */
