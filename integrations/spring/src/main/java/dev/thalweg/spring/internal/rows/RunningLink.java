@@ -34,8 +34,7 @@ final class RunningLink implements LinkDefinition.Running {
         this.threads = threads;
         prefix = link.prefix;
         onlyTenant = hasTenants ? null : service.tenant();
-        // The link must decide before the service gives up on it.
-        long millis = service.server().replicas().limits().get(Limit.CHECK_TIME) * 4 / 5;
+        long millis = TimeLimit.within(service.server().replicas().limits().get(Limit.CHECK_TIME)).millis();
         tables = new LinkedTables(link, context, threads, millis);
         LinkedTree tree = new LinkedTree(link, tables.root);
         texts = tree.texts;

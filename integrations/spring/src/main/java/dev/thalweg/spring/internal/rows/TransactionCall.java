@@ -70,7 +70,7 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
-        return result.get(link.millis, TimeUnit.MILLISECONDS);
+        return result.get(link.limit.millis(), TimeUnit.MILLISECONDS);
     }
 
     final synchronized RuntimeException abandon() {
@@ -78,7 +78,7 @@ class TransactionCall<T> implements TransactionOperations {
         if (waiting != null) {
             waiting.interrupt();
         }
-        return new QueryTimeoutException("the database has not answered within " + link.millis + " ms");
+        return new QueryTimeoutException("the database has not answered within " + link.limit.millis() + " ms");
     }
 
     /** Lets {@link #abandon} interrupt this thread. Throws if the call is abandoned already. */
@@ -154,7 +154,7 @@ class TransactionCall<T> implements TransactionOperations {
         for (int attempt = 1;; attempt++) {
             Database database = database();
             try {
-                return transaction(database.definition(use, link.millis), status -> {
+                return transaction(database.definition(use, link.limit.millis()), status -> {
                     database.statements(use).forEach(link.jdbc::execute);
                     return attempt();
                 });

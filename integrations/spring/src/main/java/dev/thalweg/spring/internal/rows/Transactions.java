@@ -28,7 +28,7 @@ final class Transactions {
     final @Nullable Function<Authentication, Authentication> principals;
     final DataSource source;
     final LinkThreads threads;
-    final long millis;
+    final TimeLimit limit;
     final boolean needsKeys;
     final Database.Use writes;
     final WriteOrder order;
@@ -44,7 +44,7 @@ final class Transactions {
         scope = link.tenantScope == null ? (tenant, work) -> work.run() : link.tenantScope;
         principals = link.author;
         this.threads = threads;
-        this.millis = millis;
+        limit = new TimeLimit(millis);
         this.needsKeys = needsKeys;
         writes = link.source instanceof LinkDefinition.Entity ? Database.Use.WRITE_ENTITIES : Database.Use.WRITE_ROWS;
         order = new WriteOrder(millis);

@@ -42,10 +42,10 @@ final class WriteCall<T> extends TransactionCall<T> {
             var unused = abandon();
             if (committing != null) {
                 // If the edit were deferred, the client would send the same words again.
-                return result.get(link.millis / 8, TimeUnit.MILLISECONDS);
+                return result.get(link.limit.commitMillis(), TimeUnit.MILLISECONDS);
             }
             // A hook that is only a little late gets an ordinary rollback, which keeps the connection.
-            CompletableFuture.delayedExecutor(link.millis / 2, TimeUnit.MILLISECONDS, link.threads.calls)
+            CompletableFuture.delayedExecutor(link.limit.rollbackMillis(), TimeUnit.MILLISECONDS, link.threads.calls)
                     .execute(this::abort);
             return result.get(0, TimeUnit.MILLISECONDS);
         }
@@ -63,7 +63,7 @@ final class WriteCall<T> extends TransactionCall<T> {
             Objects.requireNonNull(turn).overdue();
             releasePermit();
             LOG.log(Level.WARNING, "The link '" + link.prefix + "' has ended the transaction of an edit of " + document
-                    + ", because a hook or the database has exceeded the time limit of " + link.millis + " ms", place);
+                    + ", because a hook or the database has exceeded the time limit of " + link.limit.millis() + " ms", place);
         }
     }
 
