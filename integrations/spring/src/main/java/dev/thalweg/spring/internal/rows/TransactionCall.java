@@ -38,7 +38,7 @@ class TransactionCall<T> implements TransactionOperations {
     private static final int MAX_ATTEMPTS = 4;
     private static final String ACTIVE_TRANSACTION = "25001";
 
-    final Transactions link;
+    final Transactions transactions;
     final CompletableFuture<T> result = new CompletableFuture<>();
     private final String tenantId;
     private final Database.Use use;
@@ -48,8 +48,8 @@ class TransactionCall<T> implements TransactionOperations {
     private @Nullable Thread waiting;
     private boolean abandoned;
 
-    TransactionCall(Transactions link, String tenantId, Database.Use use, Supplier<T> work) {
-        this.link = link;
+    TransactionCall(Transactions transactions, String tenantId, Database.Use use, Supplier<T> work) {
+        this.transactions = transactions;
         this.tenantId = tenantId;
         this.use = use;
         this.work = work;
@@ -57,7 +57,7 @@ class TransactionCall<T> implements TransactionOperations {
 
     final T await() {
         try {
-            link.threads.calls.execute(this::run);
+            transactions.threads.calls.execute(this::run);
             return awaitResult();
         } catch (ExecutionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e.getCause());
@@ -70,7 +70,7 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     T awaitResult() throws ExecutionException, InterruptedException, TimeoutException {
-        return result.get(link.limit.millis(), TimeUnit.MILLISECONDS);
+        return result.get(transactions.limit.millis(), TimeUnit.MILLISECONDS);
     }
 
     final synchronized RuntimeException abandon() {
@@ -78,7 +78,7 @@ class TransactionCall<T> implements TransactionOperations {
         if (waiting != null) {
             waiting.interrupt();
         }
-        return new QueryTimeoutException("the database has not answered within " + link.limit.millis() + " ms");
+        return new QueryTimeoutException("the database has not answered within " + transactions.limit.millis() + " ms");
     }
 
     /** Lets {@link #abandon} interrupt this thread. Throws if the call is abandoned already. */
@@ -99,13 +99,13 @@ class TransactionCall<T> implements TransactionOperations {
     private void run() {
         try {
             authenticate();
-            link.scope.accept(tenantId, () -> result.complete(withPermit()));
+            transactions.scope.accept(tenantId, () -> result.complete(withPermit()));
             if (!result.isDone()) {
                 throw new IllegalStateException("the tenantScope has not run the transaction");
             }
         } catch (Throwable e) {
             if (!result.completeExceptionally(e)) {
-                LOG.log(Level.WARNING, "Code that runs after a commit of the link '" + link.prefix + "' has failed", e);
+                LOG.log(Level.WARNING, "Code that runs after a commit of the link '" + transactions.prefix + "' has failed", e);
             }
         } finally {
             SecurityContextHolder.clearContext();
@@ -120,19 +120,19 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     T withPermit() {
-        ConnectionLimits.Permits permits = link.threads.connections.of(link.source);
+        ConnectionLimits.Permits permits = transactions.threads.connections.of(transactions.source);
         beginWaiting();
         try {
             permit.set(acquire(permits));
         } catch (InterruptedException e) {
-            link.threads.listeners.connectionsExhausted();
+            transactions.threads.listeners.connectionsExhausted();
             throw new QueryTimeoutException("all connections of the links are in use", e);
         }
         try {
             requireNotAbandoned();
             return attempts();
         } finally {
-            link.threads.listeners.end();
+            transactions.threads.listeners.end();
             releasePermit();
         }
     }
@@ -154,8 +154,8 @@ class TransactionCall<T> implements TransactionOperations {
         for (int attempt = 1;; attempt++) {
             Database database = database();
             try {
-                return transaction(database.definition(use, link.limit.millis()), status -> {
-                    database.statements(use).forEach(link.jdbc::execute);
+                return transaction(database.definition(use, transactions.limit.millis()), status -> {
+                    database.statements(use).forEach(transactions.jdbc::execute);
                     return attempt();
                 });
             } catch (RuntimeException e) {
@@ -164,7 +164,7 @@ class TransactionCall<T> implements TransactionOperations {
                 } else if (database.isolatesBySql() && Failures.cause(e, SQLException.class)
                         .filter(cause -> ACTIVE_TRANSACTION.equals(cause.getSQLState())).isPresent()) {
                     // The application begins its transactions with a query, after which the level is fixed.
-                    link.databases.put(tenantId, database.isolatingByJdbc());
+                    transactions.databases.put(tenantId, database.isolatingByJdbc());
                 } else if (attempt >= MAX_ATTEMPTS || !Failures.isRace(e)) {
                     throw e;
                 }
@@ -177,13 +177,13 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     private Database database() {
-        Database database = link.databases.get(tenantId);
+        Database database = transactions.databases.get(tenantId);
         if (database == null) {
-            database = execute(status -> Database.of(link.jdbc));
-            if (link.needsKeys) {
-                RowKeys.createTable(link.sql, this, database.product());
+            database = execute(status -> Database.of(transactions.jdbc));
+            if (transactions.needsKeys) {
+                RowKeys.createTable(transactions.sql, this, database.product());
             }
-            link.databases.put(tenantId, database);
+            transactions.databases.put(tenantId, database);
         }
         return database;
     }
@@ -194,7 +194,7 @@ class TransactionCall<T> implements TransactionOperations {
     }
 
     private <V> V transaction(TransactionDefinition definition, TransactionCallback<V> body) {
-        TransactionTemplate template = new TransactionTemplate(link.manager, definition);
+        TransactionTemplate template = new TransactionTemplate(transactions.manager, definition);
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
         AtomicReference<@Nullable RuntimeException> first = new AtomicReference<>();
         beginWaiting();

@@ -28,8 +28,8 @@ final class WriteCall<T> extends TransactionCall<T> {
     private ConnectionLimits.@Nullable Permits pool;
     private boolean usesReserve;
 
-    WriteCall(Transactions link, DocumentKey document, Author author, Supplier<T> work) {
-        super(link, document.tenantId(), link.writes, work);
+    WriteCall(Transactions transactions, DocumentKey document, Author author, Supplier<T> work) {
+        super(transactions, document.tenantId(), transactions.writes, work);
         this.document = document;
         this.author = author;
     }
@@ -42,10 +42,10 @@ final class WriteCall<T> extends TransactionCall<T> {
             var unused = abandon();
             if (committing != null) {
                 // If the edit were deferred, the client would send the same words again.
-                return result.get(link.limit.commitMillis(), TimeUnit.MILLISECONDS);
+                return result.get(transactions.limit.commitMillis(), TimeUnit.MILLISECONDS);
             }
             // A hook that is only a little late gets an ordinary rollback, which keeps the connection.
-            CompletableFuture.delayedExecutor(link.limit.rollbackMillis(), TimeUnit.MILLISECONDS, link.threads.calls)
+            CompletableFuture.delayedExecutor(transactions.limit.rollbackMillis(), TimeUnit.MILLISECONDS, transactions.threads.calls)
                     .execute(this::abort);
             return result.get(0, TimeUnit.MILLISECONDS);
         }
@@ -62,8 +62,8 @@ final class WriteCall<T> extends TransactionCall<T> {
         if (connection.abort()) {
             Objects.requireNonNull(turn).overdue();
             releasePermit();
-            LOG.log(Level.WARNING, "The link '" + link.prefix + "' has ended the transaction of an edit of " + document
-                    + ", because a hook or the database has exceeded the time limit of " + link.limit.millis() + " ms", place);
+            LOG.log(Level.WARNING, "The link '" + transactions.prefix + "' has ended the transaction of an edit of " + document
+                    + ", because a hook or the database has exceeded the time limit of " + transactions.limit.millis() + " ms", place);
         }
     }
 
@@ -75,7 +75,7 @@ final class WriteCall<T> extends TransactionCall<T> {
     @Override
     T withPermit() {
         beginWaiting();
-        try (WriteOrder.Turn admitted = link.order.admit(document, author.isApplication())) {
+        try (WriteOrder.Turn admitted = transactions.order.admit(document, author.isApplication())) {
             turn = admitted;
             return super.withPermit();
         } catch (InterruptedException e) {
@@ -92,14 +92,14 @@ final class WriteCall<T> extends TransactionCall<T> {
 
     /* Listeners that wait for edits of the application would never return their connections. */
     private boolean isStalled() {
-        return Objects.requireNonNull(pool).regular().availablePermits() == 0 && link.threads.listeners.isStuck();
+        return Objects.requireNonNull(pool).regular().availablePermits() == 0 && transactions.threads.listeners.isStuck();
     }
 
     @Override
     T attempts() {
-        if (link.principals != null) {
+        if (transactions.principals != null) {
             SecurityContextHolder.setContext(new SecurityContextImpl(Objects.requireNonNull(
-                    link.principals.apply(author.authentication()), "the option author has returned null")));
+                    transactions.principals.apply(author.authentication()), "the option author has returned null")));
         }
         thread = Thread.currentThread();
         return super.attempts();
@@ -109,9 +109,9 @@ final class WriteCall<T> extends TransactionCall<T> {
     @Override
     T attempt() {
         committing = null;
-        boolean hasEntities = link.writes == Database.Use.WRITE_ENTITIES;
+        boolean hasEntities = transactions.writes == Database.Use.WRITE_ENTITIES;
         if (hasEntities) {
-            JpaCommits.afterCompletion(link.manager, this::completed);
+            JpaCommits.afterCompletion(transactions.manager, this::completed);
         }
         register(new TransactionSynchronization() {
             @Override
@@ -131,11 +131,11 @@ final class WriteCall<T> extends TransactionCall<T> {
         });
         // Without callbacks, nothing would tell when the connection returns to its pool.
         if (TransactionSynchronizationManager.isSynchronizationActive()) {
-            connection.begin(link.source);
+            connection.begin(transactions.source);
         }
         T value = super.attempt();
         if (hasEntities) {
-            JpaCommits.beforeCommit(link.manager, () -> beginCommit(value));
+            JpaCommits.beforeCommit(transactions.manager, () -> beginCommit(value));
         } else {
             register(new TransactionSynchronization() {
                 @Override
@@ -169,7 +169,7 @@ final class WriteCall<T> extends TransactionCall<T> {
                         + " those of earlier edits, because slow listeners hold all connections of the links. Run"
                         + " these in the background, for example with @Async");
             }
-            link.threads.listeners.begin(link.prefix);
+            transactions.threads.listeners.begin(transactions.prefix);
         }
     }
 }
