@@ -180,9 +180,9 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
     public List<String> prepare(@Nullable String tenantId, String documentId, List<String> scopes,
             boolean endsRequest) {
         RunningLink link = linkOf(documentId);
-        if (link != null && endsRequest && LinkedTables.HAS_JPA) {
+        if (link != null && endsRequest) {
             // Otherwise such requests can hold all connections while each waits for a second one.
-            OpenInView.releaseConnections();
+            RequestConnections.release();
         }
         List<String> permitted = link == null ? scopes : link.prepare(
                 tenantId == null ? context.getBean(EmbeddedService.class).tenant() : tenantId, documentId, scopes);
