@@ -20,14 +20,19 @@ final class EditWriter {
 
     /** The rows that a replica shows. A replica is discarded if it has applied a batch that is refused. */
     private static final class Shown {
+        /** Null if the record cannot read a value. */
         @Nullable
         Row rows;
-        /** Whether its schema needs no rebuild. */
-        boolean fits;
+        /** Whether its schema differs from the record's by more than an upgrade. */
+        boolean schemaConflicts;
 
-        Shown(@Nullable Row rows, boolean fits) {
+        Shown(@Nullable Row rows, boolean schemaConflicts) {
             this.rows = rows;
-            this.fits = fits;
+            this.schemaConflicts = schemaConflicts;
+        }
+
+        boolean needsRebuild() {
+            return rows == null || schemaConflicts;
         }
     }
 
@@ -51,8 +56,8 @@ final class EditWriter {
             return Decision.ACCEPT;
         }
         Shown shown = batch.replica().companion(Shown.class, replica -> new Shown(
-                tree.read(replica.container(), null, Set.of()), tree.conflicts(replica.container()).isEmpty()));
-        return !isRefresh && (shown.rows == null || !shown.fits) && polls.rebuildSoon(submission.document())
+                tree.read(replica.container(), null, Set.of()), !tree.conflicts(replica.container()).isEmpty()));
+        return !isRefresh && shown.needsRebuild() && polls.rebuildSoon(submission.document())
                 ? AFTER_REFRESH : Decision.ACCEPT;
     }
 
@@ -79,20 +84,27 @@ final class EditWriter {
             throw new IllegalStateException("the link has started during the checks of this edit");
         });
         Container container = batch.replica().container();
-        boolean fits = tree.conflicts(container).isEmpty();
+        boolean schemaConflicts = !tree.conflicts(container).isEmpty();
         Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
-        if (isRefresh && (!fits || after == null && !tree.changes(container).isEmpty()
-                || author.contradicts(tree.texts.scope))) {
-            // This link writes all edits. If each release could rebuild the parts, they would alternate during a deployment.
+        if (isRefresh && wouldRevert(container, new Shown(after, schemaConflicts), author)) {
             return new Decision.Reject(Refresher.OTHER_RECORD);
         }
         Decision decision = isRefresh ? Decision.ACCEPT : write(submission, container, changes, shown.rows, after);
         if (decision instanceof Decision.Accept) {
             shown.rows = after;
-            shown.fits = fits;
-            polls.shows(submission.document(), fits ? after : null, isRefresh);
+            shown.schemaConflicts = schemaConflicts;
+            polls.shows(submission.document(), schemaConflicts ? null : after, isRefresh);
         }
         return decision;
+    }
+
+    /*
+     * Returns whether this link's next refresh would take back the one that has been applied. This link writes all edits,
+     * and if each release could rebuild the parts, they would alternate during a deployment.
+     */
+    private boolean wouldRevert(Container container, Shown refreshed, LinkedScope author) {
+        // The rows are also missing if a text cannot be exported, which no rebuild changes.
+        return author.contradicts(tree.texts.scope) || (refreshed.needsRebuild() && !tree.changes(container).isEmpty());
     }
 
     /* Returns an edited part that the author's release links, and that this one would not write in the same way. */
