@@ -49,7 +49,8 @@ class ForeignRefreshTest {
             var type = DocumentType.of(parts -> parts.tree(part, TreeTypes.of("shop", Form.class)));
             RowLink link = RowLink.of("item-", type, Form.class, Release.Item.class);
             installation.application(folder, 0).withBean(RowLink.class, () -> link).run(context -> {
-                installation.sql.update("merge into item (id, version, title, due) values (1, 0, ?, '2030-05-06')", part);
+                installation.sql.update("merge into item (id, version, title, due) values (1, 0, ?, '2030-05-06')",
+                        part);
                 String title = result(context.getBean(ThalwegClient.class).read(link.prepare(1).orElseThrow(), type,
                         form -> form.root().value().title()));
                 assertThat(title).isEqualTo(part);

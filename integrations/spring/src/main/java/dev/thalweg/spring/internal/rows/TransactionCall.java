@@ -105,7 +105,8 @@ class TransactionCall<T> implements TransactionOperations {
             }
         } catch (Throwable e) {
             if (!result.completeExceptionally(e)) {
-                LOG.log(Level.WARNING, "Code that runs after a commit of the link '" + transactions.prefix + "' has failed", e);
+                LOG.log(Level.WARNING,
+                        "Code that runs after a commit of the link '" + transactions.prefix + "' has failed", e);
             }
         } finally {
             SecurityContextHolder.clearContext();

@@ -45,7 +45,9 @@ final class WriteCall<T> extends TransactionCall<T> {
                 return result.get(transactions.limit.commitMillis(), TimeUnit.MILLISECONDS);
             }
             // A hook that is only a little late gets an ordinary rollback, which keeps the connection.
-            CompletableFuture.delayedExecutor(transactions.limit.rollbackMillis(), TimeUnit.MILLISECONDS, transactions.threads.calls)
+            CompletableFuture
+                    .delayedExecutor(transactions.limit.rollbackMillis(), TimeUnit.MILLISECONDS,
+                            transactions.threads.calls)
                     .execute(this::abort);
             return result.get(0, TimeUnit.MILLISECONDS);
         }
@@ -62,8 +64,11 @@ final class WriteCall<T> extends TransactionCall<T> {
         if (connection.abort()) {
             Objects.requireNonNull(turn).overdue();
             releasePermit();
-            LOG.log(Level.WARNING, "The link '" + transactions.prefix + "' has ended the transaction of an edit of " + document
-                    + ", because a hook or the database has exceeded the time limit of " + transactions.limit.millis() + " ms", place);
+            LOG.log(Level.WARNING,
+                    "The link '" + transactions.prefix + "' has ended the transaction of an edit of " + document
+                            + ", because a hook or the database has exceeded the time limit of "
+                            + transactions.limit.millis() + " ms",
+                    place);
         }
     }
 
@@ -92,7 +97,8 @@ final class WriteCall<T> extends TransactionCall<T> {
 
     /* Listeners that wait for edits of the application would never return their connections. */
     private boolean isStalled() {
-        return Objects.requireNonNull(pool).regular().availablePermits() == 0 && transactions.threads.listeners.isStuck();
+        return Objects.requireNonNull(pool).regular().availablePermits() == 0
+                && transactions.threads.listeners.isStuck();
     }
 
     @Override
