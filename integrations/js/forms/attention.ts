@@ -1,6 +1,7 @@
 // Estimates whether the user has seen a change. Users type without looking, but they look when they click, press Escape or pause.
 
 import type { Unsubscribe } from "../stores/store.js";
+import { capture } from "./listen.js";
 
 const PAUSE_MILLIS = 5000;
 
@@ -24,8 +25,6 @@ export const isReachedByKey = (element: Element | undefined): boolean => element
 
 /** Follows the user until the returned function is called. */
 export function watchAttention(): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    const types = ["keydown", "beforeinput", "keyup", "pointerdown", "focusin"];
     const record = (event: Event) => {
         const [{ type, key }, now] = [event as KeyboardEvent, performance.now()];
         if (type === "focusin") {
@@ -40,6 +39,5 @@ export function watchAttention(): Unsubscribe {
             isKeyDown ||= type === "keydown";
         }
     };
-    types.forEach((type) => page?.addEventListener(type, record, true));
-    return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+    return capture(["keydown", "beforeinput", "keyup", "pointerdown", "focusin"], record);
 }

@@ -1,6 +1,7 @@
 // Tells whether a key is taking the user through the values of a control, each of which the control reports as chosen.
 
 import type { Unsubscribe } from "../stores/store.js";
+import { capture } from "./listen.js";
 
 const RADIO = "[type=radio], [role=radio]";
 const BROWSABLE = `select, [role=combobox]:not(input), [type=number], [type=range], [role=slider], ${RADIO}`;
@@ -10,15 +11,12 @@ let pressed = "";
 
 /** Follows the keys of the page until the returned function is called. */
 export function watchBrowsing(): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    const types = ["keydown", "keyup", "pointerdown"];
     const record = (event: Event) => {
         const { type, key, altKey } = event as KeyboardEvent;
         const target = event.composedPath()[0] as Partial<Element>;
         pressed = type === "keydown" && !altKey && target.matches?.(key === " " ? "select" : BROWSABLE) ? key : "";
     };
-    types.forEach((type) => page?.addEventListener(type, record, true));
-    return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+    return capture(["keydown", "keyup", "pointerdown"], record);
 }
 
 /** @param begun whether earlier keys have changed the value. Only then is a space part of an option's name */

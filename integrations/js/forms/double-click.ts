@@ -3,6 +3,7 @@
 import { isActive } from "../internal/focus.js";
 import type { Unsubscribe } from "../stores/store.js";
 import { isGuarded } from "./guards.js";
+import { capture } from "./listen.js";
 import { wordAround } from "./merge.js";
 import { isTyping } from "./values.js";
 
@@ -27,8 +28,6 @@ function select(control: Element, clicks: number): void {
 
 /** Follows the clicks of the page until the returned function is called. */
 export function watchDoubleClicks(): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    const types = ["mousedown", "click"] as const;
     let first: { readonly control: Element; readonly place: string } | undefined;
     let hasMoved = false;
     const record = (event: MouseEvent) => {
@@ -47,6 +46,5 @@ export function watchDoubleClicks(): Unsubscribe {
             event.stopPropagation();
         }
     };
-    types.forEach((type) => page?.addEventListener(type, record, true));
-    return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+    return capture(["mousedown", "click"], record);
 }

@@ -1,6 +1,7 @@
 // Pressing the mouse button leaves a control. If its error appeared at once, the target of the click would move from under the pointer.
 
 import type { Unsubscribe } from "../stores/store.js";
+import { capture } from "./listen.js";
 
 /* Menus, dragging and disabled controls can keep `mouseup` from the page. */
 const MAX_PRESS_MILLIS = 1000;
@@ -18,8 +19,6 @@ function release(): void {
 
 /** Follows the mouse button until the returned function is called. A tap causes the same events. */
 export function watchPresses(): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    const types = ["keydown", "mouseup", "mousedown"];
     const record = (event: Event) => {
         // The listener of another caller must not end the press that has just begun.
         if (event !== latest?.deref()) {
@@ -31,8 +30,7 @@ export function watchPresses(): Unsubscribe {
             }
         }
     };
-    types.forEach((type) => page?.addEventListener(type, record, true));
-    return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+    return capture(["keydown", "mouseup", "mousedown"], record);
 }
 
 export const isPressed = (): boolean => waiting !== undefined;

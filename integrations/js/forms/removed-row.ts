@@ -8,6 +8,7 @@ import { typedValuesOf } from "../stores/typed.js";
 import type { Field } from "./field.js";
 import { isUserEvent } from "./focus.js";
 import type { Kept } from "./kept.js";
+import { capture } from "./listen.js";
 import { afterPress } from "./press.js";
 import { DISMISS, ROW_REMOVED } from "./problems.js";
 import type { Scope } from "./scope.js";
@@ -119,15 +120,12 @@ export class RemovedRows {
 
     /** Follows the focus until the returned function is called. */
     watch(): Unsubscribe {
-        const page = globalThis.document as Document | undefined;
-        const types = ["focusin", "click"];
         const record = (event?: Event) => {
             const active = activeElement();
             this.#path = event?.type === "click" && !active?.matches("input, textarea, select") ? [] : pathOf(active);
         };
         record();
-        types.forEach((type) => page?.addEventListener(type, record, true));
-        return () => types.forEach((type) => page?.removeEventListener(type, record, true));
+        return capture(["focusin", "click"], record);
     }
 
     /** Call it for the field with the focus, or for any field if there is none. The user may be on a button of its row. */

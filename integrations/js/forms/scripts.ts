@@ -1,9 +1,10 @@
 // Finds the values that scripts put into the controls of careful forms. An assignment causes no event, so the controls are read at
 // intervals and before the user's actions. The time of a change tells whether it is a value, or only the work of a mask or a formula.
 
-import type { Unsubscribe } from "../stores/store.js";
+import { all, type Unsubscribe } from "../stores/store.js";
 import type { ControlField } from "./controls.js";
 import type { Field } from "./field.js";
+import { capture } from "./listen.js";
 
 const INTERVAL_MILLIS = 400;
 /* How long a script may take to react to a new text, or to the user leaving a control. */
@@ -61,8 +62,6 @@ export class ScriptedValues {
 
     /** Follows the user until the returned function is called. */
     watch(): Unsubscribe {
-        const page = globalThis.document as Document | undefined;
-        const types = ["mousedown", "keydown", "click", "visibilitychange"];
         let timer: ReturnType<typeof setInterval> | undefined;
         const record = ({ type, isTrusted }: Event, target: Partial<Element>) => {
             if (type === "visibilitychange") {
@@ -82,10 +81,6 @@ export class ScriptedValues {
             }
         };
         const listener = (event: Event) => record(event, event.composedPath()[0] as Partial<Element>);
-        types.forEach((type) => page?.addEventListener(type, listener, true));
-        return () => {
-            clearInterval(timer);
-            types.forEach((type) => page?.removeEventListener(type, listener, true));
-        };
+        return all(capture(["mousedown", "keydown", "click", "visibilitychange"], listener), () => clearInterval(timer));
     }
 }

@@ -3,7 +3,8 @@
 // A widget that hides its input, as flatpickr does on phones and with altInput, is created after the binding, because hiding makes an
 // early change look like the rendered value. After a reload, flatpickr may show an unfinished text as another date, marked as not saved.
 
-import type { Unsubscribe } from "../stores/store.js";
+import { all, type Unsubscribe } from "../stores/store.js";
+import { capture } from "./listen.js";
 import type { Control } from "./values.js";
 
 /* Some widgets delay their event by up to 300 ms. */
@@ -42,8 +43,6 @@ export const isUpdating = (control: Element): boolean => updating.has(control);
 
 /** Calls a function shortly after clicks and the Enter key, by which users choose in widgets. Their popups can be anywhere. */
 export function afterGestures(listener: () => void): Unsubscribe {
-    const page = globalThis.document as Document | undefined;
-    const types = ["pointerup", "keyup"];
     let timer: ReturnType<typeof setTimeout> | undefined;
     const schedule = (event: Event) => {
         if (event.type === "pointerup" || (event as KeyboardEvent).key === "Enter") {
@@ -51,9 +50,5 @@ export function afterGestures(listener: () => void): Unsubscribe {
             timer = setTimeout(listener, EVENT_WAIT_MILLIS);
         }
     };
-    types.forEach((type) => page?.addEventListener(type, schedule, true));
-    return () => {
-        clearTimeout(timer);
-        types.forEach((type) => page?.removeEventListener(type, schedule, true));
-    };
+    return all(capture(["pointerup", "keyup"], schedule), () => clearTimeout(timer));
 }
