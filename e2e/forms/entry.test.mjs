@@ -14,7 +14,7 @@ const ENTRIES = {
     unfinished: { kind: "held", problem: UNFINISHED },
     "not-saved": { kind: "held", problem: BLOCKED },
 };
-const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.staged ? "staged" : entry.kind);
+const nameOf = (entry) => entry.problem?.code ?? entry.paused ?? (entry.verbatim ? "verbatim" : entry.kind);
 const rights = (enabled) => ({ type: "rights", enabled });
 const rejected = (problem, sent) => ({ type: "rejected", problem, sent: { text: "mine", chosen: false, seen: ["old"], ...sent } });
 const refresh = (value, { pinned = true, missing = false } = {}) => [
@@ -109,7 +109,7 @@ const CAREFUL_TABLE = {
 };
 
 const GROUPED_ENTRIES = {
-    staged: { kind: "editing", staged: true },
+    staged: { kind: "staged" },
     editing: ENTRIES.editing,
     invalid: ENTRIES.invalid,
     unfinished: ENTRIES.unfinished,
