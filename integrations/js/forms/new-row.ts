@@ -13,8 +13,9 @@ import { insertAfter, Note, separateRadios, setAttribute, setEnabled } from "./m
 import type { Answer, Problem } from "./options.js";
 import { keptOf } from "./origin.js";
 import { afterPress } from "./press.js";
-import { problemOf, REQUIRED, withoutEnter } from "./problems.js";
+import { REQUIRED, withoutEnter } from "./problems.js";
 import { answersTo, doubtOf } from "./questions.js";
+import { endsWithName } from "./rejections.js";
 import { asRendered, noteDefault, reset } from "./rendered.js";
 import { mentions } from "./sent.js";
 import { rowContent, rowSlot, type Slot } from "./sources.js";
@@ -226,26 +227,26 @@ export class NewRow {
         this.#sent = undefined;
     }
 
-    /** Puts a rejected row back into the controls unless the user has begun the next one, and returns whether it has. */
-    takeBack(rejected: RejectedEdit): boolean {
-        const { edits, field, code } = rejected;
+    /** Returns whether a rejection is that of the row that was added last, and the user has not begun the next one. */
+    canRefill({ edits, code }: RejectedEdit): boolean {
         const sent = this.#sent;
-        const named = this.#inputs.find(({ name }) => `.${field}`.endsWith(`.${name}`)) ?? this.#inputs[0];
         const isSent = sent?.row.source.removed() && edits.length === 1 && sent.values.every((value) => mentions(edits[0]!.operation, value));
         // With this code, a linked table has the row already, and adding it again would double it.
-        if (!sent || !isSent || !named || code === "row-exists" || this.#entered().length > 0) {
-            return false;
-        }
+        return isSent === true && this.#inputs.length > 0 && code !== "row-exists" && this.#entered().length === 0;
+    }
+
+    /** Puts that row back into the controls. */
+    refill(rejected: RejectedEdit, problem: Problem): void {
+        const sent = this.#sent!;
         sent.others.forEach((text, control) => showText([control], text));
         for (const { name, controls } of this.#inputs) {
             showText(controls, sent.texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
         this.settle();
-        this.#showProblem(named, problemOf(rejected));
+        this.#showProblem(this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!, problem);
         this.#track();
         markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });
-        return true;
     }
 
     /** Gives the controls the values of their HTML. */

@@ -1,12 +1,14 @@
 // Sends the values again that a linked table has refused, once the user has entered another value of their row. A hook may accept the
 // start of a period only with its end. The new value goes alone first, because the refused one may simply be wrong.
 
+import type { Outcome } from "../stores/shown.js";
 import { pageChanged } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import type { Field } from "./field.js";
 import type { Problem } from "./options.js";
 import type { Page } from "./page.js";
 import { INVALID_VALUE } from "./problems.js";
+import type { Action, Candidate } from "./rejections.js";
 
 /** A rejected choice, which its control no longer shows. */
 interface Choice {
@@ -61,27 +63,22 @@ export class Repetition {
         this.#choices.delete(field);
     }
 
-    /**
-     * Call it for each rejection, before its fields get their values back.
-     *
-     * @returns undefined unless a repetition was rejected, and then its fields whose values the user has discarded since
-     */
-    reject(takenBack: readonly Field[], { code }: Problem): Field[] | undefined {
-        const repeated = takenBack.filter((field) => this.#sent.has(field));
-        if (repeated.length > 0) {
-            const discarded = repeated.filter((field) => field.discards !== this.#sent.get(field));
-            repeated.forEach((field) => this.#sent.delete(field));
-            this.#failures++;
-            return discarded;
-        }
-        for (const field of takenBack) {
+    factsOf(field: Field): Pick<Candidate, "repeated" | "discarded"> {
+        const discards = this.#sent.get(field);
+        return { repeated: discards !== undefined, discarded: discards !== undefined && discards !== field.discards };
+    }
+
+    /** Call it for each rejection, before its fields get their values back. */
+    reject(outcome: Outcome, actions: readonly Action[], { code }: Problem): void {
+        this.#failures += Number(outcome === "repeated");
+        for (const field of actions.flatMap((action) => (action.type === "return" || action.type === "forget" ? action.field : []))) {
             const value = field.pendingChoice;
+            this.#sent.delete(field);
             // An outdated list would remove the choices of others.
-            if (code === INVALID_VALUE && value !== undefined && !Array.isArray(value) && field.careful && !field.group) {
+            if (outcome === "shown" && code === INVALID_VALUE && value !== undefined && !Array.isArray(value) && field.careful && !field.group) {
                 this.#choices.set(field, { value, context: field.context(), discards: field.discards });
             }
         }
-        return undefined;
     }
 
     /** Call it when the service has decided on all edits. Returns the fields that it has repeated, which go on showing their errors. */

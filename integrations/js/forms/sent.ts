@@ -50,10 +50,12 @@ export class SentValues {
         return this.#latest !== undefined && operations.length > 0 && (this.#latest.text === undefined || !this.isLatest(stored));
     }
 
-    /** Returns whether they are about an earlier value, and forgets that one. */
-    hasCorrected(operations: readonly unknown[], key: string): boolean {
-        const index = this.#corrected.findIndex((value) => stores(operations, key, value));
-        this.#corrected.splice(0, index + 1);
-        return index >= 0;
+    /** Returns which of the earlier values they are about, or -1. */
+    indexOfCorrected(operations: readonly unknown[], name: string): number {
+        return this.#corrected.findIndex((value) => stores(operations, name.split(".").at(-1)!, value));
+    }
+
+    forgetCorrected(operations: readonly unknown[], name: string): void {
+        this.#corrected.splice(0, this.indexOfCorrected(operations, name) + 1);
     }
 }

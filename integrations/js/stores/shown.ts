@@ -37,6 +37,12 @@ export interface Mark {
     readonly marked: boolean;
 }
 
+/**
+ * What has become of a rejection. The user is not told of a `corrected` one, whose value they have replaced meanwhile. They have already
+ * seen a `repeated` one, whose value a form has sent again by itself.
+ */
+export type Outcome = "shown" | "corrected" | "repeated";
+
 /** What a request that waits for the edits of a document needs from its forms. */
 export interface Forms {
     /** How many rejections were about values that the user had corrected already, or that a form had repeated. */
