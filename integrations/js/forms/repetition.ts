@@ -26,7 +26,6 @@ export class Repetition {
     /* The fields of the pending repetition, each with its `discards` at that time. */
     readonly #sent = new Map<Field, number>();
     #isWriting = false;
-    #failures = 0;
     #hasWrapped = false;
 
     constructor(private readonly container: Container, private readonly page: Page) {}
@@ -70,7 +69,6 @@ export class Repetition {
 
     /** Call it for each rejection, before its fields get their values back. */
     reject(outcome: Outcome, actions: readonly Action[], { code }: Problem): void {
-        this.#failures += Number(outcome === "repeated");
         for (const field of actions.flatMap((action) => (action.type === "return" || action.type === "forget" ? action.field : []))) {
             const value = field.pendingChoice;
             this.#sent.delete(field);
@@ -124,14 +122,10 @@ export class Repetition {
     /* The application has not made this edit, and the compiled modules know nothing of forms. */
     #wrapSynced(): void {
         const { container, page } = this;
-        const others = () => page.rejections + page.corrections - this.#failures;
         if (!this.#hasWrapped) {
             this.#hasWrapped = true;
             const original = container.synced.bind(container);
-            const synced: Container["synced"] = (options) => {
-                const [failures, rejections] = [this.#failures, others()];
-                return original(options).catch((error: unknown) => (this.#failures > failures && others() === rejections ? synced(options) : Promise.reject(error)));
-            };
+            const synced: Container["synced"] = (options) => page.outcomes.despite(["repeated"], () => original(options));
             ["synced", "saved"].forEach((name) => Object.defineProperty(container, name, { configurable: true, writable: true, value: synced }));
         }
     }

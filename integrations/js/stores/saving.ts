@@ -4,7 +4,7 @@ import type { Problem } from "../forms/options.js";
 import { askToSend, type SendingQuestion } from "../internal/sending.js";
 import { onFailedEdit } from "./outdated.js";
 import { displaysOf, type Mark } from "./shown.js";
-import type { Unsubscribe } from "./store.js";
+import { all, type Unsubscribe } from "./store.js";
 import type { DocumentWork } from "./work.js";
 
 const QUESTION_DELAY_MILLIS = 3000;
@@ -85,15 +85,16 @@ class Wait {
     #follow(work: DocumentWork): void {
         const container = work.container!;
         if (!this.#documents.has(work)) {
-            const { forms } = displaysOf(container);
-            let corrections = forms?.corrections;
+            // Forms learn of a rejection first. Without them, it has no outcome.
+            let isHarmless = false;
+            const stopOutcomes = displaysOf(container).forms?.outcomes.on((outcome) => (isHarmless = outcome !== "shown"));
             // A new listener first gets the earlier rejections that no other has received.
-            this.#untilEnd(onFailedEdit(container, () => {
-                if (this.#documents.has(work) && forms?.corrections === corrections) {
+            this.#untilEnd(all(stopOutcomes, onFailedEdit(container, () => {
+                if (this.#documents.has(work) && !isHarmless) {
                     this.#fail();
                 }
-                corrections = forms?.corrections;
-            }));
+                isHarmless = false;
+            })));
             this.#documents.set(work, work.items("file").length);
         }
         // This sends the keys that wait for the end of a typing interval.
@@ -156,8 +157,8 @@ export const isSentAnyway = (): boolean => current?.overruled === true;
  *
  * @param watch adds a listener for changes of their work
  */
-export function waitFor(request: Request, all: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
-    const documents = all.filter(isAwaited);
+export function waitFor(request: Request, works: readonly DocumentWork[], watch: (listener: () => void) => Unsubscribe): Promise<boolean> | undefined {
+    const documents = works.filter(isAwaited);
     const failed = documents.filter(({ link }) => displaysOf(link).forms?.finishTyping(request.source, request.target) === false).length > 0 && !request.isLink;
     const marks = request.isLink ? [] : documents.flatMap(({ link }) => displaysOf(link).forms?.marks ?? []);
     if (!isRequestWaiting()) {

@@ -45,8 +45,7 @@ export type Outcome = "shown" | "corrected" | "repeated";
 
 /** What a request that waits for the edits of a document needs from its forms. */
 export interface Forms {
-    /** How many rejections were about values that the user had corrected already, or that a form had repeated. */
-    readonly corrections: number;
+    readonly outcomes: { on(listener: (outcome: Outcome) => void): Unsubscribe };
     /** Whether a form will repeat rejected values when the service has decided on the pending edits. */
     readonly willRepeat: boolean;
     readonly marks: readonly Mark[];
