@@ -41,20 +41,10 @@ function showText(controls: readonly Control[], text: string): void {
     }
 }
 
-/** A row that was added, with what its controls had. */
-interface Sent {
-    readonly row: Form;
-    readonly values: readonly unknown[];
-    readonly texts: ReadonlyMap<string, string>;
-    readonly others: ReadonlyMap<Control, string>;
-}
-
 /** An element with `data-new-row`. Its values stay in the page until the user adds the row. */
 export class NewRow {
     readonly #closed = new AbortController();
     #inputs: Input[] = [];
-    /* The row that was added last, while the service may still reject it. */
-    #sent: Sent | undefined;
     /* By controls: an open question with what Enter answers, and the texts that the user has confirmed. */
     readonly #asked = new Map<unknown, { readonly problem: Problem; readonly answer: Answer } | undefined>();
     readonly #confirmed = new Map<Control, string>();
@@ -212,24 +202,20 @@ export class NewRow {
             const needed = name.endsWith(".") && entered.some((each) => each.name.startsWith(name));
             return values.has(name) ? { value: values.get(name) } : needed || preset !== undefined ? { value: preset } : undefined;
         }));
-        this.#sent = row && {
+        this.form.page.pending.set(this, row && {
+            kind: "entered",
             row,
             values: entered.flatMap(({ name }) => values.get(name) ?? []),
             texts: new Map(entered.map(({ name, text }) => [name, text])),
             others: new Map(this.#others().filter((each) => !/file|output/.test(each.type) && isChanged([each])).map((each) => [each, textIn([each])])),
-        };
+        });
         this.discard();
         this.#inputs[0]?.controls[0]!.focus();
     }
 
-    /** Call it when the service has decided on all edits. */
-    settle(): void {
-        this.#sent = undefined;
-    }
-
     /** Returns whether a rejection is that of the row that was added last, and the user has not begun the next one. */
     canRefill({ edits, code }: RejectedEdit): boolean {
-        const sent = this.#sent;
+        const sent = this.form.page.pending.of("entered", this);
         const isSent = sent?.row.source.removed() && edits.length === 1 && sent.values.every((value) => mentions(edits[0]!.operation, value));
         // With this code, a linked table has the row already, and adding it again would double it.
         return isSent === true && this.#inputs.length > 0 && code !== "row-exists" && this.#entered().length === 0;
@@ -237,13 +223,14 @@ export class NewRow {
 
     /** Puts that row back into the controls. */
     refill(rejected: RejectedEdit, problem: Problem): void {
-        const sent = this.#sent!;
+        const { pending } = this.form.page;
+        const sent = pending.of("entered", this)!;
         sent.others.forEach((text, control) => showText([control], text));
         for (const { name, controls } of this.#inputs) {
             showText(controls, sent.texts.get(name) ?? textIn(controls));
             announceUpdate(controls[0]!);
         }
-        this.settle();
+        pending.set(this, undefined);
         this.#showProblem(this.#inputs.find(({ name }) => endsWithName(rejected.field, name)) ?? this.#inputs[0]!, problem);
         this.#track();
         markShown(this.form.container, rejected, { withWork: true, settled: () => this.#entered().length === 0 });

@@ -1,21 +1,18 @@
 // Sends the values again that a linked table has refused, once the user has entered another value of their row. A hook may accept the
 // start of a period only with its end. The new value goes alone first, because the refused one may simply be wrong.
 
-import type { Outcome } from "../stores/shown.js";
 import { pageChanged } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
 import type { Field } from "./field.js";
 import type { Problem } from "./options.js";
 import type { Page } from "./page.js";
 import { INVALID_VALUE } from "./problems.js";
-import type { Action, Candidate } from "./rejections.js";
 
 /** A rejected choice, which its control no longer shows. */
 interface Choice {
     readonly value: unknown;
-    /** Those of its field after the rejection. */
+    /** That of its field after the rejection. */
     readonly context: string;
-    readonly discards: number;
 }
 
 /** The repetitions of one container. */
@@ -23,8 +20,6 @@ export class Repetition {
     /* By nodes: the field that the user has written last, since the service has last decided on all edits. */
     readonly #latest = new Map<unknown, Field>();
     readonly #choices = new Map<Field, Choice>();
-    /* The fields of the pending repetition, each with its `discards` at that time. */
-    readonly #sent = new Map<Field, number>();
     #isWriting = false;
     #hasWrapped = false;
 
@@ -32,7 +27,7 @@ export class Repetition {
 
     /** The fields of the repetition on which the service has not decided yet. */
     get fields(): Field[] {
-        return [...this.#sent.keys()];
+        return this.page.pending.all("field").filter(({ repetition }) => repetition).map(({ field }) => field);
     }
 
     get isDue(): boolean {
@@ -58,41 +53,44 @@ export class Repetition {
     }
 
     forget(field: Field): void {
-        this.#sent.delete(field);
         this.#choices.delete(field);
     }
 
-    factsOf(field: Field): Pick<Candidate, "repeated" | "discarded"> {
-        const discards = this.#sent.get(field);
-        return { repeated: discards !== undefined, discarded: discards !== undefined && discards !== field.discards };
-    }
-
-    /** Call it for each rejection, before its fields get their values back. */
-    reject(outcome: Outcome, actions: readonly Action[], { code }: Problem): void {
-        for (const field of actions.flatMap((action) => (action.type === "return" || action.type === "forget" ? action.field : []))) {
-            const value = field.pendingChoice;
-            this.#sent.delete(field);
-            // An outdated list would remove the choices of others.
-            if (outcome === "shown" && code === INVALID_VALUE && value !== undefined && !Array.isArray(value) && field.careful && !field.group) {
-                this.#choices.set(field, { value, context: field.context(), discards: field.discards });
-            }
+    /** Call it when the user has discarded the value of a field. */
+    discard(field: Field): void {
+        const edit = this.page.pending.of("field", field);
+        this.forget(field);
+        if (edit?.repetition) {
+            edit.repetition = "discarded";
         }
     }
 
-    /** Call it when the service has decided on all edits. Returns the fields that it has repeated, which go on showing their errors. */
-    settle(): Field[] {
+    /** Call it before a field gets its rejected value back, unless that was a repetition. */
+    keepChoice(field: Field, { code }: Problem): void {
+        const sent = this.page.pending.of("field", field)?.latest;
+        // An outdated list would remove the choices of others.
+        const isSingleChoice = sent?.chosen && sent.value !== undefined && !Array.isArray(sent.value);
+        if (code === INVALID_VALUE && isSingleChoice && field.careful && !field.group) {
+            this.#choices.set(field, { value: sent.value, context: field.context() });
+        }
+    }
+
+    /**
+     * Call it when the service has decided on all edits. The fields that it repeats go on showing their errors.
+     *
+     * @param accepted the fields of the previous repetition
+     */
+    settle(accepted: readonly Field[]): void {
         const due = this.#due();
-        this.fields.forEach((field) => field.clearRejection());
-        this.#sent.clear();
+        accepted.forEach((field) => field.clearRejection());
         const problems = this.container.connectionState === "connected" ? due.flatMap((node) => this.#repeat(node)) : [];
         // An error that disappears and returns would move the form twice.
-        problems.forEach(([field, problem]) => field.complain(field.retriedAfter = problem));
+        problems.forEach(([field, problem]) => field.complain(problem));
         this.#latest.clear();
         this.#choices.clear();
         if (due.length > 0) {
             pageChanged();
         }
-        return this.fields;
     }
 
     #repeat(node: unknown): (readonly [Field, Problem])[] {
@@ -100,14 +98,15 @@ export class Repetition {
         const problems = fields.map((field) => [field, field.problem!] as const);
         const latest = this.#latest.get(node)!;
         const choice = this.#choices.get(latest);
-        const isChosen = choice?.discards === latest.discards && choice.context === latest.context() && !latest.typed && latest.problem !== undefined;
+        const isChosen = choice && choice.context === latest.context() && !latest.typed && latest.problem !== undefined;
+        const { pending } = this.page;
         this.#wrapSynced();
         this.#isWriting = true;
         try {
             this.container.edit(() => {
                 fields.forEach((field) => field.finish());
                 if (isChosen && fields.some((field) => !field.typed) && latest.adopt(latest.scope.source.slot(latest.name)!, choice.value)) {
-                    this.#sent.set(latest, latest.discards);
+                    pending.editOf(latest).repetition = "sent";
                 }
             });
         } finally {
@@ -115,7 +114,10 @@ export class Repetition {
         }
         // A value that would replace that of another user stays where it is.
         const written = problems.filter(([field]) => !field.typed && this.container.dirty);
-        written.forEach(([field]) => this.#sent.set(field, field.discards));
+        for (const [field, problem] of written) {
+            const edit = pending.editOf(field);
+            [edit.repetition, edit.retriedAfter] = ["sent", problem];
+        }
         return written;
     }
 
