@@ -21,7 +21,6 @@ export class Repetition {
     readonly #latest = new Map<unknown, Field>();
     readonly #choices = new Map<Field, Choice>();
     #isWriting = false;
-    #hasWrapped = false;
 
     constructor(private readonly container: Container, private readonly page: Page) {}
 
@@ -100,7 +99,6 @@ export class Repetition {
         const choice = this.#choices.get(latest);
         const isChosen = choice && choice.context === latest.context() && !latest.typed && latest.problem !== undefined;
         const { pending } = this.page;
-        this.#wrapSynced();
         this.#isWriting = true;
         try {
             this.container.edit(() => {
@@ -119,16 +117,5 @@ export class Repetition {
             [edit.repetition, edit.retriedAfter] = ["sent", problem];
         }
         return written;
-    }
-
-    /* The application has not made this edit, and the compiled modules know nothing of forms. */
-    #wrapSynced(): void {
-        const { container, page } = this;
-        if (!this.#hasWrapped) {
-            this.#hasWrapped = true;
-            const original = container.synced.bind(container);
-            const synced: Container["synced"] = (options) => page.outcomes.despite(["repeated"], () => original(options));
-            ["synced", "saved"].forEach((name) => Object.defineProperty(container, name, { configurable: true, writable: true, value: synced }));
-        }
     }
 }
