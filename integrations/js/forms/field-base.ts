@@ -73,7 +73,12 @@ export abstract class FieldBase {
         const control = this.place;
         const found = control ? groups.of(control)
             : this.#groupOfChoice ?? (this.isResumed && this.typed ? groups.ofNode(this.scope.source.value) : undefined);
-        return this.#group = this.string === undefined ? found ?? (this.typed ? this.#group : undefined) : undefined;
+        return this.string === undefined ? found ?? (this.typed ? this.#group : undefined) : undefined;
+    }
+
+    /** Call it before each change of the state, which can make the value a typed one. Returns the group. */
+    protected rememberGroup(): Group | undefined {
+        return this.#group = this.group;
     }
 
     /**
