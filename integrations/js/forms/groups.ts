@@ -1,3 +1,4 @@
+import { onDismissal } from "./dismissal.js";
 import type { Group } from "./group.js";
 import type { Control } from "./values.js";
 
@@ -14,6 +15,13 @@ export class Groups {
     }
 
     delete(group: Group): void {
+        // The component that renders a dialog can have its fields, whose bindings then go on.
+        group.form.page.unsaved.typed.filter((field) => field.group === group).forEach((field) => queueMicrotask(() => {
+            const dialog = field.findDialog();
+            if (dialog) {
+                onDismissal(dialog, () => field.group === group && field.discard());
+            }
+        }));
         if (this.#groups.get(group.element) === group) {
             this.#groups.delete(group.element);
         }
