@@ -2,6 +2,7 @@ package org.example.shop;
 
 import com.nimbusds.jose.jwk.source.ImmutableSecret;
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.tree.TreeTypes;
 import dev.thalweg.schema.DocumentType;
@@ -18,8 +19,10 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.net.URI;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,8 +38,10 @@ import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
+import org.springframework.security.core.Authentication;
 import org.springframework.security.oauth2.jose.jws.MacAlgorithm;
 import org.springframework.security.oauth2.jwt.JwsHeader;
+import org.springframework.security.oauth2.jwt.Jwt;
 import org.springframework.security.oauth2.jwt.JwtClaimsSet;
 import org.springframework.security.oauth2.jwt.JwtDecoder;
 import org.springframework.security.oauth2.jwt.JwtEncoderParameters;
@@ -64,11 +69,12 @@ class Shop {
         Long id;
         String name = "Pump";
         BigDecimal price;
+        LocalDate launch;
         @Column(length = 100_000)
         String description = "<p>Quiet</p>";
     }
 
-    record ProductForm(String name, Optional<BigDecimal> price) {}
+    record ProductForm(String name, Optional<BigDecimal> price, Optional<LocalDate> launch) {}
 
     private static final SecretKey KEY = new SecretKeySpec(new byte[32], "HmacSHA256");
 
@@ -93,7 +99,19 @@ class Shop {
 
     @Bean
     static DocumentAuthorizer access() {
-        return (user, id) -> user.getName().equals("nora") ? Optional.empty() : Optional.of(DocumentRole.EDITOR);
+        return new DocumentAuthorizer() {
+            @Override
+            public Optional<DocumentRole> roleOf(Authentication user, String documentId) {
+                return user.getName().equals("nora") ? Optional.empty() : Optional.of(DocumentRole.EDITOR);
+            }
+
+            @Override
+            public JsonObject user(Authentication user) {
+                String name = user.getPrincipal() instanceof Jwt token ? token.getClaimAsString("name") : null;
+                return JsonObject.builder().put("id", user.getName())
+                        .put("name", Objects.requireNonNullElse(name, user.getName())).build();
+            }
+        };
     }
 
     @Bean
@@ -140,9 +158,9 @@ class Shop {
 
     @CrossOrigin
     @GetMapping("/test/token")
-    String token(@RequestParam String user) {
-        JwtClaimsSet claims = JwtClaimsSet.builder().subject(user).id(UUID.randomUUID().toString())
-                .expiresAt(Instant.now().plusSeconds(600)).build();
+    String token(@RequestParam String user, @RequestParam int seconds) {
+        JwtClaimsSet claims = JwtClaimsSet.builder().subject(user).claim("name", "Dr. " + user)
+                .id(UUID.randomUUID().toString()).expiresAt(Instant.now().plusSeconds(seconds)).build();
         return new NimbusJwtEncoder(new ImmutableSecret<>(KEY))
                 .encode(JwtEncoderParameters.from(JwsHeader.with(MacAlgorithm.HS256).build(), claims)).getTokenValue();
     }

@@ -5,98 +5,34 @@ import static dev.thalweg.e2e.samples.Articles.await;
 import static dev.thalweg.e2e.samples.Articles.body;
 import static dev.thalweg.e2e.samples.Articles.status;
 import static dev.thalweg.e2e.samples.Articles.write;
+import static dev.thalweg.e2e.samples.CustomersSampleIT.button;
 import static dev.thalweg.e2e.samples.CustomersSampleIT.control;
 import static dev.thalweg.e2e.support.ThreadList.threadsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Request;
 import com.microsoft.playwright.Route;
-import dev.thalweg.e2e.support.Samples;
-import dev.thalweg.e2e.support.StaticServer;
-import dev.thalweg.e2e.support.TestBrowser;
-import dev.thalweg.testkit.process.ChildProcess;
-import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** The page of the guide, built with Vite from the packed package, with a resource server on another origin. */
+/** The pages and the backend of the guide to single-page applications. */
 @Tag("interop")
-class SinglePageApplicationIT {
+class SinglePageApplicationIT extends ShopPages {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    private static StaticServer site;
-    private static Articles shop;
-
-    @RegisterExtension
-    final TestBrowser browser = new TestBrowser();
-    private final String id = shop.get("/test/rows/new");
-
-    @BeforeAll
-    static void start() throws Exception {
-        Path project = Samples.install("e2e/spa");
-        ProcessCommand.of(project.resolve("prepare").toString()).limit(Duration.ofMinutes(4)).run();
-        site = StaticServer.of(project.resolve("target/site"), Map.of("Content-Security-Policy", "script-src 'self'"));
-        int port = ChildProcess.freePort();
-        shop = new Articles(Articles.start("org.example.shop.Shop", port, "--server.servlet.context-path=",
-                "--shop.origin=" + site.address("")).process(), "http://127.0.0.1:" + port);
-    }
-
-    @AfterAll
-    static void stop() {
-        site.close();
-        shop.close();
-    }
-
-    private Page visit(String framework, String query) {
-        // On a busy machine, the first query can exceed its time limit.
-        browser.expect("status of 503 ");
-        // Angular's compiler evaluates the template.
-        return browser.visit(site.address("/" + framework + ".html?api=" + shop.address() + query),
-                new Browser.NewContextOptions().setBypassCSP(framework.equals("angular")));
-    }
-
-    private Page user(String name) {
-        Page page = visit("react", "");
-        assertThat(page.locator("h1")).hasText("Please log in");
-        logIn(page, name);
-        return page;
-    }
-
-    private static void logIn(Page page, String name) {
-        page.evaluate("(name) => logIn(name)", name);
-        assertThat(page.locator("header")).hasCount(1);
-    }
+    private static final String PROVIDER = "**/provider/token";
 
     private static void logOut(Page page) {
         page.evaluate("logOut()");
         assertThat(page.locator("h1")).hasText("Please log in");
-    }
-
-    private static void go(Page page, String path) {
-        page.evaluate("(path) => go(path)", path);
-    }
-
-    private static Page open(Page page, String product) {
-        go(page, "/products/" + product);
-        await(page, Articles.STARTED + " && document.querySelector('thalweg-document').container.id === 'product-"
-                + product + "'");
-        return page;
-    }
-
-    private static void awaitRow(Page page, String product, String part) {
-        page.waitForCondition(() -> shop.get("/test/rows/" + product).contains(part));
     }
 
     private static Locator name(Page page) {
@@ -112,6 +48,14 @@ class SinglePageApplicationIT {
     }
 
     @Test
+    void theGuideNamesUsersAsTheTestedBackendDoes() throws IOException {
+        String method = Files.readString(ROOT.resolve("docs/single-page-applications.md"))
+                .replaceFirst("(?s).*?(public JsonObject user.*?}).*", "$1");
+        assertThat(ROOT.resolve("e2e/articles/src/main/java/org/example/shop/Shop.java")).content()
+                .containsIgnoringWhitespaces(method);
+    }
+
+    @Test
     void twoUsersEditAndUploadWithTokensThatChange() throws IOException {
         Page ada = open(user("ada"), id);
         Page ben = open(user("ben"), id);
@@ -123,7 +67,7 @@ class SinglePageApplicationIT {
         awaitRow(ada, id, "Valve|7.50|<p>Quiet and small</p>");
         assertThat(name(ben)).hasValue("Valve");
         assertThat(body(ada)).containsText("and small");
-        assertThat(ada.locator("thalweg-history")).containsText("ben");
+        assertThat(ada.locator("thalweg-history")).containsText("Dr. ben");
 
         List<Request> requests = new ArrayList<>();
         ada.onRequest(requests::add);
@@ -239,11 +183,62 @@ class SinglePageApplicationIT {
     }
 
     @Test
-    void vueOpensAndSavesARow() {
-        Page page = visit("vue", "&user=ada&id=" + id);
-        rename(page);
+    void editsAreSavedAfterTheAccessTokenHasExpiredOffline() {
+        Page page = openUntilTheTokenExpires();
+        name(page).fill("Valve");
+        name(page).press("Enter");
         write(page, " and small");
-        awaitRow(page, id, "<p>Quiet and small</p>");
+        assertThat(shop.get("/test/rows/" + id)).isEqualTo("Pump|null|<p>Quiet</p>");
+
+        String token = shop.get("/test/token?user=ada&seconds=600");
+        List<Route> renewals = new ArrayList<>();
+        page.route(PROVIDER, route -> {
+            renewals.add(route);
+            answer(route, 200, "{\"access_token\":\"" + token + "\",\"token_type\":\"Bearer\",\"expires_in\":600}");
+        });
+        page.evaluate("dispatchEvent(new Event('online'))");
+        awaitRow(page, id, "Valve|null|<p>Quiet and small</p>");
+        assertThat(renewals).hasSize(1);
+    }
+
+    @Test
+    void aRefusedRenewalClosesTheDocumentAndShowsTheWork() {
+        Page page = openUntilTheTokenExpires();
+        write(page, " and small");
+        page.route(PROVIDER, route -> answer(route, 400, "{\"error\":\"invalid_grant\"}"));
+        page.evaluate("dispatchEvent(new Event('online'))");
+        assertThat(status(page)).containsText("and small");
+        assertThat(status(page)).containsText("Reload");
+    }
+
+    /* The provider cannot be reached, so the page loses its connection when its token ends with the access token. */
+    private Page openUntilTheTokenExpires() {
+        browser.expect("Failed to load resource");
+        Page page = user("ada");
+        page.route(PROVIDER, Route::abort);
+        page.evaluate("logIn('ada', 20)");
+        open(page, id);
+        page.waitForCondition(() -> status(page).innerText().startsWith("Offline"));
+        return page;
+    }
+
+    private static void answer(Route route, int status, String json) {
+        route.fulfill(new Route.FulfillOptions().setStatus(status).setContentType("application/json").setBody(json));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"react", "vue"})
+    void aFieldHasButtonsForItsQuestion(String framework) {
+        Page ada = open(framework.equals("vue") ? vueUser("ada") : user("ada"), id);
+        Page ben = open(user("ben"), id);
+        write(ada, " and small");
+        name(ada).fill("Valve");
+        name(ben).fill("Hose");
+        name(ben).press("Enter");
+        await(ada, "document.querySelector('thalweg-document').value.name === 'Hose'");
+        name(ada).press("Enter");
+        button(ada, "Save my value").click();
+        awaitRow(ada, id, "Valve|null|<p>Quiet and small</p>");
     }
 
     @Test
