@@ -75,7 +75,8 @@ class CustomerPages {
     String send(@ModelAttribute("customer") Customer customer, RedirectAttributes next) throws Exception {
         customer.contacts.forEach(contact -> contact.customer = customer);
         entities.flush();
-        next.addFlashAttribute("row", row(customer));
+        // The parameter keeps other pages from getting the row if the browser does not follow this redirect.
+        next.addAttribute("of", customer.id).addFlashAttribute("row", row(customer));
         return "redirect:/customers/sent";
     }
 

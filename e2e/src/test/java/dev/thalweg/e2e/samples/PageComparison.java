@@ -7,6 +7,7 @@ import com.microsoft.playwright.PlaywrightException;
 import dev.thalweg.e2e.samples.Journey.Mode;
 import dev.thalweg.e2e.samples.Visitor.StuckException;
 import dev.thalweg.e2e.support.BrowserControl;
+import dev.thalweg.e2e.support.TestBrowser;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,17 +26,20 @@ import java.util.stream.Stream;
  */
 final class PageComparison {
     private static final String DIALOG = "a dialog";
-    /* Notes all that the user is confronted with, in a storage that outlasts the page. A slow service is no fault of a form. */
+    /*
+     * Notes the marks and dialogs that are painted, in a storage that outlasts the page. The dialog about a slow service does not
+     * count. In Firefox, `globalThis` is that of the driver.
+     */
     private static final String WATCH = """
             (() => {
                 const met = new Set();
                 const note = (...all) => sessionStorage.met = [...all.reduce((set, each) => set.add(each), met)].join("\\n");
-                globalThis.marks = () => [...document.querySelectorAll(".thalweg-error, .thalweg-returned, .thalweg-removed")]
+                window.marks = () => [...document.querySelectorAll(".thalweg-error, .thalweg-returned, .thalweg-removed")]
                     .map((mark) => document.querySelector(`[aria-describedby~="${mark.id}"]`)?.name ?? mark.textContent);
-                globalThis.isStopped = () => /^One of your changes/.test(document.querySelector(".thalweg-unsaved")?.textContent);
-                const look = () => note(...marks(), ...isStopped() ? ["%s"] : []);
-                new MutationObserver(look).observe(document, { subtree: true, childList: true });
-                look();
+                window.isStopped = () => /^One of your changes/.test(document.querySelector(".thalweg-unsaved")?.textContent);
+                window.look = () => note(...window.marks(), ...window.isStopped() ? ["%s"] : []);
+                new MutationObserver(() => requestAnimationFrame(window.look)).observe(document, { subtree: true, childList: true });
+                window.look();
                 addEventListener("beforeunload", (event) =>
                     addEventListener("pagehide", () => event.defaultPrevented && note("the browser's question")));
                 return "";
@@ -126,7 +130,7 @@ final class PageComparison {
             boolean isSent = send();
             Map<String, String> stored = isSent ? sent() : table();
             Set<String> differing = differing(expected, stored, journey.formatted());
-            if (!isSent && !differing.isEmpty() && differing.equals(lines("marks().join('\\n')"))) {
+            if (!isSent && !differing.isEmpty() && differing.equals(lines("window.marks().join('\\n')"))) {
                 allowed.add(DIALOG);
                 stored = confirmAndSend(differing);
             }
@@ -135,9 +139,11 @@ final class PageComparison {
             }
         } catch (StuckException e) {
             found.add(e.getMessage());
+            Path folder = Files.createDirectories(TestBrowser.output().resolve("failures"));
+            Files.write(folder.resolve(journey.name() + " " + mode + ".png"), browser.screenshot());
         }
         if (isAccepted(journey)) {
-            lines("sessionStorage.met").stream().filter(each -> !allowed.contains(each))
+            lines("(window.look?.(), sessionStorage.met)").stream().filter(each -> !allowed.contains(each))
                     .forEach(each -> found.add("meets " + each));
         }
         // Unsaved values would make the browser ask before the next page.
@@ -170,7 +176,7 @@ final class PageComparison {
     /** Presses Send, and returns false if a dialog stops that. */
     private boolean send() {
         user.click("#send");
-        return awaitAcrossPages("document.querySelector('#sent') ? 'sent' : globalThis.isStopped?.()").equals("sent");
+        return awaitAcrossPages("document.querySelector('#sent') ? 'sent' : window.isStopped?.()").equals("sent");
     }
 
     private String awaitAcrossPages(String expression) {

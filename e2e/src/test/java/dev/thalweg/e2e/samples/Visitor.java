@@ -16,7 +16,7 @@ record Visitor(BrowserControl browser, boolean usesPopups) {
                 for (const end = Date.now() + 25_000; Date.now() < end; await new Promise((done) => setTimeout(done, 20))) {
                     const result = await (%s);
                     if (result) return String(result);
-                    if (globalThis.isStopped?.()) break;
+                    if (window.isStopped?.()) break;
                 }
                 return "";
             })()""";
@@ -63,7 +63,10 @@ record Visitor(BrowserControl browser, boolean usesPopups) {
 
     /** Chooses the option with an initial in the closed select with an id, and leaves that. */
     Visitor chooseByKeys(String id, String initial) {
-        return click("label[for=" + id + "]").sees("#" + id + ":focus").press(initial, "Tab");
+        if (!browser.evaluate("document.activeElement.id").equals(id)) {
+            click("label[for=" + id + "]");
+        }
+        return sees("#" + id + ":focus").press(initial, "Tab");
     }
 
     /** Chooses it in the popup if possible, which a shared form writes at once. */
