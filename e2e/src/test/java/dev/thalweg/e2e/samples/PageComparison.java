@@ -40,6 +40,7 @@ final class PageComparison {
                 window.look = () => note(...window.marks(), ...window.isStopped() ? ["%s"] : []);
                 new MutationObserver(() => requestAnimationFrame(window.look)).observe(document, { subtree: true, childList: true });
                 window.look();
+                addEventListener("mousedown", ({ target }) => window.missedSend = target.id !== "send", true);
                 addEventListener("beforeunload", (event) =>
                     addEventListener("pagehide", () => event.defaultPrevented && note("the browser's question")));
                 return "";
@@ -175,8 +176,14 @@ final class PageComparison {
 
     /** Presses Send, and returns false if a dialog stops that. */
     private boolean send() {
-        user.click("#send");
-        return awaitAcrossPages("document.querySelector('#sent') ? 'sent' : window.isStopped?.()").equals("sent");
+        String result;
+        do {
+            // A mark can move the button just before the press. One that moves it during the press is a fault.
+            user.click("#send");
+            result = awaitAcrossPages(
+                    "document.querySelector('#sent') ? 'sent' : window.missedSend ? 'missed' : window.isStopped?.()");
+        } while (result.equals("missed"));
+        return result.equals("sent");
     }
 
     private String awaitAcrossPages(String expression) {
