@@ -28,7 +28,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
  * {@link Registry} runs in a process of its own, and the clerk in Node.js. It needs Linux.
  */
 public final class VisitBenchmark {
-    private static final int ROWS = Integer.getInteger("thalweg.bench.rows", 500);
+    private static final int ROWS = Integer.getInteger("thalweg.bench.rows", 300);
     /* A plain form needs more visits for the same precision, and until it is compiled. */
     private static final int PLAIN_ROUNDS = 3;
     private static final int WARM_UPS = 2;
