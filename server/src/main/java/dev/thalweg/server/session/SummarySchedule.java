@@ -42,7 +42,22 @@ final class SummarySchedule {
         /** All clients have left. */
         IDLE,
         /** Many clients have come and gone. If there are operations too, it is like {@link #DUE}. */
-        VISITS
+        VISITS;
+
+        /** Returns whether a connected client of the type summarizer takes precedence over the service. */
+        boolean yieldsToSummarizer() {
+            return this == DUE || this == VISITS;
+        }
+    }
+
+    /** What a summary would achieve, as a task finds out from the stored document. */
+    private enum Purpose {
+        /** It removes what nothing refers to, and also covers any edits. */
+        COLLECT_GARBAGE,
+        /** It covers new operations, or drops what the latest one has kept of deleted content. */
+        COVER_EDITS,
+        /** It only saves clients the joins and leaves before it, and becomes an {@link UneditedSummary}. */
+        COVER_VISITS
     }
 
     private static final System.Logger LOG = SafeLog.of(SummarySchedule.class);
@@ -240,12 +255,12 @@ final class SummarySchedule {
         } else if (reason != Reason.CHECK) {
             nextAttempt = operations + Math.min(times.operations(), CHECK_OPERATIONS);
         }
-        boolean optional = operations < (long) OVERDUE * times.operations();
+        boolean logIsShort = operations < (long) OVERDUE * times.operations();
         CompletableFuture<@Nullable SummaryResult> result = new CompletableFuture<>();
         var unused = result.whenComplete((outcome, failure) -> loop.execute(() -> finished(reason, outcome, failure)));
         CompletableFuture<Boolean> task = new CompletableFuture<>();
         var unusedFailure = task.exceptionally(result::completeExceptionally);
-        ordering.runInRound(round -> document -> attempt(document, round, reason, optional, result), task);
+        ordering.runInRound(round -> document -> attempt(document, round, reason, logIsShort, result), task);
     }
 
     private void finished(Reason reason, @Nullable SummaryResult result, @Nullable Throwable failure) {
@@ -304,24 +319,22 @@ final class SummarySchedule {
 
     // ---- in a task
 
-    /* Completes the result now or later, with null if there was nothing to do. Returns whether it has done so now. */
-    private boolean attempt(OpenDocument document, Ordering.Round round, Reason reason, boolean optional,
+    /*
+     * Completes the result now or later, with null if there was nothing to do. Returns whether it has done so now. While the
+     * log is short, a summary that is out of proportion can be left out.
+     */
+    private boolean attempt(OpenDocument document, Ordering.Round round, Reason reason, boolean logIsShort,
             CompletableFuture<@Nullable SummaryResult> result) throws StoreException, ProtocolException {
         Version latest = context.replicas().loads().latest(key);
         if (latest == null || latest.id().equals(control.waitsSince(key))) {
             return result.complete(null);
         }
-        CollectionControl collection = context.replicas().collection();
-        boolean collects = reason == Reason.IDLE && withoutClients && collection.appliesTo(key);
-        // A summary keeps what was erased after its minimum sequence number. Without clients, a new one need not.
-        boolean edited = context.replicas().editedAfter(key, latest.sequenceNumber())
-                || reason == Reason.IDLE && keepsEdits(latest);
-        if (!edited && reason != Reason.VISITS && !(collects && collection.due(key, latest, context.now()))) {
+        Purpose purpose = purpose(reason, latest);
+        if (purpose == null) {
             return result.complete(null);
         }
         String refusal = OwnSummary.unreadable(document, latest);
-        boolean onlyVisits = !edited && reason == Reason.VISITS;
-        if (refusal != null && onlyVisits) {
+        if (refusal != null && purpose == Purpose.COVER_VISITS) {
             // Clients write no summary without edits either.
             return result.complete(null);
         }
@@ -329,12 +342,12 @@ final class SummarySchedule {
             control.unreadable(key, latest.id(), refusal);
             return result.complete(new SummaryResult.Unreadable(refusal));
         }
-        if (collects) {
-            return result.complete(collection.collect(document, context.now()));
+        if (purpose == Purpose.COLLECT_GARBAGE) {
+            return result.complete(context.replicas().collection().collect(document, context.now()));
         }
         Replica replica = Objects.requireNonNull(document.replica());
-        boolean yields = reason == Reason.DUE || reason == Reason.VISITS;
-        if (reason == Reason.CHECK || yields && !control.reserved(key) && hasSummarizer(replica)) {
+        if (reason == Reason.CHECK
+                || reason.yieldsToSummarizer() && !control.reserved(key) && hasSummarizer(replica)) {
             return result.complete(null);
         }
         OwnSummary summary = new OwnSummary(context, key);
@@ -342,10 +355,11 @@ final class SummarySchedule {
         if (obstacle != null) {
             return result.complete(obstacle);
         }
-        if ((onlyVisits || optional && deletesNothing(replica, latest)) && isOutOfProportion(summary.bytes(), latest)) {
+        boolean canBeLeftOut = purpose == Purpose.COVER_VISITS || logIsShort && deletesNothing(replica, latest);
+        if (canBeLeftOut && isOutOfProportion(summary.bytes(), latest)) {
             return result.complete(new SummaryResult.Unneeded(summary.bytes()));
         }
-        if (onlyVisits) {
+        if (purpose == Purpose.COVER_VISITS) {
             summary.markUnedited();
         }
         if (replica.bytes() < LARGE_REPLICA) {
@@ -355,6 +369,21 @@ final class SummarySchedule {
         storing = true;
         context.replicas().threads().execute(() -> store(summary, round.now, result));
         return false;
+    }
+
+    /* Returns null if a summary would achieve nothing. */
+    private @Nullable Purpose purpose(Reason reason, Version latest) throws StoreException, ProtocolException {
+        CollectionControl collection = context.replicas().collection();
+        boolean mayCollect = reason == Reason.IDLE && withoutClients && collection.appliesTo(key);
+        // A summary keeps what was erased after its minimum sequence number. Without clients, a new one need not.
+        if (context.replicas().editedAfter(key, latest.sequenceNumber())
+                || reason == Reason.IDLE && keepsEdits(latest)) {
+            return mayCollect ? Purpose.COLLECT_GARBAGE : Purpose.COVER_EDITS;
+        }
+        if (mayCollect && collection.due(key, latest, context.now())) {
+            return Purpose.COLLECT_GARBAGE;
+        }
+        return reason == Reason.VISITS ? Purpose.COVER_VISITS : null;
     }
 
     /*
