@@ -71,7 +71,7 @@ class OutdatedValuesIT extends OrderForms {
 
         ada.evaluate("bind(container)");
 
-        assertThat(ada.locator(".thalweg-returned q")).hasText("INVOICE");
+        assertThat(ada.locator(".thalweg-returned q")).hasText("Invoice");
         awaitStored(Order::priority, Priority.HIGH);
         assertThat(control(ada, "payment").first()).isChecked();
     }
