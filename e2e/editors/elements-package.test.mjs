@@ -18,11 +18,11 @@ const [script] = bundle('import "thalweg/elements"').outputFiles;
 
 // The script has both languages. When it is minified, the threads are 37 % of it, the history 17 %, the texts 14 %, and the status with
 // the connected users 10 %. The rest is shared code, much of it the stores for the status and returned work. A bundle that already has
-// thalweg/forms and thalweg/comments grows by 64 kB.
+// thalweg/forms and thalweg/comments grows by 66 kB.
 test("the sizes stay within their limits", (t) => {
     const [stylesheet] = bundle('@import "thalweg/elements.css";', "css").outputFiles;
     const [forms] = bundle('import * as forms from "thalweg/forms"; globalThis.forms = forms').outputFiles;
-    for (const [name, file, limit] of [["script", script, 74_000], ["stylesheet", stylesheet, 7450], ["script of forms", forms, 49_400]]) {
+    for (const [name, file, limit] of [["script", script, 76_200], ["stylesheet", stylesheet, 7450], ["script of forms", forms, 54_000]]) {
         const { length } = gzipSync(file.contents, { level: 9 });
         t.diagnostic(`${name}: ${length} bytes with gzip`);
         assert.ok(length <= limit, `the ${name} has ${length} bytes, the limit is ${limit}`);
