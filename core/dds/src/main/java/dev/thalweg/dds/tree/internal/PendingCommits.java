@@ -62,7 +62,7 @@ final class PendingCommits {
         if (!own) {
             // Commits can have been restored to a tree with the same content, but a later schema.
             early.clear();
-            repetition.validate();
+            repetition.validate(null);
         }
         encodeAll(!late.isEmpty());
     }

@@ -27,8 +27,6 @@ final class Repetition {
     private final Timeline timeline;
     private final Forest forest;
     private final Log log = new Log();
-    /** The schema before the latest commit that was received, until the pending commits have been validated. */
-    TreeSchema previous = TreeSchema.EMPTY;
     /** Called when commits have become stale. Null if dropped commits are not kept. */
     @Nullable
     Runnable listener;
@@ -46,6 +44,11 @@ final class Repetition {
 
     /** Takes back the dropping of pending commits. Returns false if there were none, and the view is the same. */
     boolean keep() {
+        return keep(null);
+    }
+
+    /** @param previous the schema of the trunk before its latest commit, if that may have changed it */
+    boolean keep(@Nullable TreeSchema previous) {
         Runnable told = listener;
         if (told == null || !timeline.pendingDropped) {
             return false;
@@ -58,7 +61,7 @@ final class Repetition {
             commit.lostAt = Math.min(commit.lostAt, commit.droppedAt);
             commit.droppedAt = Commit.NEVER;
         }
-        validate();
+        validate(previous);
         told.run();
         return true;
     }
@@ -107,13 +110,13 @@ final class Repetition {
      * Empties the pending commits that do not fit the present schema, and those that depend on them. After a rebuild, the
      * other edits of their batches are emptied, too: an amount must not be stored without its unit.
      */
-    void validate() {
+    void validate(@Nullable TreeSchema previous) {
         timeline.showTrunk(timeline.end());
         // The cells that are not made any more, and the cells before them.
         Map<Cell, @Nullable Cell> anchors = new HashMap<>();
         // Only the rebuild of a linked tree narrows a schema.
-        boolean rebuilt = !previous.nodes().isEmpty() && SchemaRules.missing(forest.schema.schema(), previous) != null;
-        previous = forest.schema.schema();
+        boolean rebuilt = previous != null && !previous.nodes().isEmpty()
+                && SchemaRules.missing(forest.schema.schema(), previous) != null;
         Set<Integer> refused = validateEach(anchors, rebuilt);
         while (rebuilt && !refused.isEmpty()) {
             for (Commit commit : timeline.pending) {

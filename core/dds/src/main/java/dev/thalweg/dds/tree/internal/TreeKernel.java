@@ -639,7 +639,8 @@ public final class TreeKernel
     private void receive(JsonValue operation, OperationContext context, @Nullable Commit own) {
         settled = false;
         try {
-            JsonObject json = ((TreeOperation) read(operation)).json;
+            TreeOperation received = (TreeOperation) read(operation);
+            JsonObject json = received.json;
             int reference = context.referenceSequenceNumber();
             Session author = revisions.session(json.string("originatorId"));
             if (author == revisions.local() && own == null) {
@@ -648,11 +649,16 @@ public final class TreeKernel
             if (reference < unreadUntil) {
                 throw new ProtocolException(Fault.UNSUPPORTED, unread);
             }
+            TreeSchema previous = null;
+            // The author's view can have an upgrade that was dropped.
+            if (!timeline.pending.isEmpty() && received.has("schema")) {
+                showTrunk();
+                previous = forest.schema.schema();
+            }
             timeline.show(author, reference);
             boolean local = own != null && repetition.identify(own, json, author, reference);
             forest.expiredOrder = timeline.after(context.minimumSequenceNumber());
             forest.adopting = own == null && initial.uninitialized() ? initial : null;
-            repetition.previous = forest.schema.schema();
             Commit commit = codec.decode(json, reference, false);
             commit.local = local;
             if (own == null) {
@@ -660,7 +666,7 @@ public final class TreeKernel
                 duplicates.received(commit);
             }
             timeline.receive(commit, context.sequenceNumber());
-            repetition.keep();
+            repetition.keep(previous);
         } catch (ProtocolException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } finally {
