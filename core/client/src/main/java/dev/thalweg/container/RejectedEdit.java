@@ -56,4 +56,9 @@ public record RejectedEdit(String reason, List<UnsentEdit> edits) {
     public @Nullable String code() {
         return edits instanceof Labeled labeled ? labeled.rejection.code() : null;
     }
+
+    /** Returns the reason with all its labels. This is not API. */
+    public Rejection rejection() {
+        return edits instanceof Labeled labeled ? labeled.rejection : Rejection.of(reason);
+    }
 }

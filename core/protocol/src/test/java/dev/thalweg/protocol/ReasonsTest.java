@@ -8,7 +8,10 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.protocol.internal.Rejections;
 import dev.thalweg.protocol.internal.TokenProblem;
 import java.io.InputStream;
 import java.lang.reflect.Method;
@@ -24,11 +27,12 @@ class ReasonsTest {
     @Test
     void eachMethodReturnsItsExamples() throws Exception {
         for (Method method : Reasons.class.getDeclaredMethods()) {
-            if (Modifier.isPublic(method.getModifiers()) && method.getReturnType() == String.class) {
+            if (Modifier.isPublic(method.getModifiers()) && method.getReturnType() != boolean.class) {
                 for (JsonObject example : examples("method", method.getName())) {
                     List<JsonValue> given = example.get("arguments") instanceof JsonArray array ? array.values()
                             : List.of();
-                    assertThat(method.invoke(null, given.stream().map(ReasonsTest::argument).toArray()))
+                    Object result = method.invoke(null, given.stream().map(ReasonsTest::argument).toArray());
+                    assertThat(result instanceof Reason reason ? reason.sentence() : result)
                             .isEqualTo(example.string("reason"));
                 }
             }
@@ -43,6 +47,16 @@ class ReasonsTest {
                         .isEqualTo(examples("tokenProblem", problem.name()).getFirst().string("reason"));
             }
         }
+    }
+
+    @Test
+    void aRejectionKeepsItsKeyAndArgumentsInANack() {
+        Rejection sent = new Rejection(Reason.of("city: too short", "linkRowInvalid", "city", "too short"), "kind",
+                "c");
+
+        assertThat(Rejections.read(Rejections.rejected(sent, 7))).isEqualTo(sent);
+        assertThat(Rejections.rejected(sent, 7).message()).isEqualTo("Edit rejected: city: too short");
+        assertThat(Rejections.read(Rejections.rejected("No", 7))).isEqualTo(Rejection.of("No"));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package dev.thalweg.container.internal;
 
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.Rejections;
@@ -23,6 +24,11 @@ public sealed interface Decision {
         /** Rejects without a field or a code. */
         public Reject(String reason) {
             this(Rejection.of(reason));
+        }
+
+        /** Does the same with one of Thalweg's own reasons. */
+        public Reject(Reason reason) {
+            this(new Rejection(reason, null, null));
         }
 
         /** Returns the text for the author. */

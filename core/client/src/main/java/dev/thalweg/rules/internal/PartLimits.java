@@ -8,6 +8,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
 import dev.thalweg.protocol.internal.WriteScopes;
@@ -115,7 +116,7 @@ public final class PartLimits {
         return false;
     }
 
-    private static Decision needsSuggestion(String reason) {
+    private static Decision needsSuggestion(Reason reason) {
         return new Decision.Reject(new Rejection(reason, null, Rejection.SUGGESTION_REQUIRED));
     }
 

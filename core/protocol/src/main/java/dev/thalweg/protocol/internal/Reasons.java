@@ -3,9 +3,9 @@ package dev.thalweg.protocol.internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sentences with which the service and the client explain why an edit or a request has failed. Pages recognize
- * them, also those of earlier releases, and stores keep them, so their wording must not change. Each method has an
- * example in the test resource {@code reasons.json}, for which the elements must have a translation.
+ * The sentences with which the service and the client explain why an edit or a request has failed. A rejection also has
+ * a key. Other clients show the sentences, earlier pages recognize them, and stores keep them, so their wording must
+ * not change. Each method has an example in the test resource {@code reasons.json}, which the elements must translate.
  */
 public final class Reasons {
     /* docs/quotas.md promises these words to other clients. */
@@ -32,8 +32,8 @@ public final class Reasons {
     }
 
     /** For a decision that came too late. */
-    public static String suggestionDecided() {
-        return "The suggestion was decided or changed in the meantime";
+    public static Reason suggestionDecided() {
+        return Reason.of("The suggestion was decided or changed in the meantime", "reasonDecided");
     }
 
     // Permissions
@@ -49,8 +49,8 @@ public final class Reasons {
     }
 
     /** For an edit of a part that a lock covers. */
-    public static String partLocked(String part) {
-        return "The part '" + part + "' is locked";
+    public static Reason partLocked(String part) {
+        return Reason.of("The part '" + part + "' is locked", "reasonLocked");
     }
 
     /** For a restore by a reader. */
@@ -59,23 +59,23 @@ public final class Reasons {
     }
 
     /** For an edit of a part that the token lacks. */
-    public static String partForbidden(String part) {
-        return "You may not edit the part '" + part + "'";
+    public static Reason partForbidden(String part) {
+        return Reason.of("You may not edit the part '" + part + "'", "reasonForbidden");
     }
 
     /** For an action that needs the permission for the whole document. */
-    public static String limitedToken(String action) {
-        return "A token that is limited to parts cannot " + action;
+    public static Reason limitedToken(String action) {
+        return Reason.of("A token that is limited to parts cannot " + action, "reasonForbidden");
     }
 
     /** For a direct edit by a user who may only suggest. */
-    public static String suggestionRequired(String part, String detail) {
-        return "You may only suggest changes to the part '" + part + "': " + detail;
+    public static Reason suggestionRequired(String part, String detail) {
+        return Reason.of("You may only suggest changes to the part '" + part + "': " + detail, "reasonSuggestOnly");
     }
 
     /** For a new data structure of a user who may only suggest. */
-    public static String suggesterCannotCreate() {
-        return "A token that may only suggest cannot create data structures";
+    public static Reason suggesterCannotCreate() {
+        return Reason.of("A token that may only suggest cannot create data structures", "reasonSuggestOnly");
     }
 
     /** For a revoked token. */
@@ -144,14 +144,16 @@ public final class Reasons {
     // Limits
 
     /** For an edit that exceeds the memory of a document. */
-    public static String documentTooLarge(long bytes, boolean withDeleted, long limit) {
-        return "The document would be too large: it would need about " + bytes + " bytes of memory"
-                + (withDeleted ? " with recently deleted content" : "") + ", the limit is " + limit;
+    public static Reason documentTooLarge(long bytes, boolean withDeleted, long limit) {
+        return Reason.of("The document would be too large: it would need about " + bytes + " bytes of memory"
+                + (withDeleted ? " with recently deleted content" : "") + ", the limit is " + limit,
+                "reasonDocumentFull");
     }
 
     /** For a batch above its limit. */
-    public static String batchTooLarge(long characters, long limit) {
-        return "The batch has more than " + characters + " characters, the limit is " + limit;
+    public static Reason batchTooLarge(long characters, long limit) {
+        return Reason.of("The batch has more than " + characters + " characters, the limit is " + limit,
+                "reasonTooLarge");
     }
 
     /** For a write of so many bytes that exceeds the quota of a tenant. */
@@ -242,13 +244,13 @@ public final class Reasons {
     // Types
 
     /** For a required field without a value. */
-    public static String missingValue(String field) {
-        return field + " must have a value";
+    public static Reason missingValue(String field) {
+        return Reason.of(field + " must have a value", "reasonInvalid");
     }
 
     /** For a new value that the type cannot read. */
-    public static String invalidValue(String field, String json, @Nullable String detail) {
-        return field + " cannot be " + json + (detail == null ? "" : " (" + detail + ")");
+    public static Reason invalidValue(String field, String json, @Nullable String detail) {
+        return Reason.of(field + " cannot be " + json + (detail == null ? "" : " (" + detail + ")"), "reasonInvalid");
     }
 
     /** For a stored value that the type cannot read. */
@@ -258,8 +260,8 @@ public final class Reasons {
     }
 
     /** For a part that is another data structure than declared. */
-    public static String otherPartType(String part, String expected, String actual) {
-        return "the part " + part + " must be of type " + expected + ", was " + actual;
+    public static Reason otherPartType(String part, String expected, String actual) {
+        return Reason.of("the part " + part + " must be of type " + expected + ", was " + actual, "reasonInvalid");
     }
 
     // Edits that cannot be checked

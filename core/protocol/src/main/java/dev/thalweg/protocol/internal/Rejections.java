@@ -27,10 +27,9 @@ public final class Rejections {
         return rejected(Rejection.of(reason), clientSequenceNumber);
     }
 
-    /** Does the same with a field and a code. */
+    /** Does the same with its labels. */
     public static Nack rejected(Rejection rejection, int clientSequenceNumber) {
-        JsonObject labels = JsonObject.builder().putIfPresent("field", rejection.field())
-                .putIfPresent("code", rejection.code()).build();
+        JsonObject labels = rejection.labels();
         return new Nack(-1, FORBIDDEN, Nack.Type.BAD_REQUEST, MARKER + rejection.reason(), 0, new DocumentMessage(
                 clientSequenceNumber, -1, MessageType.OP, null, labels.size() == 0 ? null : RawJson.of(labels), null));
     }
@@ -62,14 +61,15 @@ public final class Rejections {
         return Nack.throttled(reason, seconds, null);
     }
 
-    /** Returns the reason, field and code of a nack that was made by {@link #rejected}, or null for any other. */
+    /** Returns the reason and the labels of a nack that was made by {@link #rejected}, or null for any other. */
     public static @Nullable Rejection read(Nack nack) {
         String reason = reason(nack);
         DocumentMessage operation = nack.operation();
         RawJson metadata = operation == null ? null : operation.metadata();
         try {
             if (reason != null && metadata != null && metadata.value() instanceof JsonObject labels) {
-                return new Rejection(reason, labels.optionalString("field"), labels.optionalString("code"));
+                return new Rejection(reason, labels.optionalString("field"), labels.optionalString("code"),
+                        labels.has("key") ? Reason.read(reason, labels) : null);
             }
         } catch (ProtocolException e) {
             // The edit must be withdrawn nevertheless.

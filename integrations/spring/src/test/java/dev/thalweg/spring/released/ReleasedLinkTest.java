@@ -132,6 +132,8 @@ class ReleasedLinkTest {
             RejectedEdit rejected = rejection(sheet, parts -> parts.form().root().set("serial", "7"));
             assertThat(rejected.code()).isEqualTo("row-invalid");
             assertThat(rejected.reason()).isEqualTo("phone: needs digits; title: is missing");
+            assertThat(rejected.rejection().labels().array("arguments").strings())
+                    .containsExactly("phone", "needs digits", "title", "is missing");
         }
     }
 

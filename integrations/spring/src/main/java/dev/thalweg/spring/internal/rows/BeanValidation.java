@@ -1,6 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.jvm.tree.internal.RecordField;
+import dev.thalweg.protocol.internal.Reason;
 import jakarta.validation.ConstraintViolation;
 import jakarta.validation.ConstraintViolationException;
 import jakarta.validation.ValidationException;
@@ -12,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ApplicationContext;
@@ -101,14 +102,37 @@ final class BeanValidation {
                 return Optional.of(new Rejected(edited.get().field(), Rejected.INVALID, message(violation, locale)));
             }
         }
-        return violations.isEmpty() ? Optional.empty() : Optional.of(new Rejected(null, Rejected.INVALID_ROW,
-                violations.stream().map(each -> describe(each, locale)).collect(Collectors.joining("; "))));
+        return violations.isEmpty() ? Optional.empty()
+                : Optional.of(new Rejected(null, Rejected.INVALID_ROW, reason(violations, edit, locale)));
     }
 
-    /* Forms parse "name: message; name: message" to mark the fields, and released pages cannot be changed. */
-    private String describe(ConstraintViolation<?> violation, @Nullable Locale locale) {
-        String path = violation.getPropertyPath().toString();
-        return (path.isEmpty() ? "" : path + ": ") + message(violation, locale);
+    /* The arguments are the field and the message of each violation. Earlier pages parse the sentence instead. */
+    private Reason reason(List<ConstraintViolation<?>> violations, Difference edit, @Nullable Locale locale) {
+        List<String> parts = new ArrayList<>();
+        List<String> arguments = new ArrayList<>();
+        for (ConstraintViolation<?> violation : violations) {
+            String path = violation.getPropertyPath().toString();
+            String message = message(violation, locale);
+            parts.add(path.isEmpty() ? message : path + ": " + message);
+            arguments.add(fieldOf(violation, edit));
+            arguments.add(message);
+        }
+        return new Reason(String.join("; ", parts), "linkRowInvalid", arguments);
+    }
+
+    /* An entity does not tell its row, so this is the one with the invalid value. Those that are written come first. */
+    private static String fieldOf(ConstraintViolation<?> violation, Difference edit) {
+        String name = violation.getPropertyPath().toString();
+        Object invalid = violation.getInvalidValue();
+        List<Difference.Cell> cells = Stream.concat(edit.entered().stream().map(Difference.Cell::row),
+                edit.after.values().stream()).distinct()
+                .flatMap(row -> row.table.columns.stream().filter(column -> column.name.equals(name))
+                        .map(column -> new Difference.Cell(row, column)))
+                .toList();
+        // An attribute can have another type than its component.
+        return cells.stream().filter(cell -> Row.same(cell.value(), invalid)).findFirst()
+                .or(() -> cells.stream().filter(cell -> !(invalid instanceof String)).findFirst())
+                .map(Difference.Cell::field).orElse("");
     }
 
     String message(ConstraintViolation<?> violation, @Nullable Locale locale) {

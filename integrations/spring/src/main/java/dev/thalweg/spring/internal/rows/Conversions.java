@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.protocol.internal.Reason;
 import java.sql.Timestamp;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -39,15 +40,17 @@ final class Conversions {
         if (value instanceof String text) {
             Object number = RowStore.parse(attribute, text);
             if (number == null) {
-                throw new Rejected(cell.field(), Rejected.INVALID, "'" + text + "' is not a whole number from "
-                        + Long.MIN_VALUE + " to " + Long.MAX_VALUE + " without leading zeros");
+                throw new Rejected(cell.field(), Rejected.INVALID, Reason.of("'" + text
+                        + "' is not a whole number from " + Long.MIN_VALUE + " to " + Long.MAX_VALUE
+                        + " without leading zeros", "linkInvalid"));
             }
             return number;
         }
         Instant instant = value instanceof LocalDate day ? day.atStartOfDay(ZoneOffset.UTC).toInstant()
                 : (Instant) value;
         if (instant.isBefore(FIRST) || instant.isAfter(LAST)) {
-            throw new Rejected(cell.field(), Rejected.INVALID, value + " is not in the years 1 to 9999");
+            throw new Rejected(cell.field(), Rejected.INVALID,
+                    Reason.of(value + " is not in the years 1 to 9999", "linkOutOfRange"));
         }
         Timestamp time = value instanceof LocalDate day ? Timestamp.valueOf(day.atStartOfDay())
                 : Timestamp.from(instant);

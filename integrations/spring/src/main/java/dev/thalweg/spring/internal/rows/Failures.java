@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.protocol.internal.Reason;
 import java.sql.SQLException;
 import java.sql.SQLRecoverableException;
 import java.sql.SQLTransientException;
@@ -84,7 +85,8 @@ final class Failures {
     /** Returns the rejection for a refusal by Spring Security, whose own message is not meant for users. */
     static Optional<Rejected> ofAccess(Throwable failure) {
         return cause(failure, AccessDeniedException.class)
-                .map(denied -> new Rejected(null, Rejected.DENIED, "You are not permitted to make this change"));
+                .map(denied -> new Rejected(null, Rejected.DENIED,
+                        Reason.of("You are not permitted to make this change", "linkForbidden")));
     }
 
     /** Returns the rejection for a violated constraint of the database. Its own message can contain SQL and other rows. */
@@ -93,17 +95,18 @@ final class Failures {
                 .map(sql -> new Rejected(namedField(sql, edit), Rejected.INVALID, reason(sql, edit)));
     }
 
-    private static String reason(SQLException failure, Difference edit) {
+    private static Reason reason(SQLException failure, Difference edit) {
         if (edit.entered().isEmpty()) {
-            return "The database does not permit this change, perhaps because other data refers to the row";
+            return Reason.of("The database does not permit this change, perhaps because other data refers to the row",
+                    "linkReferenced");
         }
         int duplicateOfMariaDb = 1062;
         return switch (failure.getErrorCode() == duplicateOfMariaDb ? "23505" : failure.getSQLState()) {
-            case "22001" -> "This value is too long";
-            case "22003" -> "This number is out of range";
-            case "23502" -> "A required value is missing";
-            case "23505" -> "This value is already in use";
-            default -> "The database does not accept this value";
+            case "22001" -> Reason.of("This value is too long", "linkTooLong");
+            case "22003" -> Reason.of("This number is out of range", "linkOutOfRange");
+            case "23502" -> Reason.of("A required value is missing", "linkValueMissing");
+            case "23505" -> Reason.of("This value is already in use", "linkInUse");
+            default -> Reason.of("The database does not accept this value", "linkInvalid");
         };
     }
 

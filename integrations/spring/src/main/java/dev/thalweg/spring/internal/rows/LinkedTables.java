@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
@@ -154,8 +155,8 @@ final class LinkedTables {
                 return new Decision.Defer(UNAVAILABLE, 1);
             }
             LOG.log(known.isEmpty() ? Level.WARNING : Level.DEBUG, "An edit of " + document + " was not written", e);
-            return known.orElse(new Rejected(null, Rejected.NOT_STORED, "This change could not be saved"))
-                    .decision(edit.field());
+            return known.orElse(new Rejected(null, Rejected.NOT_STORED,
+                    Reason.of("This change could not be saved", "linkNotSaved"))).decision(edit.field());
         }
     }
 
@@ -199,7 +200,7 @@ final class LinkedTables {
 
     private static Row existing(@Nullable Row stored) {
         if (stored == null) {
-            throw new Rejected(null, Rejected.MISSING, "This record has been deleted");
+            throw new Rejected(null, Rejected.MISSING, Reason.of("This record has been deleted", "linkRecordMissing"));
         }
         return stored;
     }

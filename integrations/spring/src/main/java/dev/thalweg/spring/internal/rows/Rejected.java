@@ -2,6 +2,7 @@ package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Rejection;
 import org.jspecify.annotations.Nullable;
 
@@ -20,20 +21,37 @@ final class Rejected extends RuntimeException {
 
     private static final long serialVersionUID = 1L;
     private static final int MAX_CHARACTERS = 1000;
+    private static final int MAX_ARGUMENTS = 100;
 
     private final @Nullable String field;
     private final String code;
+    private final transient @Nullable Reason known;
 
-    /** @param field null for the edited one */
+    /**
+     * Rejects with the words of the application.
+     *
+     * @param field null for the edited one
+     */
     Rejected(@Nullable String field, String code, String reason) {
-        super(reason, null, false, false);
+        this(field, code, reason, null);
+    }
+
+    /** Rejects with a reason that pages can word themselves. */
+    Rejected(@Nullable String field, String code, Reason reason) {
+        this(field, code, reason.sentence(), new Reason(reason.sentence(), reason.key(), reason.arguments().stream()
+                .limit(MAX_ARGUMENTS).map(argument -> SafeLog.shorten(argument, MAX_CHARACTERS)).toList()));
+    }
+
+    private Rejected(@Nullable String field, String code, String sentence, @Nullable Reason known) {
+        super(sentence, null, false, false);
         this.field = field;
         this.code = code;
+        this.known = known;
     }
 
     Decision decision(String edited) {
         String at = field == null ? edited : field;
         return new Decision.Reject(new Rejection(SafeLog.shorten(String.valueOf(getMessage()), MAX_CHARACTERS),
-                at.isEmpty() ? null : SafeLog.shorten(at, MAX_CHARACTERS), code));
+                at.isEmpty() ? null : SafeLog.shorten(at, MAX_CHARACTERS), code, known));
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.protocol.internal.Reason;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
@@ -108,7 +109,8 @@ final class Row {
         Map<String, Row> rows = new LinkedHashMap<>();
         all().forEach(row -> {
             if (rows.put(row.id, row) != null) {
-                throw new Rejected(row.listField(), Rejected.EXISTS, "This row has already been saved");
+                throw new Rejected(row.listField(), Rejected.EXISTS,
+                        Reason.of("This row has already been saved", "linkRowExists"));
             }
         });
         return rows;
@@ -123,11 +125,23 @@ final class Row {
         return parent().field(table.field);
     }
 
+    /**
+     * Returns the value that a refresh gives a row of a document. Two users who add the same element of a set leave two
+     * copies there, and the history would call it a removal if one of them went.
+     */
+    @Nullable
+    Object shownOver(Row shown, Table.Column column) {
+        if (same(get(column), shown.get(column))) {
+            return shown.get(column);
+        }
+        return column.isSet ? ValueSets.withCopies(elements(column), shown.elements(column)) : get(column);
+    }
+
     /** Returns whether another row has the same identifier, values and children. Texts are not compared. */
     boolean matches(Row other) {
         return id.equals(other.id)
                 && table.columns.stream()
-                        .allMatch(column -> column.text != null || same(get(column), other.get(column)))
+                        .allMatch(column -> column.text != null || same(get(column), other.shownOver(this, column)))
                 && table.children.stream().allMatch(child -> matches(list(child), other.list(child)));
     }
 

@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -28,6 +30,24 @@ final class ValueSets {
     /** Returns how often a list has each {@link Row#comparable} value. */
     static Map<Object, Long> counts(List<?> elements) {
         return elements.stream().collect(Collectors.groupingBy(Row::comparable, Collectors.counting()));
+    }
+
+    /** Returns a stored list with the surplus copies that a document has of its elements. */
+    static List<?> withCopies(List<?> stored, List<?> shown) {
+        Map<Object, Long> wanted = counts(stored);
+        if (counts(shown).entrySet().stream()
+                .noneMatch(each -> each.getValue() > wanted.getOrDefault(each.getKey(), Long.MAX_VALUE))) {
+            return stored;
+        }
+        List<Object> elements = new ArrayList<>(shown);
+        elements.removeIf(each -> !wanted.containsKey(Row.comparable(each)));
+        Map<Object, Long> unmatched = new HashMap<>(counts(elements));
+        for (Object each : stored) {
+            if (unmatched.merge(Row.comparable(each), -1L, Long::sum) < 0) {
+                elements.add(each);
+            }
+        }
+        return elements;
     }
 
     /** Returns those differences between two lists of a document that the stored list does not have yet. */
