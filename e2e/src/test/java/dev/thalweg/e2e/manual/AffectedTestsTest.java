@@ -20,7 +20,7 @@ class AffectedTestsTest {
     @Test
     void aSourceSelectsTheTestsOfItsPackageAndTheRulesOfItsModule() throws Exception {
         assertThat(testsOf("core/dds/src/main/java/dev/thalweg/dds/map/MapKernel.java"))
-                .contains("SharedMapTest", "CoreRulesTest", "JavaApiTest").doesNotContain("SharedStringRandomTest");
+                .contains("SharedMapTest", "CoreRulesTest").doesNotContain("SharedStringRandomTest");
     }
 
     @Test

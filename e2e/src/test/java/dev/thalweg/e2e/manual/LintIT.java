@@ -24,7 +24,6 @@ class LintIT {
     @Test
     void acceptsCorrectAndExemptFiles() throws IOException {
         write("e2e/module/new.mjs", "console.log(process.argv);\n");
-        write("e2e/released/programs/1/copy.js", UNDEFINED);
         write("service/fluid-tokens/index.js", UNDEFINED);
         assertThat(lint(0)).contains("Files linted: 1.");
     }

@@ -27,9 +27,9 @@ import org.junit.jupiter.api.Test;
 class TextRulesTest {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
 
-    /** Build output, installed packages, copies of released files, and a VitePress site, which checks its own links. */
-    private static final Set<String> SKIPPED = Set.of("target", "node_modules", "dist", "e2e/released/api",
-            "e2e/released/data", "e2e/released/programs", "e2e/handbook");
+    /** Build output, installed packages, released data, and a VitePress site, which checks its own links. */
+    private static final Set<String> SKIPPED = Set.of("target", "node_modules", "dist", "e2e/released/data",
+            "e2e/handbook");
 
     private static final int MAX_LINES = 800;
 

@@ -70,7 +70,7 @@ class EsModuleIT {
 
     private void editsFromCreationToALateLoad(String url) throws Exception {
         Page page = browser.builtPage("/module/package.json", new Browser.NewContextOptions());
-        String script = Files.readString(Samples.MODULE_PROGRAMS.resolve("structures.js"));
+        String script = Files.readString(ROOT.resolve("e2e/module/structures.js"));
         Object result = page.evaluate(script.substring(script.indexOf("async")),
                 Map.of("module", "/module/thalweg.js", "url", url));
         // The program lets Bob claim the boat without waiting until he has Ada's claim. If he has, his client refuses.

@@ -2,7 +2,6 @@ package dev.thalweg.e2e.module;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -25,7 +24,7 @@ class LocalModuleIT {
 
     @Test
     void textsAndTablesConverge() throws Exception {
-        String printed = ProcessCommand.of("node", Samples.MODULE_PROGRAMS.resolve("local.mjs").toString(),
+        String printed = ProcessCommand.of("node", ROOT.resolve("e2e/module/local.mjs").toString(),
                 MODULE.toString()).run();
         assertThat(JsonValue.parse(printed)).isEqualTo(JsonValue
                 .parse("""
@@ -59,13 +58,6 @@ class LocalModuleIT {
         assertThat(read.require("text")).isEqualTo(JsonValue.parse("[\"here\",4,4]"));
         assertThat(read.string("missing")).startsWith("argument: ").contains("package ws");
         assertThat(read.string("named")).isEqualTo("argument");
-    }
-
-    @Test
-    void deprecatedAliasesBehaveAlike() throws Exception {
-        String printed = ProcessCommand.of("node", ROOT.resolve("e2e/module/aliases.mjs").toString(),
-                MODULE.resolveSibling("thalweg.js").toString(), MODULE.toString()).run();
-        assertThat(printed.strip()).isEqualTo("compared");
     }
 
     @Test

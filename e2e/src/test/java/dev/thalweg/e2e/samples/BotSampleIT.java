@@ -10,15 +10,11 @@ import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.testkit.process.ChildProcess;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The sample bot, which corrects values in the document of a demo page. */
 @Tag("interop")
@@ -26,19 +22,14 @@ class BotSampleIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
-    static List<Path> versions() throws IOException {
-        return Samples.versions("bot");
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void theBotCorrectsTheDocument(Path version) throws Exception {
+    @Test
+    void theBotCorrectsTheDocument() throws Exception {
         DemoPage demo = browser.open("target=wasm-gc", "");
         demo.converges();
         String address = demo.page().url();
         try (JvmReplica ada = JvmReplica.open(browser.server(), demo.documentId(), "Ada")) {
             ada.edit(document -> document.object("map", SharedMap.TYPE).set("mill-race", JsonValue.of(400)));
-            try (ChildProcess bot = Samples.run(version, "bot", List.of(address))) {
+            try (ChildProcess bot = Samples.run("bot", List.of(address))) {
                 assertThat(bot.awaitLine("looking after ")).isEqualTo(demo.documentId());
                 assertThat(bot.awaitLine("mill-race")).isEqualTo(" showed 400, now 100");
                 demo.pick("map");

@@ -6,14 +6,12 @@ import static org.awaitility.Awaitility.await;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.testkit.process.ChildProcess;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.api.Test;
 
 /** The sample shopping cart: three processes, edits while some of them are stopped, and convergence afterwards. */
 @Tag("interop")
@@ -25,8 +23,8 @@ class CartSampleIT {
         nodes.forEach(ChildProcess::close);
     }
 
-    private ChildProcess start(Path version, String name) throws IOException {
-        ChildProcess node = Samples.run(version, "cart", List.of(name, "a secret of all nodes"));
+    private ChildProcess start(String name) throws IOException {
+        ChildProcess node = Samples.run("cart", List.of(name, "a secret of all nodes"));
         nodes.add(node);
         node.awaitLine("cart: ");
         return node;
@@ -38,17 +36,12 @@ class CartSampleIT {
         await().atMost(Duration.ofMinutes(2)).untilAsserted(() -> assertThat(node.log()).contains("[nodes=["));
     }
 
-    static List<Path> versions() throws IOException {
-        return Samples.versions("cart").stream().filter(version -> !Samples.isFirstRelease(version)).toList();
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void editsOfStoppedNodesAreMerged(Path version) throws Exception {
-        Samples.deleteData(version, "cart");
-        ChildProcess river = start(version, "river");
-        ChildProcess mill = start(version, "mill");
-        ChildProcess weir = start(version, "weir");
+    @Test
+    void editsOfStoppedNodesAreMerged() throws Exception {
+        Samples.deleteData("cart");
+        ChildProcess river = start("river");
+        ChildProcess mill = start("mill");
+        ChildProcess weir = start("weir");
         awaitSubscription(mill);
         awaitSubscription(weir);
         river.writeLine("eggs");
@@ -64,37 +57,18 @@ class CartSampleIT {
         assertThat(river.finish()).isZero();
         assertThat(mill.finish()).isZero();
 
-        ChildProcess alone = start(version, "weir");
+        ChildProcess alone = start("weir");
         alone.writeLine("eggs");
         assertThat(alone.awaitLine("TimedOut")).isEqualTo("[nodes=[weir], missing=[mill, river]]");
 
         Samples.signal("STOP", alone);
-        river = start(version, "river");
-        mill = start(version, "mill");
+        river = start("river");
+        mill = start("mill");
         awaitSubscription(river);
         awaitSubscription(mill);
         Samples.signal("CONT", alone);
         river.awaitLine("cart: eggs tea");
         mill.awaitLine("cart: eggs tea");
         alone.awaitLine("cart: eggs tea");
-    }
-
-    static List<Path> releases() throws IOException {
-        return Samples.releases("cart").stream().filter(Samples::isFirstRelease).toList();
-    }
-
-    @ParameterizedTest(allowZeroInvocations = true)
-    @MethodSource("releases")
-    void programsOfReleasesMergeEditsFromBothPartitions(Path release) throws Exception {
-        try (ChildProcess cart = Samples.run(release, "cart", List.of())) {
-            assertThat(columns(cart.awaitLine("weir: put bread"))).isEqualTo("milk | milk | bread eggs tea");
-            assertThat(columns(cart.awaitLine("-- the network is whole again")))
-                    .isEqualTo("bread eggs milk | bread eggs milk | bread eggs milk");
-            assertThat(cart.finish()).isZero();
-        }
-    }
-
-    static String columns(String rest) {
-        return String.join(" | ", rest.strip().split(" {2,}", -1));
     }
 }

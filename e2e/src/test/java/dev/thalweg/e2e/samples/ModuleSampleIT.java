@@ -3,15 +3,14 @@ package dev.thalweg.e2e.samples;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.thalweg.container.ChannelTypes;
-import dev.thalweg.container.Container;
-import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
@@ -23,8 +22,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /** The TypeScript sample, compiled in strict mode against the declarations, with a client on the JVM. */
 @Tag("interop")
@@ -34,28 +31,21 @@ class ModuleSampleIT {
     @RegisterExtension
     final TestBrowser browser = new TestBrowser();
 
-    static List<Path> versions() throws IOException {
-        return Samples.versions("module");
-    }
-
-    @ParameterizedTest
-    @MethodSource("versions")
-    void aTerminalAndAProgramInJavaShareAPoll(Path version) throws Exception {
+    @Test
+    void aTerminalAndAProgramInJavaShareAPoll() throws Exception {
         Samples.install("samples/module");
         String url = browser.server().address("");
-        ContainerSchema schema = ContainerSchema.builder().object("votes", SharedOrMap.TALLY).build();
-        try (ChildProcess sample = Samples.run(version, "module", List.of("--url", url, "--name", "Ada"));
-                ThalwegClient bob = ThalwegClient.at(url, "tinylicious", new InsecureTokenProvider("12345", "Bob"),
-                        ChannelTypes.of(SharedOrMap.TALLY))) {
+        DocumentType<SharedOrMap> type = DocumentType.of(parts -> parts.object("votes", SharedOrMap.TALLY));
+        try (ChildProcess sample = Samples.run("module", List.of("--url", url, "--name", "Ada"));
+                ThalwegClient bob = ThalwegClient.at(url, new InsecureTokenProvider("12345", "Bob"))) {
             String document = sample.awaitLine("poll ");
             sample.writeLine("tea");
             sample.writeLine("coffee");
             sample.awaitLine("votes coffee 1, tea 1");
 
-            Container container = bob.getContainer(document, schema).get(LIMIT_SECONDS, TimeUnit.SECONDS);
-            bob.connected(container).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            SharedDocument<SharedOrMap> poll = bob.openExisting(document, type).get(LIMIT_SECONDS, TimeUnit.SECONDS);
             sample.awaitLine("Bob is here");
-            bob.run(() -> container.object("votes", SharedOrMap.TALLY).increment("tea", 2)).join();
+            poll.edit(votes -> votes.increment("tea", 2));
             sample.awaitLine("votes coffee 1, tea 3");
             sample.writeLine("undo");
             sample.awaitLine("taken back");
@@ -78,14 +68,13 @@ class ModuleSampleIT {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("versions")
-    void terminalsEditOffline(Path version) throws Exception {
+    @Test
+    void terminalsEditOffline() throws Exception {
         Samples.install("samples/module");
         String url = browser.server().address("");
         String minutes = "minutes-" + UUID.randomUUID();
-        try (ChildProcess ada = online(version, List.of("minutes", "--url", url, "--name", "Ada", minutes));
-                ChildProcess bob = online(version, List.of("minutes", "--url", url, "--name", "Bob", minutes))) {
+        try (ChildProcess ada = online(List.of("minutes", "--url", url, "--name", "Ada", minutes));
+                ChildProcess bob = online(List.of("minutes", "--url", url, "--name", "Bob", minutes))) {
             ada.writeLine("gauge 24");
             bob.awaitLine("minutes gauge 24");
             bob.writeLine("offline");
@@ -105,8 +94,8 @@ class ModuleSampleIT {
     }
 
     /* Terminals start one after another, because each compiles the sample, and would overwrite what the other runs. */
-    private static ChildProcess online(Path version, List<String> arguments) throws IOException {
-        ChildProcess terminal = Samples.run(version, "module", arguments);
+    private static ChildProcess online(List<String> arguments) throws IOException {
+        ChildProcess terminal = Samples.run("module", arguments);
         terminal.awaitLine("now online");
         return terminal;
     }
@@ -119,7 +108,7 @@ class ModuleSampleIT {
     void tablesSynchronizeThroughTheService() throws Exception {
         Samples.install("samples/module");
         Path root = Path.of(System.getProperty("thalweg.root"));
-        String printed = ProcessCommand.of("node", Samples.MODULE_PROGRAMS.resolve("sessions.mjs").toString(),
+        String printed = ProcessCommand.of("node", root.resolve("e2e/module/sessions.mjs").toString(),
                 root.resolve("web/target/module/thalweg-local.js").toString(), browser.server().address(""),
                 root.resolve("samples/module").toString()).run();
         assertThat(JsonValue.parse(printed)).isEqualTo(JsonValue.parse("""

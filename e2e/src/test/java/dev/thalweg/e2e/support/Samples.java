@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Assumptions;
 /** Runs the samples of this repository with their {@code run} scripts, which find everything built already. */
 public final class Samples {
     private static final Path ROOT = Path.of(System.getProperty("thalweg.root"));
-    /** Programs written against the ES modules of release 5aa6ca1. */
-    public static final Path MODULE_PROGRAMS = ROOT.resolve("e2e/released/programs/5aa6ca1/e2e/module");
 
     private Samples() {}
 
@@ -37,41 +35,9 @@ public final class Samples {
         }
     }
 
-    /** Returns the folders in which a sample is run: this repository and the {@link #releases}. */
-    public static List<Path> versions(String sample) throws IOException {
-        List<Path> versions = new ArrayList<>(List.of(ROOT));
-        versions.addAll(releases(sample));
-        return versions;
-    }
-
-    /**
-     * Returns for each earlier release whose sources of a sample differ the folder in which {@code e2e/released} has put
-     * them.
-     */
-    public static List<Path> releases(String sample) throws IOException {
-        Path released = ROOT.resolve("e2e/released/target/programs");
-        if (!Files.isDirectory(released)) {
-            return List.of();
-        }
-        try (Stream<Path> releases = Files.list(released)) {
-            return releases.filter(release -> Files.exists(release.resolve("samples").resolve(sample).resolve("run")))
-                    .sorted().toList();
-        }
-    }
-
-    /** Returns whether a version is release 5aa6ca1, whose samples with nodes run all of them and take no input. */
-    public static boolean isFirstRelease(Path version) {
-        return version.endsWith("programs/5aa6ca1");
-    }
-
     /** Deletes what a sample of this repository has stored. */
     public static void deleteData(String sample) throws IOException {
-        deleteData(ROOT, sample);
-    }
-
-    /** Deletes what the nodes of a sample have stored in one of its {@link #versions}. */
-    public static void deleteData(Path version, String sample) throws IOException {
-        Path data = version.resolve("samples/target/data").resolve(sample);
+        Path data = ROOT.resolve("samples/target/data").resolve(sample);
         if (Files.exists(data)) {
             try (Stream<Path> files = Files.walk(data)) {
                 for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
@@ -83,13 +49,8 @@ public final class Samples {
 
     /** Starts a sample of this repository. */
     public static ChildProcess run(String sample, List<String> arguments) throws IOException {
-        return run(ROOT, sample, arguments);
-    }
-
-    /** Starts a sample in one of its {@link #versions}. */
-    public static ChildProcess run(Path version, String sample, List<String> arguments) throws IOException {
         List<String> command = new ArrayList<>(
-                List.of(version.resolve("samples").resolve(sample).resolve("run").toString()));
+                List.of(ROOT.resolve("samples").resolve(sample).resolve("run").toString()));
         command.addAll(arguments);
         // Samples in TypeScript are compiled first.
         return ProcessCommand.of(command).environment(Map.of("THALWEG_BUILT", "yes")).limit(Duration.ofMinutes(2))

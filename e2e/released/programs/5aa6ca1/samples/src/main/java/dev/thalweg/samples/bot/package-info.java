@@ -1,5 +1,0 @@
-/** A program that joins a document of the demo and tidies it. */
-@NullMarked
-package dev.thalweg.samples.bot;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** A shopping cart that three nodes replicate. Start with {@link dev.thalweg.samples.cart.Cart}. */
-@NullMarked
-package dev.thalweg.samples.cart;
-
-import org.jspecify.annotations.NullMarked;

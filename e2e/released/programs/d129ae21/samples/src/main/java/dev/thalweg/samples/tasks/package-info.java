@@ -1,7 +1,0 @@
-/**
- * A Java service that shares a task list with a TypeScript page. Start with {@link dev.thalweg.samples.tasks.TaskList}.
- */
-@NullMarked
-package dev.thalweg.samples.tasks;
-
-import org.jspecify.annotations.NullMarked;
