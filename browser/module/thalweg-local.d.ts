@@ -55,9 +55,6 @@ export type Edit =
 /** The number of the last known event of each agent, starting at 0. Yjs calls this a state vector. */
 export type VersionVector = { readonly [agent: string]: number };
 
-/** @deprecated Use {@link VersionVector}. */
-export type Known = VersionVector;
-
 /** A stable position in a text, like a relative position in Yjs. It resolves to the same place at every replica. */
 export interface Cursor {
     /** The agent and number of the event that inserted the adjacent character; absent at the start or end of the text. */
@@ -135,8 +132,6 @@ export class TextDocument {
     encodeFrom(events: number): Bytes;
     /** Returns the version vector of this replica, for {@link encodeSince} at another one. */
     versionVector(): VersionVector;
-    /** @deprecated Use {@link versionVector}. */
-    known(): VersionVector;
     /** Like {@link encodeSince}, but returns readable JSON. */
     runsSince(versionVector: VersionVector): Run[];
     /**
@@ -164,16 +159,10 @@ export class TextDocument {
     checkout(events: number): Edit[];
     /** The text at the version of the last {@link checkout}. */
     readonly checkedOutText: string;
-    /** @deprecated Use {@link checkout}. */
-    play(events: number): Edit[];
-    /** @deprecated Use {@link checkedOutText}. */
-    readonly played: string;
     readonly canUndo: boolean;
     readonly canRedo: boolean;
     /** Ends the current undo step: later edits are undone separately. */
     stopCapturing(): void;
-    /** @deprecated Use {@link stopCapturing}. */
-    closeStep(): void;
     /**
      * Undoes the latest step of this replica. Edits of other replicas are never undone.
      *
@@ -334,8 +323,6 @@ export class Session<Change = Edit | TableChange> {
     disconnect(): void;
     /** Connects again after {@link disconnect}. */
     connect(): void;
-    /** @deprecated Use {@link connect}. */
-    reconnect(): void;
     /**
      * Closes the session permanently. Pending edits are stored and sent before, for at most five seconds and not while
      * disconnected. All promises that are pending then reject. The document remains usable, but later edits are not stored.
@@ -343,8 +330,6 @@ export class Session<Change = Edit | TableChange> {
      * it also waits until the session no longer uses its folder.
      */
     close(): Promise<void>;
-    /** @deprecated Use {@link close}. This method does not send pending edits. */
-    dispose(): void;
     /**
      * Sets an ephemeral value, such as a cursor position, that all connected replicas receive. It is not persisted.
      *
@@ -353,10 +338,6 @@ export class Session<Change = Edit | TableChange> {
     setPresence<V>(namespace: string, key: string, value: JsonInput<V> | undefined): void;
     /** Returns the current ephemeral values of a namespace by key. */
     presence(namespace: string): { readonly [key: string]: JsonValue };
-    /** @deprecated Use {@link setPresence}. */
-    tell(namespace: string, key: string, value: JsonValue | undefined): void;
-    /** @deprecated Use {@link presence}. */
-    told(namespace: string): { readonly [key: string]: JsonValue };
     /**
      * Registers a listener for an event, or for all events if the name is `"*"`.
      *

@@ -65,9 +65,6 @@ export interface ThalwegError extends Error {
 /** The argument of an event listener: the name of the event as `type`, and its details. */
 export type EventOf<Name extends string, Details = unknown> = { readonly type: Name } & Readonly<Details>;
 
-/** @deprecated Use {@link EventOf}. */
-export type Told<Name extends string, Details = unknown> = EventOf<Name, Details>;
-
 declare global {
     // Merges with the type of the browser or of Node.js, if there is one.
     interface AbortSignal {}
@@ -751,8 +748,6 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * Without one, it resolves and logs a warning if edits are left; wait for {@link synced} to be sure of them.
      */
     close(): Promise<void>;
-    /** @deprecated Use {@link close}. This method does not send pending edits. */
-    dispose(): void;
     readonly disposed: boolean;
     /** Whether edits throw, because the user may only read. Without a connection, the last known value. */
     readonly readOnly: boolean;
@@ -873,15 +868,11 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * @throws if the document has no store
      */
     onStoreFailure(listener: (error: Error) => void): void;
-    /** @deprecated Use {@link synced}. */
-    saved(): Promise<void>;
     /**
      * Runs a synchronous function whose edits other clients see all at once. If the function throws, its edits are rolled
      * back, the caller gets the thrown value, and what could be redone still can.
      */
     edit<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
-    /** @deprecated Use {@link edit}. */
-    runTransaction<R>(edits: () => R extends PromiseLike<unknown> ? never : R): R;
     /**
      * Iterates over the initial objects: now, and again after each change, until the document is closed.
      *
@@ -981,8 +972,6 @@ export abstract class SharedLattice<Events> extends SharedObject<Events> {
      * @returns whether the state changed
      */
     merge(operation: JsonValue): boolean;
-    /** @deprecated Use {@link merge}. */
-    absorb(operation: JsonValue): boolean;
 }
 
 /** Any data structure of this module. */
@@ -1399,8 +1388,6 @@ export abstract class SharedOrMap extends SharedLattice<OrMapEvents> {
     /** Whether this client has removed a key and the removal is not yet acknowledged. */
     removing(key: string): boolean;
     add(key: string): void;
-    /** @deprecated Use {@link add}. */
-    open(key: string): void;
     remove(key: string): boolean;
 }
 
@@ -1414,11 +1401,6 @@ export class SharedCounterMap extends SharedOrMap {
     /** @param amount a safe integer, negative to decrement */
     increment(key: string, amount: number): void;
 }
-
-/** @deprecated Use {@link SharedCounterMap}. */
-export const SharedTallyMap: typeof SharedCounterMap;
-/** @deprecated Use {@link SharedCounterMap}. */
-export type SharedTallyMap = SharedCounterMap;
 
 /** An OR-map of values. Concurrent writes of a key resolve by last writer wins (LWW). */
 export class SharedRegisterMap extends SharedOrMap {

@@ -293,7 +293,7 @@ test("an editor becomes read-only and hides cursors when its document is closed"
     new Editor({ text: ada.initialObjects.text, container: ada, user: { name: "Ada" } }).at("on|e");
     await until(() => shown === "editable true, cursors 1");
 
-    bob.dispose();
+    await bob.close();
     await until(() => shown === "editable false, cursors 0");
     assertDocument(editor.type("X").doc, doc("one"));
 });

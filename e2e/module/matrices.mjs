@@ -71,5 +71,5 @@ bob.connect();
 await settlesAs([["south", "first"]]);
 assert.deepEqual(conflicts, [["first", "second"]]);
 console.log("first writer");
-ada.dispose();
-bob.dispose();
+await ada.close();
+await bob.close();

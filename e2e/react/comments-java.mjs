@@ -42,4 +42,4 @@ await assert.rejects(container.synced());
 await container.synced();
 assert.deepEqual(reasons, ["You may not edit or delete the comments of others", "You may not edit the part 'body'"]);
 print();
-container.dispose();
+await container.close();

@@ -28,7 +28,7 @@ read.state = JSON.parse(local.doc_sync_state(tables));
 
 const tokenProvider = new thalweg.InsecureTokenProvider("12345", "reader");
 const container = await new thalweg.ThalwegClient({ url, tokenProvider, webSocket: WebSocket, mode: "read" })
-    .getContainer(id, { initialObjects: { votes: thalweg.SharedTallyMap, map: thalweg.SharedMap } });
+    .getContainer(id, { initialObjects: { votes: thalweg.SharedCounterMap, map: thalweg.SharedMap } });
 await container.connected();
 const { votes, map } = container.initialObjects;
 read.votes = Object.fromEntries(votes.keys().map((key) => [key, votes.get(key)]));

@@ -65,8 +65,7 @@ for (const [creator, guest] of [[one, other], [other, one]]) {
     assert.ok(Date.now() < limit, "both have all edits");
   }
   assert.deepEqual(other.show(), one.show());
-  creator.container.dispose();
-  guest.container.dispose();
+  for (const { container } of [creator, guest]) await (container.close ?? container.dispose).call(container);
   console.log(creator.name);
 }
 assert.equal(JSON.stringify(stored[1]), JSON.stringify(stored[0]));

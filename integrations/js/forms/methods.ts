@@ -21,6 +21,6 @@ export function replaceMethods(container: Container, { outcomes, unsaved }: Page
         });
     } else {
         // The application has not made a repetition.
-        replace(["synced", "saved"], (synced) => outcomes.despite(["repeated"], synced));
+        replace(["synced"], (synced) => outcomes.despite(["repeated"], synced));
     }
 }

@@ -207,6 +207,10 @@ public final class JvmPlatform implements AutoCloseable {
         }
     }
 
+    boolean isClosed() {
+        return loop.ended();
+    }
+
     /** Returns whether the caller is on the client's thread. */
     boolean inside() {
         return loop.inside();

@@ -1,5 +1,3 @@
-// This is one class because it is the released entry point, whose methods cannot move. Almost half of it is Javadoc.
-// The work belongs in the classes to which it delegates, such as DocumentOpener and DocumentManager.
 package dev.thalweg.jvm;
 
 import dev.thalweg.container.ChannelTypes;
@@ -16,9 +14,7 @@ import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.ManagementRequest;
-import dev.thalweg.jvm.internal.SharesThreads;
 import dev.thalweg.jvm.journal.BlockingJournal;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.protocol.Client;
@@ -59,14 +55,15 @@ import org.jspecify.annotations.Nullable;
  * int writers = document.read(container -> container.quorum().members().size());
  * }</pre>
  */
-public final class ThalwegClient extends ContainerClient implements AutoCloseable {
+public final class ThalwegClient implements AutoCloseable {
+    final JvmPlatform machine;
     final DocumentOpener documents;
     final DocumentManager manager;
     private final LocalFirstOpener localFirst;
     private final Map<String, RunningProjection> projections = new ConcurrentHashMap<>();
 
     ThalwegClient(JvmPlatform machine, ClientSettings settings) {
-        super(machine, settings.services(machine.platform(), settings.endpoint()));
+        this.machine = machine;
         documents = new DocumentOpener(machine, settings);
         manager = new DocumentManager(machine, settings);
         localFirst = new LocalFirstOpener(machine, documents);
@@ -114,26 +111,23 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
      * @param service returns the service for the environment of this client, on whose thread it runs; called once
      */
     public static ThalwegClient at(Function<? super Platform, ? extends ServiceFactory> service) {
-        return start(service instanceof SharesThreads ? JvmPlatform.onVirtualThread() : new JvmPlatform(),
+        return at(service, false);
+    }
+
+    /**
+     * Like {@link #at(Function)}.
+     *
+     * @param virtualThread whether the client runs on a virtual thread, so that a process can have thousands of clients
+     */
+    public static ThalwegClient at(Function<? super Platform, ? extends ServiceFactory> service,
+            boolean virtualThread) {
+        return start(virtualThread ? JvmPlatform.onVirtualThread() : new JvmPlatform(),
                 platform -> ClientSettings.of(service.apply(platform), allTypes(), ContainerServices.WRITER,
                         FallbackSummaries.DEFAULT));
     }
 
     static ChannelTypes allTypes() {
         return ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new));
-    }
-
-    /**
-     * Creates a client for a service at a URL. Sends nothing yet.
-     *
-     * @param url    starts with {@code http://} or {@code https://}
-     * @param tenant the id of the tenant
-     * @param types  the data structures that this program supports
-     * @deprecated use {@link #at(ServiceEndpoint, TokenProvider)} with {@link ServiceEndpoint#at}
-     */
-    @Deprecated
-    public static ThalwegClient at(String url, String tenant, TokenProvider tokens, ChannelTypes types) {
-        return at(ServiceEndpoint.at(url, tenant), tokens, types, ContainerServices.WRITER);
     }
 
     /**
@@ -335,12 +329,8 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
     }
 
     private CompletableFuture<Integer> lock(String id, JsonObject arguments) {
-        return manager.ofDocument(ManagementRequest.LOCK, id, arguments, result -> {
-            if (arguments.has("except") && !result.has("except")) {
-                throw new ProtocolException("the service is of an earlier release, and has locked all parts");
-            }
-            return result.integer("sequenceNumber", 0, Integer.MAX_VALUE);
-        });
+        return manager.ofDocument(ManagementRequest.LOCK, id, arguments,
+                result -> result.integer("sequenceNumber", 0, Integer.MAX_VALUE));
     }
 
     /**
@@ -759,11 +749,15 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
         return documents.clearStore(journal, force);
     }
 
+    /** Returns whether this client has been closed. */
+    public boolean isClosed() {
+        return machine.isClosed();
+    }
+
     /**
-     * Closes its projections, all documents as {@link SharedDocument#close} does, and then the client. Containers of deprecated methods
-     * are disposed of immediately: their edits that are not acknowledged are lost. Futures that are pending fail with a
-     * {@link ServiceException}. Afterwards, methods that open documents throw an {@link IllegalStateException}. On the
-     * client's own thread, returns before that is done.
+     * Closes its projections, all documents as {@link SharedDocument#close} does, and then the client. Futures that are
+     * pending fail with a {@link ServiceException}. Afterwards, methods that open documents throw an
+     * {@link IllegalStateException}. On the client's own thread, returns before that is done.
      */
     @Override
     public void close() {
@@ -772,10 +766,7 @@ public final class ThalwegClient extends ContainerClient implements AutoCloseabl
             // They need the client's thread to store their progress.
             projections.values().forEach(RunningProjection::close);
         }
-        CompletableFuture<List<SharedDocument<?>>> closing = machine.call(() -> {
-            disposeContainers();
-            return documents.startClosing();
-        });
+        CompletableFuture<List<SharedDocument<?>>> closing = machine.call(documents::startClosing);
         if (machine.inside()) {
             CompletableFuture<?>[] documentsClosed = closing.join().stream().map(SharedDocument::closed)
                     .toArray(CompletableFuture[]::new);

@@ -2,8 +2,8 @@ package dev.thalweg.jvm;
 
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.ormap.SharedOrMap;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.internal.SchemaFunction;
-import dev.thalweg.jvm.internal.SchemaJson;
 import dev.thalweg.schema.DataTypes;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.internal.Declarations;
@@ -123,8 +123,8 @@ public final class TypeScriptSchema {
     }
 
     /** For the starter only; not part of the API. */
-    public SchemaJson asJson() {
-        return new SchemaJson(SchemaDescription.of(parts, release, TypeScriptSchema::className));
+    public JsonObject asJson() {
+        return SchemaDescription.of(parts, release, TypeScriptSchema::className);
     }
 
     private void declare(TypeScriptSource source) {

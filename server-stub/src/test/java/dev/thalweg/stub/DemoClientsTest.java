@@ -8,10 +8,11 @@ import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
-import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -57,7 +58,7 @@ class DemoClientsTest {
     @Test
     void aClientJoinsEditsAndLeavesWhenItIsAlone() throws Exception {
         String id;
-        try (ThalwegClient ada = client()) {
+        try (ContainerClient ada = client()) {
             Container document = document(ada);
             id = get(ada.attach(document));
             get(ada.connected(document));
@@ -72,7 +73,7 @@ class DemoClientsTest {
 
     @Test
     void clientsAboveTheLimitAreRejectedWithTheLimit() throws Exception {
-        try (ThalwegClient ada = client()) {
+        try (ContainerClient ada = client()) {
             for (int i = 0; i < MOST; i++) {
                 Container document = document(ada);
                 String id = get(ada.attach(document));
@@ -93,7 +94,7 @@ class DemoClientsTest {
             assertThat(refused.statusCode()).isEqualTo(400);
             assertThat(refused.body()).contains("no demo document nowhere-" + i);
         }
-        try (ThalwegClient ada = client()) {
+        try (ContainerClient ada = client()) {
             assertThat(ask(get(ada.attach(document(ada)))).statusCode()).isEqualTo(200);
         }
     }
@@ -111,11 +112,13 @@ class DemoClientsTest {
                 .isEqualTo(405);
     }
 
-    private ThalwegClient client() {
-        return ThalwegClient.at(address.get(), "tinylicious", ADA, DemoClients.TYPES);
+    private ContainerClient client() {
+        JvmPlatform machine = new JvmPlatform();
+        return new ContainerClient(machine::ask, machine::close,
+                ContainerClient.services(machine.platform(), address.get(), ADA, DemoClients.TYPES));
     }
 
-    private static Container document(ThalwegClient client) throws Exception {
+    private static Container document(ContainerClient client) throws Exception {
         return get(client.createContainer(DemoClients.SCHEMA));
     }
 

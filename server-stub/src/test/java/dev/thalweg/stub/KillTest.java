@@ -12,9 +12,10 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.JsonWriter;
 import dev.thalweg.jvm.InsecureTokenProvider;
-import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.testkit.process.ChildProcess;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -42,8 +43,10 @@ class KillTest {
 
     private final List<String> received = new CopyOnWriteArrayList<>();
 
-    private static ThalwegClient client(String address) {
-        return ThalwegClient.at(address, "tinylicious", TOKENS, ChannelTypes.of(SharedCounter.TYPE));
+    private static ContainerClient client(String address) {
+        JvmPlatform machine = new JvmPlatform();
+        return new ContainerClient(machine::ask, machine::close,
+                ContainerClient.services(machine.platform(), address, TOKENS, ChannelTypes.of(SharedCounter.TYPE)));
     }
 
     private static <T> @Nullable T get(java.util.concurrent.Future<T> future) throws Exception {
@@ -72,14 +75,14 @@ class KillTest {
         return record;
     }
 
-    private static long value(ThalwegClient client, Container container) throws Exception {
+    private static long value(ContainerClient client, Container container) throws Exception {
         return (long) (double) get(client.call(() -> (double) container.object("count", SharedCounter.TYPE).value()));
     }
 
     private void endInTheMiddleAndGoOn(boolean kill) throws Exception {
         int port = ChildProcess.freePort();
         ServerProcess process = ServerProcess.start(port, data);
-        try (ThalwegClient a = client(process.address()); ThalwegClient b = client(process.address())) {
+        try (ContainerClient a = client(process.address()); ContainerClient b = client(process.address())) {
             Container first = get(a.createContainer(SCHEMA));
             String id = get(a.attach(first));
             get(a.connected(first));
@@ -114,7 +117,7 @@ class KillTest {
             org.awaitility.Awaitility.await().atMost(60, TimeUnit.SECONDS)
                     .until(() -> get(b.call(second::sequenceNumber)) >= last);
             assertThat(value(b, second)).isEqualTo(made);
-            try (ThalwegClient c = client(process.address())) {
+            try (ContainerClient c = client(process.address())) {
                 Container late = get(c.getContainer(id, SCHEMA));
                 get(c.connected(late));
                 assertThat(value(c, late)).isEqualTo(made);

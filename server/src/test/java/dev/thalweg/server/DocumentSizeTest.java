@@ -100,17 +100,17 @@ class DocumentSizeTest {
 
     @Test
     void structuresThatNothingRefersToCountOnlyTowardsAHigherLimit() throws Exception {
-        Container container = join(service.client.getContainer(id, ReplicaService.SCHEMA));
+        Container container = join(service.containers.getContainer(id, ReplicaService.SCHEMA));
         CompletableFuture<String> rejected = new CompletableFuture<>();
-        join(service.client.run(() -> container.onRejectedEdit(edit -> rejected.complete(edit.reason()))));
+        join(service.containers.run(() -> container.onRejectedEdit(edit -> rejected.complete(edit.reason()))));
         for (int i = 0; i < 7; i++) {
             assertThat(rejected).isNotDone();
-            join(service.client.run(() -> container.runTransaction(() -> {
+            join(service.containers.run(() -> container.runTransaction(() -> {
                 SharedCell cell = container.create(SharedCell.TYPE);
                 cell.set(JsonValue.of(LARGE));
                 container.object("map", SharedMap.TYPE).set("latest", container.handle(cell).toJson());
             })));
-            join(service.client.saved(container).exceptionally(failure -> null));
+            join(service.containers.saved(container).exceptionally(failure -> null));
         }
         assertThat(join(rejected)).endsWith("with recently deleted content, the limit is " + LIMIT * 3 / 2);
     }

@@ -4,11 +4,10 @@ import static dev.thalweg.testkit.async.Futures.join;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.jvm.ThalwegClient;
-import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +31,7 @@ class EarlyCloseTest {
         };
         try (TestServer server = TestServer.start(new MemoryStore(),
                 ServerSettings.of(ServerOptions.DEFAULT).withMonitor(monitor));
-                ThalwegClient client = ThalwegClient
-                        .at(server.started().access(DocumentAccess.writer(TestServer.TENANT, "ada")))) {
+                ContainerClient client = ReplicaService.containers(server, "ada")) {
             Container container = join(client.createContainer(ReplicaService.SCHEMA));
             DocumentKey key = new DocumentKey(TestServer.TENANT, join(client.attach(container)));
             join(loading);

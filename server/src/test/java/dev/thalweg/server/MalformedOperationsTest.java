@@ -86,8 +86,8 @@ class MalformedOperationsTest {
         ada.accepted(edit(TEXT, "{\"type\":0,\"pos1\":0,\"seg\":\"fine\"}"));
         assertThat(service.operations(id)).hasSize(3);
         assertThat(service.keys(id)).containsExactly("after", "before");
-        Container reader = join(service.client.getContainer(id, ReplicaService.SCHEMA));
-        assertThat(join(service.client.call(reader::quarantined))).isEmpty();
+        Container reader = join(service.containers.getContainer(id, ReplicaService.SCHEMA));
+        assertThat(join(service.containers.call(reader::quarantined))).isEmpty();
     }
 
     static List<String> unknown() {
@@ -239,10 +239,10 @@ class MalformedOperationsTest {
     void aLargeEditOfARealClientIsApplied() throws Exception {
         byte[] noise = new byte[1_000_000];
         new Random(1).nextBytes(noise);
-        Container container = join(service.client.getContainer(id, ReplicaService.SCHEMA));
-        join(service.client.run(() -> container.object("map", SharedMap.TYPE).set("large",
+        Container container = join(service.containers.getContainer(id, ReplicaService.SCHEMA));
+        join(service.containers.run(() -> container.object("map", SharedMap.TYPE).set("large",
                 JsonValue.of(Base64.getEncoder().encodeToString(noise)))));
-        join(service.client.saved(container));
+        join(service.containers.saved(container));
         assertThat(service.operations(id)).hasSizeGreaterThan(3);
         assertThat(service.keys(id)).containsExactly("large");
     }

@@ -2,8 +2,10 @@ package dev.thalweg.server;
 
 import static dev.thalweg.testkit.async.Futures.join;
 
+import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
+import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.map.SharedMap;
@@ -11,12 +13,15 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.schema.DataTypes;
 import dev.thalweg.server.auth.TestTokens;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -42,6 +47,7 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
     final TestServer server;
     final ThalwegClient client;
+    final ContainerClient containers;
     private final List<Writer> writers = new ArrayList<>();
 
     /** A connection in write mode. */
@@ -90,6 +96,15 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
     ReplicaService(ResourceLimits limits) throws Exception {
         server = TestServer.start(store, ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits).withMonitor(this));
         client = ThalwegClient.at(server.started().access(DocumentAccess.writer(TestServer.TENANT, "backend")));
+        containers = containers(server, "backend");
+    }
+
+    /** Returns a client in the process of a server. */
+    static ContainerClient containers(TestServer server, String user) {
+        JvmPlatform machine = new JvmPlatform();
+        var service = server.started().access(DocumentAccess.writer(TestServer.TENANT, user)).apply(machine.platform());
+        return new ContainerClient(machine::ask, machine::close, ContainerClient.services(machine.platform(), service,
+                ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new))));
     }
 
     /** Returns the envelope of an operation of a structure. */
@@ -106,9 +121,9 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
 
     /** Creates a document without clients. */
     String create() {
-        Container container = join(client.createContainer(SCHEMA));
-        String id = join(client.attach(container));
-        join(client.run(container::dispose));
+        Container container = join(containers.createContainer(SCHEMA));
+        String id = join(containers.attach(container));
+        join(containers.run(container::dispose));
         return id;
     }
 
@@ -163,6 +178,7 @@ final class ReplicaService implements AutoCloseable, ServerMonitor {
     @Override
     public void close() throws Exception {
         writers.forEach(writer -> writer.socket.cut());
+        containers.close();
         client.close();
         server.close();
     }

@@ -113,9 +113,9 @@ class ReplicaTest {
             }
             return Decision.ACCEPT;
         });
-        Container container = join(service.client.getContainer(id, ReplicaService.SCHEMA));
-        join(service.client.run(() -> container.object("text", SharedString.TYPE).insertText(0, "once")));
-        join(service.client.saved(container));
+        Container container = join(service.containers.getContainer(id, ReplicaService.SCHEMA));
+        join(service.containers.run(() -> container.object("text", SharedString.TYPE).insertText(0, "once")));
+        join(service.containers.saved(container));
         assertThat(service.operations(id)).hasSize(1);
         assertThat(text(id)).isEqualTo("once");
         assertThat(service.failures).singleElement().isInstanceOf(NoClassDefFoundError.class);
@@ -234,18 +234,18 @@ class ReplicaTest {
     void aSmallDocumentIsEditedWhileOneWithAThousandCardsGetsTenThousandOperations() throws Exception {
         String small = start(ResourceLimits.DEFAULT);
         Writer beside = service.writer(small, "ada");
-        Container board = join(service.client.createContainer(ReplicaService.SCHEMA));
+        Container board = join(service.containers.createContainer(ReplicaService.SCHEMA));
         List<SharedString> cards = new ArrayList<>();
-        join(service.client.run(() -> {
+        join(service.containers.run(() -> {
             for (int i = 0; i < 1000; i++) {
                 cards.add(board.create(SharedString.TYPE));
                 board.object("map", SharedMap.TYPE).set("card" + i, board.handle(cards.get(i)).toJson());
             }
         }));
-        String id = join(service.client.attach(board));
-        join(service.client.connected(board));
+        String id = join(service.containers.attach(board));
+        join(service.containers.connected(board));
         for (int round = 0; round < 10; round++) {
-            join(service.client.run(() -> cards.forEach(card -> {
+            join(service.containers.run(() -> cards.forEach(card -> {
                 card.insertText(0, "x");
                 board.flush();
             })));
@@ -253,9 +253,9 @@ class ReplicaTest {
             JsonValue acknowledged = join(
                     service.server.started().run(key(id), busy -> beside.accepted(set(key, "1"))));
             assertThat(acknowledged.toJson()).contains(key);
-            join(service.client.saved(board));
+            join(service.containers.saved(board));
         }
-        String path = join(service.client.call(() -> board.path(cards.getLast())));
+        String path = join(service.containers.call(() -> board.path(cards.getLast())));
         String last = join(service.server.started().run(key(id), document -> Objects.requireNonNull(document.replica())
                 .container().channel(path, SharedString.TYPE).getText()));
         assertThat(last).isEqualTo("x".repeat(10));

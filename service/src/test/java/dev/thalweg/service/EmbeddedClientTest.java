@@ -29,8 +29,8 @@ import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.MemoryStore;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -142,14 +142,10 @@ class EmbeddedClientTest {
         try (ThalwegClient importer = program("Importer"); ThalwegClient ada = remote("Ada")) {
             SharedDocument<SharedMap> inside = open(importer);
             SharedDocument<SharedMap> outside = open(ada);
-            CountDownLatch busy = new CountDownLatch(1);
-            var blocked = importer.run(() -> {
-                try {
-                    busy.await();
-                } catch (InterruptedException e) {
-                    Thread.currentThread().interrupt();
-                }
-            });
+            CompletableFuture<Boolean> busy = new CompletableFuture<>();
+            CompletableFuture<Boolean> started = new CompletableFuture<>();
+            var blocked = CompletableFuture.runAsync(() -> inside.read(map -> started.complete(true) && busy.join()));
+            started.get(SECONDS, TimeUnit.SECONDS);
             String text = "x".repeat(10_000);
             for (int i = 0; i < 50; i++) {
                 String key = "k" + i;
@@ -157,7 +153,7 @@ class EmbeddedClientTest {
             }
             // Other clients wait for a slow one, but not forever.
             outside.synced().get(SECONDS, TimeUnit.SECONDS);
-            busy.countDown();
+            busy.complete(true);
             blocked.join();
             await().untilAsserted(() -> assertThat(inside.<Integer>read(SharedMap::size)).isEqualTo(50));
             inside.edit(map -> map.set("last", JsonValue.of(1)));

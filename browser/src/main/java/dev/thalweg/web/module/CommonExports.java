@@ -7,7 +7,7 @@ import org.teavm.jso.JSExportClasses;
     JsLattice.class, JsMap.class, JsDirectory.class, JsSharedDirectory.class, JsCell.class, JsCounter.class,
     JsRegisters.class, JsQueue.class, JsAcquisition.class, JsTasks.class, JsPacts.class, JsClaims.class,
     JsPnCounter.class, JsGCounter.class, JsSet.class, JsGSet.class, JsTwoPhaseSet.class, JsOrSet.class, JsOrMap.class,
-    JsCounterMap.class, JsTallyMap.class, JsRegisterMap.class, JsPresence.class, JsWorkspace.class, JsLatest.class,
+    JsCounterMap.class, JsRegisterMap.class, JsPresence.class, JsWorkspace.class, JsLatest.class,
     JsLatestMap.class, JsUndo.class, JsCodec.class, JsTypedMap.class, JsTypedCell.class, JsInMemory.class,
     JsDraft.class})
 final class CommonExports {

@@ -281,17 +281,6 @@ public class JsContainer {
         }
     }
 
-    /**
-     * Closes the document immediately.
-     *
-     * @deprecated Use {@link #close}.
-     */
-    @Deprecated
-    @JSExport
-    public void dispose() {
-        end();
-    }
-
     /** Closes the document immediately. */
     void end() {
         if (!container.disposed()) {
@@ -391,17 +380,6 @@ public class JsContainer {
                 done -> Js.undefined());
     }
 
-    /**
-     * Former name of {@link #synced}.
-     *
-     * @deprecated Use {@link #synced}.
-     */
-    @Deprecated
-    @JSExport
-    public JSPromise<Object> saved() {
-        return synced(Js.undefined());
-    }
-
     /* An async function would make its later edits outside of the transaction. */
     @JSExport
     public JSObject edit(JSObject edits) {
@@ -414,17 +392,6 @@ public class JsContainer {
             }
             return result;
         });
-    }
-
-    /**
-     * Former name of {@link #edit}.
-     *
-     * @deprecated Use {@link #edit}.
-     */
-    @Deprecated
-    @JSExport
-    public JSObject runTransaction(JSObject edits) {
-        return edit(edits);
     }
 
     @JSExport

@@ -7,7 +7,7 @@ import org.teavm.jso.JSObject;
 
 /** The JavaScript class {@code SharedCounterMap}. */
 @JSClass(name = "SharedCounterMap")
-public abstract class JsCounterMap extends JsOrMap {
+public final class JsCounterMap extends JsOrMap {
     JsCounterMap(JsContainer container, SharedOrMap map) {
         super(container, map);
     }

@@ -79,16 +79,6 @@ public final class JsDocumentFunctions {
                 LocalOpening.Opened::members, late -> late.session().end());
     }
 
-    /**
-     * Opens a text of a service.
-     *
-     * @deprecated Use {@link #open}.
-     */
-    @Deprecated
-    public static JSPromise<Object> openText(JSObject name, JSObject options, JSObject openFile) {
-        return open(Js.out("text"), name, options, openFile);
-    }
-
     /** See {@link TextStore#persist}. */
     @JSExport
     public static Object requestPersistentStorage() {

@@ -30,15 +30,4 @@ public abstract class JsLattice<E extends ChannelEvent> extends JsChannel<E> {
     public boolean merge(JSObject operation) throws ProtocolException {
         return lattice.merge(Js.value(operation, "operation"));
     }
-
-    /**
-     * Former name of {@link #merge}.
-     *
-     * @deprecated Use {@link #merge}.
-     */
-    @Deprecated
-    @JSExport
-    public boolean absorb(JSObject operation) throws ProtocolException {
-        return merge(operation);
-    }
 }

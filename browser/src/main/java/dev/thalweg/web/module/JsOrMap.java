@@ -49,17 +49,6 @@ public abstract class JsOrMap extends JsLattice<OrMapEvent> {
         map.add(Js.text(key, "key"));
     }
 
-    /**
-     * Former name of {@link #add}.
-     *
-     * @deprecated Use {@link #add}.
-     */
-    @Deprecated
-    @JSExport
-    public void open(JSObject key) {
-        add(key);
-    }
-
     @JSExport
     public boolean remove(JSObject key) {
         return map.remove(Js.text(key, "key"));

@@ -420,17 +420,6 @@ public final class JsSession {
         session.start();
     }
 
-    /**
-     * Former name of {@link #connect}.
-     *
-     * @deprecated Use {@link #connect}.
-     */
-    @Deprecated
-    @JSExport
-    public void reconnect() {
-        connect();
-    }
-
     /** Stores and sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the session. */
     @JSExport
     public JSPromise<Object> close() {
@@ -492,17 +481,6 @@ public final class JsSession {
         }
     }
 
-    /**
-     * Closes the session immediately.
-     *
-     * @deprecated Use {@link #close}.
-     */
-    @Deprecated
-    @JSExport
-    public void dispose() {
-        end();
-    }
-
     /** Closes the session immediately. */
     void end() {
         end(Failure.permanent(0, "the session of document " + name + " was closed"));
@@ -539,28 +517,6 @@ public final class JsSession {
             }
         });
         return Js.out(values.build());
-    }
-
-    /**
-     * Former name of {@link #setPresence}.
-     *
-     * @deprecated Use {@link #setPresence}.
-     */
-    @Deprecated
-    @JSExport
-    public void tell(JSObject namespace, JSObject key, JSObject value) {
-        setPresence(namespace, key, value);
-    }
-
-    /**
-     * Former name of {@link #presence}.
-     *
-     * @deprecated Use {@link #presence}.
-     */
-    @Deprecated
-    @JSExport
-    public JSObject told(JSObject namespace) {
-        return presence(namespace);
     }
 
     /**

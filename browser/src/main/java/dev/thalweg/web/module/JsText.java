@@ -231,17 +231,6 @@ public final class JsText {
         return Js.out(TableJson.known(document.versionVector()));
     }
 
-    /**
-     * Former name of {@link #versionVector}.
-     *
-     * @deprecated Use {@link #versionVector}.
-     */
-    @Deprecated
-    @JSExport
-    public JSObject known() {
-        return versionVector();
-    }
-
     private static Map<String, Integer> readVersionVector(JSObject value) throws ProtocolException {
         return TableJson.readKnown(Js.value(value, "versionVector"));
     }
@@ -300,29 +289,6 @@ public final class JsText {
         return Js.out(tools().player().text());
     }
 
-    /**
-     * Former name of {@link #checkout}.
-     *
-     * @deprecated Use {@link #checkout}.
-     */
-    @Deprecated
-    @JSExport
-    public JSObject play(JSObject events) {
-        return checkout(events);
-    }
-
-    /**
-     * Former name of {@link #getCheckedOutText}.
-     *
-     * @deprecated Use {@link #getCheckedOutText}.
-     */
-    @Deprecated
-    @JSExport
-    @JSProperty
-    public JSObject getPlayed() {
-        return getCheckedOutText();
-    }
-
     @JSExport
     @JSProperty
     public boolean isCanUndo() {
@@ -339,17 +305,6 @@ public final class JsText {
     @JSExport
     public void stopCapturing() {
         tools().undo().stopCapturing();
-    }
-
-    /**
-     * Former name of {@link #stopCapturing}.
-     *
-     * @deprecated Use {@link #stopCapturing}.
-     */
-    @Deprecated
-    @JSExport
-    public void closeStep() {
-        stopCapturing();
     }
 
     @JSExport

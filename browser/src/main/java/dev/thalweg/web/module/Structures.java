@@ -56,7 +56,7 @@ final class Structures {
         register(SharedGSet.TYPE, JsGSet::new, null);
         register(SharedTwoPhaseSet.TYPE, JsTwoPhaseSet::new, null);
         register(SharedOrSet.TYPE, JsOrSet::new, null);
-        register(SharedOrMap.TALLY, JsTallyMap::new, UndoRedoStackManager::track);
+        register(SharedOrMap.TALLY, JsCounterMap::new, UndoRedoStackManager::track);
         register(SharedOrMap.REGISTER, JsRegisterMap::new, UndoRedoStackManager::track);
     }
 

@@ -18,14 +18,4 @@ public record Failure(int code, String message, boolean retryable, double retryA
     public static Failure temporary(int code, String message) {
         return new Failure(code, message, true, 0);
     }
-
-    /**
-     * Creates a failure after which a retry may succeed.
-     *
-     * @deprecated use {@link #temporary}
-     */
-    @Deprecated
-    public static Failure passing(int code, String message) {
-        return temporary(code, message);
-    }
 }

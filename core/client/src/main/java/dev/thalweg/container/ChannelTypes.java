@@ -46,17 +46,6 @@ public final class ChannelTypes {
         return new ChannelTypes(byUrl(types), () -> null);
     }
 
-    /**
-     * Returns a set of channel types for a program without Fluid's ID compressor.
-     *
-     * @deprecated use {@link #withoutIdCompressor}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public static ChannelTypes only(ChannelType<?>... types) {
-        return withoutIdCompressor(types);
-    }
-
     /** Returns a scan for one log. Not API. */
     public static AttachmentScan attachmentScan() {
         return new DecodingAttachmentScan();

@@ -57,17 +57,6 @@ public record ContainerServices(
     }
 
     /**
-     * Returns a copy for another client.
-     *
-     * @deprecated use {@link #withClient}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public ContainerServices as(Client other) {
-        return withClient(other);
-    }
-
-    /**
      * Returns a copy for a client that writes summaries automatically when it is the elected summarizer and the policy
      * demands one, also if the service writes summaries itself. The client must have write access. Its environment tells
      * other clients that it writes summaries.

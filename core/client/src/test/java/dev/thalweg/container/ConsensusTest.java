@@ -41,8 +41,8 @@ class ConsensusTest {
             assertThat(peer.container.dirty()).isFalse();
             assertThat(peer.container.quarantined()).isEmpty();
             assertThat(peer.events(ContainerEvent.ListenerFailed.class)).isEmpty();
-            registers(peer).check();
-            queue(peer).check();
+            registers(peer).driver().check();
+            queue(peer).driver().check();
         }
     }
 

@@ -180,7 +180,7 @@ class ReconnectTest {
         tree.set("k", JsonValue.of(1));
         theirs.deleteSubDirectory("gone");
         trees.service.settle();
-        tree.observe(new OperationObserver<>() {
+        tree.driver().observe(new OperationObserver<>() {
             @Override
             public void making(DirectoryOperation operation) {}
 
@@ -192,7 +192,7 @@ class ReconnectTest {
 
             @Override
             public void dropped(DirectoryOperation operation) {
-                tree.afterThisMessage(() -> tree.set("k", JsonValue.of(2)));
+                tree.driver().afterThisMessage(() -> tree.set("k", JsonValue.of(2)));
             }
         });
         b.link.restore();

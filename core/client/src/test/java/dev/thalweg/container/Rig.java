@@ -273,8 +273,8 @@ final class Rig {
             assertThat(peer.sandbags().snapshot()).isEqualTo(peers[0].sandbags().snapshot());
             assertThat(peer.container.pendingCount()).isZero();
             assertThat(peer.container.dirty()).isFalse();
-            peer.gauges().check();
-            peer.sandbags().check();
+            peer.gauges().driver().check();
+            peer.sandbags().driver().check();
         }
     }
 }

@@ -25,10 +25,10 @@ class RootDirectoryTest {
         SharedDirectory directory = SharedDirectory.TYPE.load("root", "r", written);
         assertThat(directory.type().attributes().type()).isEqualTo(RootDirectory.TYPE);
         assertThat(directory.getWorkingDirectory("initial-objects-key").keys()).containsExactly("gauges", "9");
-        assertThat(RootDirectory.read(directory.summarize())).isEqualTo(paths);
+        assertThat(RootDirectory.read(directory.driver().summarize())).isEqualTo(paths);
         paths.remove("9");
         written = RootDirectory.write(paths, DocumentFormat.rootDirectoryAttributes());
-        assertThat(SharedDirectory.TYPE.load("root", "r", written).summarize().text("header"))
+        assertThat(SharedDirectory.TYPE.load("root", "r", written).driver().summarize().text("header"))
                 .isEqualTo(written.text("header"));
     }
 

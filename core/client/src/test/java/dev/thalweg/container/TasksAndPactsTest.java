@@ -72,7 +72,7 @@ class TasksAndPactsTest {
         assertThat(tasks(rig.join()).snapshot()).isEqualTo(tasks(a).snapshot());
         assertThat(outcomes).containsExactly(new TaskOutcome.Assigned());
         assertThat(a.container.pendingCount()).isZero();
-        tasks(a).check();
+        tasks(a).driver().check();
     }
 
     @Test
@@ -133,7 +133,7 @@ class TasksAndPactsTest {
         assertThat(pacts(a).get("key")).isEqualTo(JsonValue.of("slow"));
         back(b);
         assertThat(pacts(b).snapshot()).isEqualTo(pacts(a).snapshot());
-        pacts(b).check();
+        pacts(b).driver().check();
     }
 
     @Test

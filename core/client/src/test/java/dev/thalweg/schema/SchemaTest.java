@@ -125,13 +125,11 @@ class SchemaTest {
     }
 
     /** A document schema. */
-    private static final class Board {
-        static final DocumentShape SHAPE = new DocumentShape();
-        static final DocumentShape.Part<TypedMap<Note>> NOTES = SHAPE.map("notes", NOTE);
-        static final DocumentShape.Part<TypedMap<Form>> FORMS = SHAPE.directory("forms", FORM);
-        static final DocumentShape.Part<TypedMap<Author>> AUTHORS = SHAPE.registers("authors", AUTHOR);
-        static final DocumentShape.Part<TypedCell<Page>> PAGE_CELL = SHAPE.cell("page", PAGE);
-        static final DocumentShape.Part<SharedCounter> VOTES = SHAPE.object("votes", SharedCounter.TYPE);
+    private record Board(TypedMap<Note> notes, TypedMap<Form> forms, TypedMap<Author> authors, TypedCell<Page> page,
+            SharedCounter votes) {
+        static final DocumentType<Board> TYPE = DocumentType.of(parts -> new Board(parts.map("notes", NOTE),
+                parts.directory("forms", FORM), parts.registers("authors", AUTHOR), parts.cell("page", PAGE),
+                parts.object("votes", SharedCounter.TYPE)));
         static final Property<Integer> RANK = new Property<>("rank", Codecs.integer(0, 9));
     }
 
@@ -142,9 +140,10 @@ class SchemaTest {
         Container container = Container.create(
                 new ContainerServices(new LoopbackService(timers, ids, LoopbackOptions.DEFAULT).link(), timers, ids,
                         ChannelTypes.of()),
-                Board.SHAPE.containerSchema());
+                Board.TYPE.schema());
+        Board board = Board.TYPE.in(container);
         Note note = new Note("t", List.of(), 1, Grade.LOW);
-        TypedMap<Note> notes = Board.NOTES.in(container);
+        TypedMap<Note> notes = board.notes();
         notes.set("n", note);
         container.object("notes", SharedMap.TYPE).set("odd", JsonValue.of(1));
         assertThat(notes.get("n")).isEqualTo(new Decoded<>(note));
@@ -158,18 +157,18 @@ class SchemaTest {
         assertThat(notes.delete("odd")).isTrue();
         assertThat(notes.keys()).containsExactly("n");
 
-        Board.FORMS.in(container).set("f", new Circle(2));
+        board.forms().set("f", new Circle(2));
         assertThat(container.object("forms", SharedDirectory.TYPE).get("f")).isEqualTo(FORM.encode(new Circle(2)));
-        Board.AUTHORS.in(container).set("a", new Author("Ada", null));
-        assertThat(Board.AUTHORS.in(container).get("a")).isEqualTo(new Decoded<>(new Author("Ada", null)));
-        assertThat(Board.AUTHORS.in(container).delete("a")).isTrue();
-        assertThat(Board.AUTHORS.in(container).keys()).isEmpty();
+        board.authors().set("a", new Author("Ada", null));
+        assertThat(board.authors().get("a")).isEqualTo(new Decoded<>(new Author("Ada", null)));
+        assertThat(board.authors().delete("a")).isTrue();
+        assertThat(board.authors().keys()).isEmpty();
         Page page = new Page("p", Map.of(), JsonNull.NULL);
-        Board.PAGE_CELL.in(container).set(page);
-        assertThat(Board.PAGE_CELL.in(container).get()).isEqualTo(new Decoded<>(page));
-        Board.PAGE_CELL.in(container).delete();
+        board.page().set(page);
+        assertThat(board.page().get()).isEqualTo(new Decoded<>(page));
+        board.page().delete();
         assertThat(container.object("page", SharedCell.TYPE).empty()).isTrue();
-        Board.VOTES.in(container).increment(1);
+        board.votes().increment(1);
         SharedMap map = container.object("notes", SharedMap.TYPE);
         Board.RANK.set(map, 3);
         assertThat(Board.RANK.get(map)).isEqualTo(new Decoded<>(3));
@@ -179,8 +178,6 @@ class SchemaTest {
         assertThat(container.create(SharedOrMap.REGISTER).mode().name()).isEqualTo("REGISTER");
         assertThatThrownBy(() -> TypedMap.over(container.create(SharedOrMap.TALLY), AUTHOR))
                 .hasMessageContaining("counters");
-        assertThatThrownBy(() -> new DocumentShape().map("x", NOTE).in(container))
-                .isInstanceOf(IllegalArgumentException.class);
     }
 
     private static <T> void both(Codec<T> codec, T value, String json) throws ProtocolException {

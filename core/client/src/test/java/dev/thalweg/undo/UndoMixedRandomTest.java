@@ -102,7 +102,7 @@ class UndoMixedRandomTest {
                     assertThat(client.sums.count(key)).as("sum of " + key).isEqualTo(due.getOrDefault(key, 0L));
                 }
                 for (int i = 0; i < client.all.size(); i++) {
-                    client.all.get(i).check();
+                    client.all.get(i).driver().check();
                     assertThat(client.all.get(i).snapshot()).isEqualTo(clients.get(0).all.get(i).snapshot());
                 }
             }

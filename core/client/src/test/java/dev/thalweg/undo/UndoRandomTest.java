@@ -204,7 +204,7 @@ class UndoRandomTest {
         void finish() {
             simulation.reconnectAll();
             for (Client<?> client : clients) {
-                client.it.object().check();
+                client.it.object().driver().check();
                 assertThat(client.it.seen()).as("replicas").isEqualTo(clients.get(0).it.seen());
             }
             if (mode != Mode.BY_STAMPS) {
@@ -301,7 +301,7 @@ class UndoRandomTest {
                 this.it = it;
                 this.manager = new UndoRedoStackManager(client.container);
                 this.tracker = it.tracker(manager);
-                it.object().observe(this);
+                it.object().driver().observe(this);
                 it.subscribe((place, local) -> {
                     if (local) {
                         theirs.remove(place);

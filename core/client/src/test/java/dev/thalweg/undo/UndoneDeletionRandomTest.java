@@ -68,7 +68,7 @@ class UndoneDeletionRandomTest {
     private static JsonValue seen(List<SharedDirectory> roots) {
         JsonValue seen = roots.get(0).snapshot();
         for (SharedDirectory root : roots) {
-            root.check();
+            root.driver().check();
             assertThat(root.snapshot()).isEqualTo(seen);
         }
         return seen;

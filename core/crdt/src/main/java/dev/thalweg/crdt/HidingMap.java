@@ -107,16 +107,6 @@ public final class HidingMap<V extends Lattice<V>> extends Causal<HidingMap<V>> 
         return DotMap.affectedKeys(store, delta.store, delta.context);
     }
 
-    /**
-     * The former name of {@link #affectedKeys}.
-     *
-     * @deprecated use {@link #affectedKeys}
-     */
-    @Deprecated
-    public Set<String> touched(HidingMap<V> delta) {
-        return affectedKeys(delta);
-    }
-
     /* Documents merge only deltas into this map. */
     @Override
     Differences differences() {

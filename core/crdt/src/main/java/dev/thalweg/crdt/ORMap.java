@@ -91,16 +91,6 @@ public final class ORMap<V extends Causal<V>> extends Causal<ORMap<V>> {
     }
 
     /**
-     * The former name of {@link #affectedKeys}.
-     *
-     * @deprecated use {@link #affectedKeys}
-     */
-    @Deprecated
-    public Set<String> touched(ORMap<V> delta) {
-        return affectedKeys(delta);
-    }
-
-    /**
      * Removes all keys as far as this state has seen them.
      *
      * @return the delta

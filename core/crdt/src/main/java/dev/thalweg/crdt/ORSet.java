@@ -83,16 +83,6 @@ public final class ORSet extends Causal<ORSet> implements Elements {
         return DotMap.affectedKeys(store, delta.store, delta.context);
     }
 
-    /**
-     * The former name of {@link #affectedElements}.
-     *
-     * @deprecated use {@link #affectedElements}
-     */
-    @Deprecated
-    public Set<String> touched(ORSet delta) {
-        return affectedElements(delta);
-    }
-
     @Override
     ORSet make(@Nullable DotStore content, CausalContext seen) {
         return new ORSet(content, seen);

@@ -21,26 +21,40 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <O> the operations
  */
-public sealed interface ChannelDriver<O extends ChannelOperation> permits SharedObject {
+public final class ChannelDriver<O extends ChannelOperation> {
+    private final SharedObject<O, ?> channel;
+
+    ChannelDriver(SharedObject<O, ?> channel) {
+        this.channel = channel;
+    }
+
     /**
      * Adds an observer of the channel's operations, for features such as undo. There can be only one at a time.
      *
      * @throws IllegalStateException if the channel already has an observer
      */
-    Subscription observe(OperationObserver<? super O> observer);
+    public Subscription observe(OperationObserver<? super O> observer) {
+        return channel.observe(observer);
+    }
 
     /** Runs a task after the current message if the channel accepts edits then. For observers. */
-    void afterThisMessage(Runnable work);
+    public void afterThisMessage(Runnable work) {
+        channel.afterThisMessage(work);
+    }
 
     /** Returns the summary of the sequenced state, without {@code .attributes}. */
-    SummaryNode.Tree summarize();
+    public SummaryNode.Tree summarize() {
+        return channel.kernel().summarize();
+    }
 
     /**
      * Connects the channel to its container. Called once, before the handle is given to the application.
      *
      * @throws IllegalStateException if the channel already belongs to a container
      */
-    void bind(ChannelHost host);
+    public void bind(ChannelHost host) {
+        channel.bind(host);
+    }
 
     /**
      * Applies a sequenced operation.
@@ -50,46 +64,62 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
      * @throws ProtocolException if the operation cannot be decoded, in which case the state is unchanged, or cannot be
      *                           applied
      */
-    void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
-            throws ProtocolException;
+    public void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
+            throws ProtocolException {
+        channel.process(contents, context, own);
+    }
 
     /** Sends a pending operation again after a reconnect, or the operation that replaces it. */
-    void resubmit(ChannelOperation operation);
+    public void resubmit(ChannelOperation operation) {
+        channel.resubmit(operation);
+    }
 
     /** Removes the newest pending operation. */
-    void rollback(ChannelOperation operation);
+    public void rollback(ChannelOperation operation) {
+        channel.rollback(operation);
+    }
 
     /** Called when the container connects or disconnects. */
-    void connectionChanged(boolean connected, @Nullable String clientId);
+    public void connectionChanged(boolean connected, @Nullable String clientId) {
+        channel.connectionChanged(connected, clientId);
+    }
 
     /** Called when a client has left the quorum, which no longer contains it. */
-    void memberLeft(String clientId, int sequenceNumber);
+    public void memberLeft(String clientId, int sequenceNumber) {
+        channel.memberLeft(clientId, sequenceNumber);
+    }
 
     /** Called before the summary of a detached channel is uploaded. */
-    void attaching();
+    public void attaching() {
+        channel.attaching();
+    }
 
     /**
      * Closes the channel because its container was closed or because the channel was quarantined.
      *
      * @param reason a description for people
      */
-    void close(String reason);
+    public void close(String reason) {
+        channel.close(reason);
+    }
 
     /** Throws an {@link IllegalStateException} if an invariant is violated. For tests. */
-    void check();
+    public void check() {
+        channel.kernel().check();
+    }
 
     /** Returns what messages call a DDS: the quoted key of an initial object, otherwise its id. */
-    static String name(SharedObject<?, ?> object) {
+    public static String name(SharedObject<?, ?> object) {
         return object.nameInMessages();
     }
 
     /** Returns what connects a DDS to its document, or null if it belongs to none. */
-    static @Nullable ChannelHost host(SharedObject<?, ?> object) {
+    public static @Nullable ChannelHost host(SharedObject<?, ?> object) {
         return object.hostIfAny();
     }
 
     /** Returns why a DDS cannot be summarized now, or null if it can; see {@link Kernel#prepareSummary}. */
-    static @Nullable String prepareSummary(SharedObject<?, ?> object, int minimumSequenceNumber) {
+    public static @Nullable String prepareSummary(SharedObject<?, ?> object, int minimumSequenceNumber) {
         return object.kernel().prepareSummary(minimumSequenceNumber);
     }
 
@@ -97,12 +127,12 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
      * Sets all sequence numbers in the state of a DDS to 0, so that its summary can be the initial content of another
      * document, whose sequence numbers begin again.
      */
-    static void restart(SharedObject<?, ?> object) {
+    public static void restart(SharedObject<?, ?> object) {
         object.kernel().restart();
     }
 
     /** Begins to withdraw some of the newest pending operations of a DDS, which are given oldest first. Internal. */
-    static Withdrawal<?, ?> withdraw(SharedObject<?, ?> object, List<ChannelOperation> pending) {
+    public static Withdrawal<?, ?> withdraw(SharedObject<?, ?> object, List<ChannelOperation> pending) {
         return object.startWithdrawal(pending, false);
     }
 
@@ -110,7 +140,7 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
      * Returns a withdrawal of the oldest pending operations of a DDS, which must remove them all, or null if later ones can
      * depend on them. Nothing has changed until it is finished. Internal.
      */
-    static @Nullable Withdrawal<?, ?> withdrawOldest(SharedObject<?, ?> object, List<ChannelOperation> oldest) {
+    public static @Nullable Withdrawal<?, ?> withdrawOldest(SharedObject<?, ?> object, List<ChannelOperation> oldest) {
         for (ChannelOperation operation : oldest) {
             if (!object.canWithdrawAlone(operation)) {
                 return null;
@@ -120,44 +150,44 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
     }
 
     /** Returns the restores that have changed a DDS. Internal. */
-    static Restores restores(SharedObject<?, ?> object) {
+    public static Restores restores(SharedObject<?, ?> object) {
         return object.restores();
     }
 
     /** Returns what has the context of a DDS's edits. Internal. */
-    static CurrentEdit currentEdit(SharedObject<?, ?> object) {
+    public static CurrentEdit currentEdit(SharedObject<?, ?> object) {
         return object.currentEdit();
     }
 
     /** Calls {@link UndoKernel#reconcile}, and notifies listeners after the current message. Internal. */
-    static UndoKernel.Reconciled<?> reconcile(SharedObject<?, ?> object) {
+    public static UndoKernel.Reconciled<?> reconcile(SharedObject<?, ?> object) {
         return object.reconcilePending();
     }
 
     /** Returns the kernel of a DDS that adapts its pending edits to undos and restores, otherwise null. Internal. */
-    static @Nullable UndoKernel<?> undoKernel(SharedObject<?, ?> object) {
+    public static @Nullable UndoKernel<?> undoKernel(SharedObject<?, ?> object) {
         return object.kernel() instanceof UndoKernel<?> kernel ? kernel : null;
     }
 
     /** Returns the kernel of a DDS whose operations contain positions, otherwise null. Internal. */
-    static @Nullable PositionalKernel positional(@Nullable SharedObject<?, ?> object) {
+    public static @Nullable PositionalKernel positional(@Nullable SharedObject<?, ?> object) {
         return object != null && object.kernel() instanceof PositionalKernel kernel ? kernel : null;
     }
 
     /** Returns the kernel of a DDS that retains removed entries, or else null. Internal. */
-    static @Nullable RetainingKernel retaining(@Nullable SharedObject<?, ?> object) {
+    public static @Nullable RetainingKernel retaining(@Nullable SharedObject<?, ?> object) {
         return object != null && object.kernel() instanceof RetainingKernel kernel ? kernel : null;
     }
 
     /** Returns the means to find a DDS's pending operations in deleted places, or null if it has no places. Internal. */
-    static @Nullable DeletingKernel deleting(@Nullable SharedObject<?, ?> object) {
+    public static @Nullable DeletingKernel deleting(@Nullable SharedObject<?, ?> object) {
         Kernel<?, ?> kernel = object == null ? null : object.kernel();
         return kernel instanceof DeletingKernel.Source source ? source.deletions()
                 : kernel instanceof DeletingKernel deleting ? deleting : null;
     }
 
     /** Returns what a DDS shows before a message, or null if it cannot tell. Internal. */
-    static @Nullable EarlierView earlierView(@Nullable SharedObject<?, ?> object, int sequenceNumber) {
+    public static @Nullable EarlierView earlierView(@Nullable SharedObject<?, ?> object, int sequenceNumber) {
         return object != null && object.kernel() instanceof EarlierView.Source source
                 ? source.earlierView(object, sequenceNumber) : null;
     }
@@ -169,7 +199,7 @@ public sealed interface ChannelDriver<O extends ChannelOperation> permits Shared
      * @return false if the operation cannot be restored
      * @throws ProtocolException if the operation is invalid
      */
-    static boolean restore(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
+    public static boolean restore(SharedObject<?, ?> object, JsonValue contents) throws ProtocolException {
         return object.submitStored(contents);
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <S> the lattice
  */
-public class OptimisticState<S extends Lattice<S>> {
+public final class OptimisticState<S extends Lattice<S>> {
     /*
      * Both states are maintained incrementally. A sequenced delta is joined to both, so pending deltas are not joined
      * again for every remote operation. While nothing is pending, both fields refer to one object.

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the results
  */
-public class PendingResults<R> {
+public final class PendingResults<R> {
     /*
      * The service sequences a client's operations in the order of their submission, and a rollback removes the newest
      * first. The next operation to complete is therefore at one of the two ends, and no key is needed. A listener is

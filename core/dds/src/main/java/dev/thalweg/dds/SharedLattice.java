@@ -34,16 +34,4 @@ public abstract class SharedLattice<O extends ChannelOperation, E extends Channe
         tell(events);
         return true;
     }
-
-    /**
-     * Merges an operation.
-     *
-     * @throws ProtocolException if the operation is invalid
-     * @deprecated use {@link #merge}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public final boolean absorb(JsonValue operation) throws ProtocolException {
-        return merge(operation);
-    }
 }

@@ -13,7 +13,6 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.ThrowableCollector;
-import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -28,9 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param <O> the operations
  * @param <E> the events
  */
-public abstract non-sealed class SharedObject<O extends ChannelOperation, E extends ChannelEvent>
-        implements
-        ChannelDriver<O> {
+public abstract class SharedObject<O extends ChannelOperation, E extends ChannelEvent> {
     /*
      * The maximum nesting depth of an operation. The message around it adds 4 levels, and other readers limit the
      * total.
@@ -42,6 +39,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
     private final Listeners<E> listeners = new Listeners<>();
     private @Nullable ChannelHost host;
     private @Nullable OperationObserver<? super O> observer;
+    private final ChannelDriver<O> driver = new ChannelDriver<>(this);
     private final CurrentEdit currentEdit = new CurrentEdit();
     private @Nullable Restores restores;
     private boolean closed;
@@ -62,7 +60,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
 
     /** Returns the methods for containers, undo and tests. */
     public final ChannelDriver<O> driver() {
-        return this;
+        return driver;
     }
 
     final boolean submitStored(JsonValue contents) throws ProtocolException {
@@ -128,14 +126,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return listeners.add(listener);
     }
 
-    /**
-     * The same as {@link ChannelDriver#observe}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final Subscription observe(OperationObserver<? super O> observer) {
+    final Subscription observe(OperationObserver<? super O> observer) {
         if (this.observer != null) {
             throw new IllegalStateException("channel " + nameInMessages() + " already has an operation observer");
         }
@@ -147,14 +138,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         };
     }
 
-    /**
-     * The same as {@link ChannelDriver#afterThisMessage}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void afterThisMessage(Runnable work) {
+    final void afterThisMessage(Runnable work) {
         requireHost().afterMessage(() -> {
             if (writable()) {
                 work.run();
@@ -167,25 +151,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return kernel.snapshot();
     }
 
-    /**
-     * The same as {@link ChannelDriver#summarize}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final SummaryNode.Tree summarize() {
-        return kernel.summarize();
-    }
-
-    /**
-     * The same as {@link ChannelDriver#bind}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void bind(ChannelHost host) {
+    final void bind(ChannelHost host) {
         if (this.host != null) {
             throw new IllegalStateException("channel " + id + " already belongs to a container");
         }
@@ -193,14 +159,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         bound();
     }
 
-    /**
-     * The same as {@link ChannelDriver#process}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
+    final void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
             throws ProtocolException {
         O operation = own == null ? kernel.read(contents) : mine(own);
         if (own == null && restores != null) {
@@ -217,15 +176,8 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         }
     }
 
-    /**
-     * The same as {@link ChannelDriver#resubmit}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
     @SuppressWarnings("ReferenceEquality")
-    public final void resubmit(ChannelOperation operation) {
+    final void resubmit(ChannelOperation operation) {
         O again = kernel.resubmit(mine(operation));
         if (again != null) {
             if (again != operation && again instanceof KeyedOperation
@@ -238,14 +190,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         }
     }
 
-    /**
-     * The same as {@link ChannelDriver#rollback}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void rollback(ChannelOperation operation) {
+    final void rollback(ChannelOperation operation) {
         O mine = mine(operation);
         List<E> events = kernel.rollback(mine);
         try {
@@ -257,41 +202,23 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         }
     }
 
-    /** {@inheritDoc} Does nothing by default. */
-    @Override
+    /** Called when the container connects or disconnects. Does nothing by default. */
     public void connectionChanged(boolean connected, @Nullable String clientId) {}
 
-    /** {@inheritDoc} Does nothing by default. An override that changes the summary must call {@link #changed}. */
-    @Override
+    /**
+     * Called when a client has left the quorum, which no longer contains it. Does nothing by default. An override that
+     * changes the summary must call {@link #changed}.
+     */
     public void memberLeft(String clientId, int sequenceNumber) {}
 
-    /** {@inheritDoc} Does nothing by default. */
-    @Override
+    /** Called before the summary of a detached channel is uploaded. Does nothing by default. */
     public void attaching() {}
 
-    /**
-     * The same as {@link ChannelDriver#close}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void close(String reason) {
+    final void close(String reason) {
         if (!closed) {
             closed = true;
             closed(reason);
         }
-    }
-
-    /**
-     * The same as {@link ChannelDriver#check}.
-     *
-     * @deprecated use {@link #driver}
-     */
-    @Deprecated
-    @Override
-    public final void check() {
-        kernel.check();
     }
 
     /**
@@ -364,7 +291,7 @@ public abstract non-sealed class SharedObject<O extends ChannelOperation, E exte
         return !listeners.isEmpty();
     }
 
-    /** Returns whether the channel has an {@linkplain #observe observer} of its operations. */
+    /** Returns whether the channel has an {@linkplain ChannelDriver#observe observer} of its operations. */
     protected final boolean hasObserver() {
         return observer != null;
     }

@@ -15,7 +15,7 @@ class OperationObserverTest {
     private final List<Object> events = new ArrayList<>();
 
     OperationObserverTest() {
-        counter.bind(host);
+        counter.driver().bind(host);
         counter.subscribe(events::add);
     }
 
@@ -37,7 +37,7 @@ class OperationObserverTest {
 
     @Test
     void notifiesListenersDespiteObserverException() {
-        counter.observe(new Failing());
+        counter.driver().observe(new Failing());
         assertThatThrownBy(() -> host.remote(counter, "{\"type\":\"increment\",\"incrementAmount\":2}"))
                 .isInstanceOf(UnsupportedOperationException.class).hasMessage("sequenced");
         assertThat(counter.value()).isEqualTo(2);

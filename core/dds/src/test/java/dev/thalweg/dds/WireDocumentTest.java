@@ -58,9 +58,9 @@ class WireDocumentTest {
             assertThat(JsonValue.parse(operation).toJson()).isEqualTo(operation);
             host.remote(channel, operation);
         }
-        assertThat(channel.summarize().text("header")).isEqualTo(headers.get(0));
-        SharedObject<?, ?> loaded = type.load("channel", "other", channel.summarize());
-        assertThat(loaded.summarize()).isEqualTo(channel.summarize());
+        assertThat(channel.driver().summarize().text("header")).isEqualTo(headers.get(0));
+        SharedObject<?, ?> loaded = type.load("channel", "other", channel.driver().summarize());
+        assertThat(loaded.driver().summarize()).isEqualTo(channel.driver().summarize());
         assertThat(loaded.snapshot()).isEqualTo(channel.snapshot());
     }
 

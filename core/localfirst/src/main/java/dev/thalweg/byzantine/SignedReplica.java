@@ -121,16 +121,6 @@ public final class SignedReplica {
         return graph.heads();
     }
 
-    /**
-     * Returns the heads.
-     *
-     * @deprecated use {@link #heads}
-     */
-    @Deprecated
-    public List<String> tips() {
-        return heads();
-    }
-
     /** Returns one proof for each author who is known to equivocate, sorted by author. */
     public List<EquivocationProof> proofs() {
         return new ArrayList<>(proofs.values());

@@ -47,16 +47,6 @@ public abstract sealed class UndoManager<C> permits TextUndoManager, ListUndoMan
         }
     }
 
-    /**
-     * Ends the current step.
-     *
-     * @deprecated use {@link #stopCapturing}
-     */
-    @Deprecated
-    public final void closeStep() {
-        stopCapturing();
-    }
-
     /** Returns whether there is a step to undo. */
     public final boolean canUndo() {
         return !undo.isEmpty() || store.ownEvents() > captured;

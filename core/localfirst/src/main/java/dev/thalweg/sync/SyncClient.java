@@ -116,16 +116,6 @@ public final class SyncClient<C> {
         batches.upTo(events);
     }
 
-    /**
-     * Limits pushes.
-     *
-     * @deprecated use {@link #pushUpTo}
-     */
-    @Deprecated
-    public void tellOnly(IntSupplier events) {
-        pushUpTo(events);
-    }
-
     /** Sends nothing while {@code allowed} returns false; exchanges then end with {@link #READ_ONLY}. */
     void pushOnlyIf(BooleanSupplier allowed) {
         writable = allowed;
@@ -192,16 +182,6 @@ public final class SyncClient<C> {
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
     public int acknowledgedEvents(String agent) {
         return knowledge.hubVersion.getOrDefault(agent, 0);
-    }
-
-    /**
-     * Returns the number of acknowledged events.
-     *
-     * @deprecated use {@link #acknowledgedEvents}
-     */
-    @Deprecated
-    public int there(String agent) {
-        return acknowledgedEvents(agent);
     }
 
     /**

@@ -48,13 +48,6 @@ public final class SyncSession<C> {
     /** The WebSocket close code for a token that does not permit the request, or that was revoked. */
     public static final int READ_ONLY = 4403;
     /**
-     * The close code for a token that permits only reading.
-     *
-     * @deprecated use {@link #READ_ONLY}
-     */
-    @Deprecated
-    public static final int MAY_ONLY_LISTEN = READ_ONLY;
-    /**
      * The code of the permanent failure with which a session closes when its document was deleted at the service. The
      * local replica stays readable. An empty replica with a new agent can open a new document of the same name.
      */
@@ -234,16 +227,6 @@ public final class SyncSession<C> {
     }
 
     /**
-     * Limits the events that may be sent.
-     *
-     * @deprecated use {@link #pushUpTo}
-     */
-    @Deprecated
-    public void tellOnly(IntSupplier events) {
-        pushUpTo(events);
-    }
-
-    /**
      * Sets a check that is called after each connect, before anything is merged or sent.
      *
      * @param check receives the id that the service keeps with its data, or an empty string if it has none. Returns null
@@ -264,16 +247,6 @@ public final class SyncSession<C> {
     /** Returns the number of an agent's events that the hub has acknowledged; 0 if that is not known. */
     public int acknowledgedEvents(String agent) {
         return client.acknowledgedEvents(agent);
-    }
-
-    /**
-     * Returns the number of acknowledged events.
-     *
-     * @deprecated use {@link #acknowledgedEvents}
-     */
-    @Deprecated
-    public int there(String agent) {
-        return acknowledgedEvents(agent);
     }
 
     /** Returns the state of the session. */

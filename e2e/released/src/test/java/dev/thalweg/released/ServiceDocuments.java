@@ -2,7 +2,6 @@ package dev.thalweg.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.dds.ChannelType;
@@ -22,6 +21,7 @@ import dev.thalweg.dds.register.ConsensusRegisterCollection;
 import dev.thalweg.dds.tasks.TaskManager;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import dev.thalweg.driver.InsecureTokens;
+import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.eventgraph.EventDocument;
 import dev.thalweg.json.JsonObject;
@@ -79,21 +79,20 @@ final class ServiceDocuments {
         for (int i = 0; i < structures.size(); i++) {
             schema.object(structures.name(i), TYPES.get(structures.string(structures.name(i))));
         }
-        try (ThalwegClient client = ThalwegClient.at(address, entry.string("tenant"),
-                new InsecureTokenProvider(entry.string("key"), "reader"),
-                ChannelTypes.of(TYPES.values().toArray(ChannelType<?>[]::new)))) {
-            Container container = client.getContainer(entry.string("id"), schema.build())
+        try (ThalwegClient client = ThalwegClient.at(ServiceEndpoint.at(address, entry.string("tenant")),
+                new InsecureTokenProvider(entry.string("key"), "reader"))) {
+            SharedDocument<Container> document = client
+                    .openExisting(entry.string("id"), DocumentType.of(schema.build()))
                     .get(LIMIT_SECONDS, TimeUnit.SECONDS);
-            client.connected(container).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            int sequenceNumber = entry.integer("sequenceNumber", 0, Integer.MAX_VALUE);
             checkHistory(client, entry.string("id"));
-            return client.<JsonValue>call(() -> {
+            return document.read(container -> {
                 assertThat(container.quarantined()).isEmpty();
-                assertThat(container.sequenceNumber()).isGreaterThanOrEqualTo(entry.integer("sequenceNumber", 0,
-                        Integer.MAX_VALUE));
+                assertThat(container.sequenceNumber()).isGreaterThanOrEqualTo(sequenceNumber);
                 Map<String, JsonValue> values = new TreeMap<>();
                 container.initialObjects().forEach((name, object) -> values.put(name, object.snapshot()));
                 return JsonObject.of(values);
-            }).get(LIMIT_SECONDS, TimeUnit.SECONDS);
+            });
         }
     }
 

@@ -7,13 +7,16 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.SummaryReport;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.ServiceProcess;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.process.ProcessCommand;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -40,14 +43,15 @@ class AzureOptionsIT {
                         new InsecureTokenProvider("12345", "Ben"), ChannelTypes.of(SharedMap.TYPE),
                         ContainerServices.SUMMARIZER)) {
             String id = fluid(service, "create", "");
-            Container container = get(
-                    client.getContainer(id, ContainerSchema.builder().object("map", SharedMap.TYPE).build()));
-            SharedMap map = container.object("map", SharedMap.TYPE);
-            assertThat(get(client.call(() -> map.get("minutes")))).isEqualTo(JsonValue.of("ü".repeat(3000)));
+            SharedDocument<Container> document = get(client.openExisting(id,
+                    DocumentType.of(ContainerSchema.builder().object("map", SharedMap.TYPE).build())));
+            SharedMap map = document.read(container -> container.object("map", SharedMap.TYPE));
+            assertThat(document.<JsonValue>read(container -> map.get("minutes")))
+                    .isEqualTo(JsonValue.of("ü".repeat(3000)));
 
-            get(client.run(() -> map.set("java", JsonValue.of("edits"))));
-            get(client.saved(container));
-            String version = get(client.summarize(container)).handle();
+            document.edit(container -> map.set("java", JsonValue.of("edits")));
+            get(document.synced());
+            String version = get(document.<SummaryReport>ask(Container::summarize)).handle();
 
             assertThat(fluid(service, "read", id)).isEqualTo("agenda:2000 java:5 minutes:3000");
             assertThat(fluid(service, "read", get(client.copy(id, version))))

@@ -22,6 +22,7 @@ import dev.thalweg.e2e.support.ResettingProxy;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.DocumentVersion;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
@@ -29,6 +30,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.testkit.async.Futures;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,20 +50,20 @@ abstract class ClientContract {
     private static final Client BOT = new Client(ConnectionMode.WRITE, false, "summarizer", "test",
             ContainerServices.WRITER.user(), List.of());
 
-    private final List<ThalwegClient> clients = new ArrayList<>();
+    private final List<ContainerClient> clients = new ArrayList<>();
 
     /** Returns the port of the service on this machine. */
     abstract int port();
 
     @AfterEach
     void closeClients() {
-        clients.forEach(ThalwegClient::close);
+        clients.forEach(ContainerClient::close);
     }
 
     @Test
     void concurrentClientsConverge() {
-        ThalwegClient ada = client("Ada");
-        ThalwegClient ben = client("Ben");
+        ContainerClient ada = client("Ada");
+        ContainerClient ben = client("Ben");
         Container hers = join(ada.createContainer(SCHEMA));
         join(ada.run(() -> {
             map(hers).set("title", JsonValue.of("before attaching"));
@@ -88,8 +90,8 @@ abstract class ClientContract {
 
     @Test
     void offlineEditsAreSentAfterReconnecting() {
-        ThalwegClient ada = client("Ada");
-        ThalwegClient ben = client("Ben");
+        ContainerClient ada = client("Ada");
+        ContainerClient ben = client("Ben");
         Container hers = join(ada.createContainer(SCHEMA));
         String id = join(ada.attach(hers));
         Container his = join(ben.getContainer(id, SCHEMA));
@@ -110,8 +112,8 @@ abstract class ClientContract {
     @Test
     void repeatedDisconnectsNeitherLoseNorDuplicateOperations() throws IOException, InterruptedException {
         try (ResettingProxy link = new ResettingProxy(port())) {
-            ThalwegClient ada = client("Ada", link.url(), ContainerServices.WRITER);
-            ThalwegClient ben = client("Ben");
+            ContainerClient ada = client("Ada", link.url(), ContainerServices.WRITER);
+            ContainerClient ben = client("Ben");
             Container hers = join(ada.createContainer(SCHEMA));
             String id = join(ada.attach(hers));
             Container his = join(ben.getContainer(id, SCHEMA));
@@ -144,8 +146,8 @@ abstract class ClientContract {
 
     @Test
     void aNewClientLoadsTheSummaryOfABot() {
-        ThalwegClient ada = client("Ada");
-        ThalwegClient bot = client("bot", url(), BOT);
+        ContainerClient ada = client("Ada");
+        ContainerClient bot = client("bot", url(), BOT);
         Container hers = join(ada.createContainer(SCHEMA));
         String id = join(ada.attach(hers));
         join(ada.connected(hers));
@@ -160,7 +162,7 @@ abstract class ClientContract {
         await().atMost(PATIENCE).until(() -> join(bot.call(() -> map(summarizing).has("after"))));
         SummaryReport second = join(bot.summarize(summarizing));
         assertThat(second.handle()).isNotEqualTo(report.handle());
-        ThalwegClient cleo = client("Cleo");
+        ContainerClient cleo = client("Cleo");
         Container hers2 = join(cleo.getContainer(id, SCHEMA));
         join(cleo.connected(hers2));
         assertThat(state(cleo, hers2)).isEqualTo(state(ada, hers)).contains("after");
@@ -168,30 +170,33 @@ abstract class ClientContract {
 
     @Test
     void earlierVersionsCanBeReadAndCopied() {
-        ThalwegClient ada = client("Ada");
-        DocumentType<Container> type = DocumentType.of(SCHEMA);
-        SharedDocument<Container> plan = join(ada.create(type, first -> counter(first).increment(5)));
-        plan.edit(now -> edit(now, "Ada"));
-        join(plan.synced());
-        SharedDocument<Container> summarizing = join(client("bot", url(), BOT).openExisting(plan.id(), type));
-        await().atMost(PATIENCE).until(() -> summarizing.connectionState() == ConnectionState.CONNECTED);
-        SummaryReport report = join(summarizing.<SummaryReport>ask(Container::summarize));
-        plan.edit(now -> counter(now).increment(100));
-        join(plan.synced());
+        try (ThalwegClient ada = documents("Ada", ContainerServices.WRITER);
+                ThalwegClient ben = documents("Ben", ContainerServices.WRITER);
+                ThalwegClient bot = documents("bot", BOT)) {
+            DocumentType<Container> type = DocumentType.of(SCHEMA);
+            SharedDocument<Container> plan = join(ada.create(type, first -> counter(first).increment(5)));
+            plan.edit(now -> edit(now, "Ada"));
+            join(plan.synced());
+            SharedDocument<Container> summarizing = join(bot.openExisting(plan.id(), type));
+            await().atMost(PATIENCE).until(() -> summarizing.connectionState() == ConnectionState.CONNECTED);
+            SummaryReport report = join(summarizing.<SummaryReport>ask(Container::summarize));
+            plan.edit(now -> counter(now).increment(100));
+            join(plan.synced());
 
-        List<DocumentVersion> versions = join(ada.versions(plan.id()));
-        assertThat(versions).hasSize(2).extracting(DocumentVersion::id).first().isEqualTo(report.handle());
-        assertThat(versions).extracting(DocumentVersion::time).doesNotContainNull();
-        assertThat(versions.get(0).sequenceNumber()).isPositive();
-        assertThat(versions.get(1).sequenceNumber()).isZero();
-        assertThat(value(join(ada.openVersion(plan.id(), versions.get(1).id(), type)))).isEqualTo(5);
-        assertThat(value(join(ada.openVersion(plan.id(), report.handle(), type)))).isEqualTo(15);
+            List<DocumentVersion> versions = join(ada.versions(plan.id()));
+            assertThat(versions).hasSize(2).extracting(DocumentVersion::id).first().isEqualTo(report.handle());
+            assertThat(versions).extracting(DocumentVersion::time).doesNotContainNull();
+            assertThat(versions.get(0).sequenceNumber()).isPositive();
+            assertThat(versions.get(1).sequenceNumber()).isZero();
+            assertThat(value(join(ada.openVersion(plan.id(), versions.get(1).id(), type)))).isEqualTo(5);
+            assertThat(value(join(ada.openVersion(plan.id(), report.handle(), type)))).isEqualTo(15);
 
-        SharedDocument<Container> copy = join(ada.openExisting(join(ada.copy(plan.id(), report.handle())), type));
-        copy.edit(now -> edit(now, "Ada"));
-        join(copy.synced());
-        assertThat(value(join(client("Ben").openExisting(copy.id(), type)))).isEqualTo(25);
-        assertThat(value(plan)).isEqualTo(115);
+            SharedDocument<Container> copy = join(ada.openExisting(join(ada.copy(plan.id(), report.handle())), type));
+            copy.edit(now -> edit(now, "Ada"));
+            join(copy.synced());
+            assertThat(value(join(ben.openExisting(copy.id(), type)))).isEqualTo(25);
+            assertThat(value(plan)).isEqualTo(115);
+        }
     }
 
     private static long value(SharedDocument<Container> document) {
@@ -200,8 +205,8 @@ abstract class ClientContract {
 
     @Test
     void signalsReachOtherClients() {
-        ThalwegClient ada = client("Ada");
-        ThalwegClient ben = client("Ben");
+        ContainerClient ada = client("Ada");
+        ContainerClient ben = client("Ben");
         Container hers = join(ada.createContainer(SCHEMA));
         Container his = join(ben.getContainer(join(ada.attach(hers)), SCHEMA));
         join(ada.connected(hers));
@@ -257,7 +262,7 @@ abstract class ClientContract {
     }
 
     /** Waits until both clients have sent and received everything. */
-    private static void settle(ThalwegClient one, Container first, ThalwegClient two, Container second) {
+    private static void settle(ContainerClient one, Container first, ContainerClient two, Container second) {
         join(one.connected(first));
         join(two.connected(second));
         join(one.saved(first));
@@ -266,7 +271,7 @@ abstract class ClientContract {
     }
 
     /** Returns the visible state of all structures. */
-    private static String state(ThalwegClient client, Container container) {
+    private static String state(ContainerClient client, Container container) {
         return join(client.call(() -> {
             StringBuilder text = new StringBuilder();
             map(container).keys().stream().sorted()
@@ -289,13 +294,21 @@ abstract class ClientContract {
         return "http://127.0.0.1:" + port();
     }
 
-    private ThalwegClient client(String name) {
+    private ThalwegClient documents(String name, Client kind) {
+        return ThalwegClient.at(ServiceEndpoint.at(url(), ServiceEndpoint.DEVELOPMENT_TENANT),
+                new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name), TYPES, kind);
+    }
+
+    private ContainerClient client(String name) {
         return client(name, url(), ContainerServices.WRITER);
     }
 
-    private ThalwegClient client(String name, String url, Client kind) {
-        ThalwegClient client = ThalwegClient.at(ServiceEndpoint.at(url, ServiceEndpoint.DEVELOPMENT_TENANT),
-                new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name), TYPES, kind);
+    private ContainerClient client(String name, String url, Client kind) {
+        JvmPlatform machine = new JvmPlatform();
+        ContainerClient client = new ContainerClient(machine::ask, machine::close,
+                ContainerClient.services(machine.platform(),
+                        url, new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name), TYPES)
+                        .withClient(kind));
         clients.add(client);
         return client;
     }

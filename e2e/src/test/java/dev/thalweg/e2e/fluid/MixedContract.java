@@ -20,7 +20,6 @@ import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
 import dev.thalweg.dds.tasks.TaskManager;
 import dev.thalweg.dds.tasks.TaskOutcome;
-import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.e2e.support.StockClient;
 import dev.thalweg.e2e.support.StockDocument;
@@ -30,10 +29,12 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
+import dev.thalweg.jvm.JvmPlatform;
 import dev.thalweg.jvm.ServiceException;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -47,6 +48,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -67,7 +69,7 @@ abstract class MixedContract {
     static final Map<String, String> OBJECTS = Map.of("map", "map", "counter", "counter", "directory",
             "directory", "cell", "cell", "tasks", "tasks", "registers", "registers", "queue", "queue");
 
-    private final List<ThalwegClient> clients = new CopyOnWriteArrayList<>();
+    private final List<ContainerClient> clients = new CopyOnWriteArrayList<>();
     private final List<StockDocument> documents = new CopyOnWriteArrayList<>();
 
     /** Returns the port of the service on this machine. */
@@ -78,13 +80,13 @@ abstract class MixedContract {
 
     @AfterEach
     void closeAll() {
-        clients.forEach(ThalwegClient::close);
+        clients.forEach(ContainerClient::close);
         documents.forEach(StockDocument::dispose);
     }
 
     @Test
     void fluidsClientOpensDocumentsOfJava() {
-        ThalwegClient ada = client("Ada", ContainerServices.WRITER);
+        ContainerClient ada = client("Ada", ContainerServices.WRITER);
         Container hers = get(ada.createContainer(SCHEMA));
         get(ada.run(() -> {
             map(hers).set("title", JsonValue.of("made by Java"));
@@ -113,7 +115,7 @@ abstract class MixedContract {
         his.call("directory", "setIn", "/folder", "page", 1);
         his.call("cell", "set", "filled by Fluid");
         String id = his.attach();
-        ThalwegClient ada = client("Ada", ContainerServices.WRITER);
+        ContainerClient ada = client("Ada", ContainerServices.WRITER);
         Container hers = get(ada.getContainer(id, SCHEMA));
         assertThat(state(ada, hers).get("counter")).isEqualTo(JsonValue.of(5));
         assertThat(state(ada, hers).toJson()).contains("made by Fluid", "filled by Fluid", "\"page\":1");
@@ -155,7 +157,7 @@ abstract class MixedContract {
         try (OpLog log = new OpLog("http://127.0.0.1:" + port())) {
             await().atMost(PATIENCE).pollInterval(Duration.ofMillis(100))
                     .until(() -> !log.read(id, MessageType.SUMMARY_ACK).isEmpty());
-            ThalwegClient bot = client("bot", ContainerServices.SUMMARIZER);
+            ContainerClient bot = client("bot", ContainerServices.SUMMARIZER);
             Container summarizing = get(bot.getContainer(id, SCHEMA));
             get(bot.connected(summarizing));
             settle(bot, summarizing, his);
@@ -198,14 +200,17 @@ abstract class MixedContract {
         original.call("counter", "increment", 5);
         original.call("tasks", "offer", "sweep");
         original.saved();
-        ThalwegClient bot = client("bot", ContainerServices.SUMMARIZER);
+        ContainerClient bot = client("bot", ContainerServices.SUMMARIZER);
         Container summarizing = get(bot.getContainer(id, SCHEMA));
         get(bot.connected(summarizing));
         settle(bot, summarizing, original);
         String version = get(bot.summarize(summarizing)).handle();
 
-        ThalwegClient ada = client("Ada", ContainerServices.WRITER);
-        String copy = get(ada.copy(id, version));
+        ContainerClient ada = client("Ada", ContainerServices.WRITER);
+        String copy;
+        try (ThalwegClient copier = ThalwegClient.at("http://127.0.0.1:" + port(), tokens("Ada"))) {
+            copy = get(copier.copy(id, version));
+        }
         Container hers = get(ada.getContainer(copy, SCHEMA));
         StockDocument his = opened(stock().open(copy, OBJECTS, "2"));
         assertThat(his.state("directory").toJson()).contains("\"page\":59");
@@ -217,7 +222,7 @@ abstract class MixedContract {
     }
 
     /* Both edit concurrently, one of them disconnected for a while, and converge. */
-    private static void editTogether(ThalwegClient ada, Container hers, StockDocument his) {
+    private static void editTogether(ContainerClient ada, Container hers, StockDocument his) {
         get(ada.connected(hers));
         his.connected();
         List<CompletableFuture<?>> all = new ArrayList<>();
@@ -279,7 +284,7 @@ abstract class MixedContract {
         assertThat(his.state("map").toJson()).contains("\"offline\":\"Ada\"").doesNotContain("online\":\"Ada");
     }
 
-    static void settle(ThalwegClient ada, Container hers, StockDocument his) {
+    static void settle(ContainerClient ada, Container hers, StockDocument his) {
         get(ada.connected(hers));
         his.connected();
         get(ada.saved(hers));
@@ -298,7 +303,7 @@ abstract class MixedContract {
         return known.build();
     }
 
-    private static JsonObject state(ThalwegClient client, Container container) {
+    private static JsonObject state(ContainerClient client, Container container) {
         return get(client.call(() -> {
             JsonObject.Builder map = JsonObject.builder();
             for (String key : new TreeSet<>(map(container).keys())) {
@@ -386,24 +391,23 @@ abstract class MixedContract {
         return container.object("counter", SharedCounter.TYPE);
     }
 
-    ThalwegClient client(String name, Client kind) {
-        return kept(ThalwegClient.at(service(), tokens(name), TYPES, kind));
+    ContainerClient client(String name, Client kind) {
+        return start(name, services -> services.withClient(kind));
     }
 
     /** Returns a client that writes summaries. */
-    ThalwegClient client(String name, SummaryPolicy summaries) {
-        return kept(ThalwegClient.at(service(), tokens(name), TYPES, ContainerServices.WRITER, summaries));
-    }
-
-    private ServiceEndpoint service() {
-        return ServiceEndpoint.at("http://127.0.0.1:" + port(), ServiceEndpoint.DEVELOPMENT_TENANT);
+    ContainerClient client(String name, SummaryPolicy summaries) {
+        return start(name, services -> services.withSummaries(summaries));
     }
 
     private static TokenProvider tokens(String name) {
         return new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name);
     }
 
-    private ThalwegClient kept(ThalwegClient client) {
+    private ContainerClient start(String name, UnaryOperator<ContainerServices> change) {
+        JvmPlatform machine = new JvmPlatform();
+        ContainerClient client = new ContainerClient(machine::ask, machine::close, change.apply(
+                ContainerClient.services(machine.platform(), "http://127.0.0.1:" + port(), tokens(name), TYPES)));
         clients.add(client);
         return client;
     }

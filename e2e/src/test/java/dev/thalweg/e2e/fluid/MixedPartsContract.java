@@ -18,10 +18,10 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.e2e.support.StockDocument;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.MessageType;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
@@ -60,7 +60,7 @@ abstract class MixedPartsContract extends MixedContract {
         settle(two.ada, two.hers, beforeSummaries);
         readAttachments(beforeSummaries);
         editObjects(two.ada, two.hers, beforeSummaries);
-        ThalwegClient eve = client("Eve", ContainerServices.WRITER);
+        ContainerClient eve = client("Eve", ContainerServices.WRITER);
         readAttachments(eve, get(eve.getContainer(two.id, SCHEMA)));
         try (OpLog log = log()) {
             int from = get(two.ada.call(two.hers::sequenceNumber));
@@ -68,7 +68,7 @@ abstract class MixedPartsContract extends MixedContract {
                 two.his.call("map", "set", "k" + i % 10, i);
             }
             stopFluidsSummarizer(two, awaitSummary(log, two.id, from));
-            ThalwegClient bot = client("bot", ContainerServices.SUMMARIZER);
+            ContainerClient bot = client("bot", ContainerServices.SUMMARIZER);
             Container summarizing = get(bot.getContainer(two.id, SCHEMA));
             settle(bot, summarizing, two.his);
             readAttachments(bot, summarizing);
@@ -120,7 +120,7 @@ abstract class MixedPartsContract extends MixedContract {
 
     @Test
     void fluidsClientLoadsAutomaticSummariesOfJava() throws Exception {
-        ThalwegClient ada = client("Ada", new AutomaticSummaries(20, 60_000, 30_000, 1, 1_000));
+        ContainerClient ada = client("Ada", new AutomaticSummaries(20, 60_000, 30_000, 1, 1_000));
         Container hers = get(ada.createContainer(SCHEMA));
         String id = get(ada.attach(hers));
         get(ada.connected(hers));
@@ -157,7 +157,7 @@ abstract class MixedPartsContract extends MixedContract {
         try (OpLog log = log()) {
             int reference = awaitSummary(log, two.id, 1_000);
             assertThat(get(two.ada.call(() -> two.hers.clientId()))).as("it gave its place up").isNotEqualTo(first);
-            ThalwegClient eve = client("Eve", ContainerServices.WRITER);
+            ContainerClient eve = client("Eve", ContainerServices.WRITER);
             Container late = get(eve.getContainer(two.id, SCHEMA));
             assertThat(get(eve.call(late::sequenceNumber))).isGreaterThanOrEqualTo(reference);
             settle(eve, late, two.his);
@@ -166,7 +166,7 @@ abstract class MixedPartsContract extends MixedContract {
     }
 
     /* A document that both clients have opened. */
-    private record Two(ThalwegClient ada, Container hers, StockDocument his, String id, String compatibility) {
+    private record Two(ContainerClient ada, Container hers, StockDocument his, String id, String compatibility) {
         /* The old format neither compresses nor splits messages. */
         boolean old() {
             return compatibility.equals("1");
@@ -177,7 +177,7 @@ abstract class MixedPartsContract extends MixedContract {
         StockDocument his = opened(stock().create(OBJECTS, compatibility));
         String id = his.attach();
         his.connected();
-        ThalwegClient ada = client("Ada", ContainerServices.WRITER);
+        ContainerClient ada = client("Ada", ContainerServices.WRITER);
         Container hers = get(ada.getContainer(id, SCHEMA));
         settle(ada, hers, his);
         return new Two(ada, hers, his, id, compatibility);
@@ -221,7 +221,7 @@ abstract class MixedPartsContract extends MixedContract {
         assertThat(document.download("map", "her-letter")).isEqualTo(LETTER + "Java");
     }
 
-    private static void readAttachments(ThalwegClient client, Container container) {
+    private static void readAttachments(ContainerClient client, Container container) {
         for (String[] letter : new String[][] {{"his-letter", "Fluid"}, {"her-letter", "Java"}}) {
             byte[] bytes = get(client.readBlob(container, get(client.call(() -> handle(container, letter[0])))));
             assertThat(new String(bytes, StandardCharsets.UTF_8)).isEqualTo(LETTER + letter[1]);
@@ -250,7 +250,7 @@ abstract class MixedPartsContract extends MixedContract {
                 .isInstanceOf(Resolved.Foreign.class);
     }
 
-    private static void editObjects(ThalwegClient ada, Container hers, StockDocument his) {
+    private static void editObjects(ContainerClient ada, Container hers, StockDocument his) {
         for (String made : List.of("his-map", "her-map")) {
             his.find("map", made, "map", made);
         }

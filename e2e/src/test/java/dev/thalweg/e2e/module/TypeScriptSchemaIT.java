@@ -173,7 +173,7 @@ class TypeScriptSchemaIT {
                 assert.deepEqual(described, await read(generated, "generated"));
                 console.log(described.usual, described.formats.earlier.join(), described.kinds.join(), described.title);
                 service.close();
-                """.formatted(repair.toJson(), TypeScriptSchema.of(TYPE).asJson().value().toJson()));
+                """.formatted(repair.toJson(), TypeScriptSchema.of(TYPE).asJson().toJson()));
         assertThat(ProcessCommand.of("node", "described.js").folder(folder).run().strip())
                 .isEqualTo("DONE OPEN,DONE decoded,notDecoded,notDecoded,decoded,notDecoded notDecoded");
     }

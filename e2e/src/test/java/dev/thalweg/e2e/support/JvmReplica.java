@@ -22,7 +22,8 @@ import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import dev.thalweg.json.CanonicalJson;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.jvm.InsecureTokenProvider;
-import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -35,19 +36,21 @@ public final class JvmReplica implements AutoCloseable {
             SharedPnCounter.TYPE, SharedOrMap.TYPE, SharedClaims.TYPE, SharedGCounter.TYPE, SharedGSet.TYPE,
             SharedTwoPhaseSet.TYPE, SharedOrSet.TYPE, SharedString.TYPE);
 
-    private final ThalwegClient client;
+    private final ContainerClient client;
     private final Container container;
 
-    private JvmReplica(ThalwegClient client, Container container) {
+    private JvmReplica(ContainerClient client, Container container) {
         this.client = client;
         this.container = container;
     }
 
     /** Opens the document of a page and waits for the connection. */
     public static JvmReplica open(ServiceProcess server, String documentId, String name) throws Exception {
-        ThalwegClient client = ThalwegClient.at(server.address(""), "tinylicious",
-                new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name),
-                TYPES);
+        JvmPlatform machine = new JvmPlatform();
+        ContainerClient client = new ContainerClient(machine::ask, machine::close,
+                ContainerClient.services(machine.platform(),
+                        server.address(""), new InsecureTokenProvider(InsecureTokenProvider.DEVELOPMENT_KEY, name),
+                        TYPES));
         try {
             ContainerSchema schema = ContainerSchema.builder().object("map", SharedMap.TYPE)
                     .object("counter", SharedCounter.TYPE).object("pn-counter", SharedPnCounter.TYPE)

@@ -29,20 +29,8 @@ public interface Newcomer {
         return UUID.randomUUID().toString();
     }
 
-    /** The connection was accepted. The response to the client follows as frames. Implementations override this method. */
-    default void connected(DocumentConnection connection) {
-        seated((Seat) connection);
-    }
-
-    /**
-     * The connection to a document of this process was accepted.
-     *
-     * @deprecated Override {@link #connected}, which also supports documents of other processes.
-     */
-    @Deprecated(since = "0.1.0")
-    default void seated(Seat seat) {
-        throw new UnsupportedOperationException("connected is not overridden");
-    }
+    /** The connection was accepted. The response to the client follows as frames. */
+    void connected(DocumentConnection connection);
 
     /** The connection was rejected. */
     void refused(ConnectError error);

@@ -145,16 +145,6 @@ public final class SyncService implements SyncHost {
         return keys;
     }
 
-    /**
-     * Runs a task on any thread.
-     *
-     * @deprecated each document has its own queue: use {@link #execute(DocumentKey, Runnable)}
-     */
-    @Deprecated
-    public void execute(Runnable task) {
-        queues.queue("").execute(task);
-    }
-
     /** Runs a task after all that were submitted for the document before. After {@link #stop} it is ignored. */
     public void execute(DocumentKey key, Runnable task) {
         submit(key, document -> task.run());

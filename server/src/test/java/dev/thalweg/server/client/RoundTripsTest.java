@@ -20,12 +20,14 @@ import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
+import dev.thalweg.jvm.SharedDocument;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Http;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.TextSocket;
 import dev.thalweg.replication.MemoryJournal;
+import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.ThalwegServer;
@@ -130,18 +132,20 @@ class RoundTripsTest {
     /** Creates a document with edits after its summary, and waits until its author has left. */
     private String document(int edits, int length) throws Exception {
         try (ThalwegClient author = ThalwegClient.at(server.address(), TOKENS)) {
-            Container container = get(author.createContainer(SCHEMA));
-            String id = get(author.attach(container));
-            get(author.connected(container));
+            SharedDocument<Container> document = get(author.create(DocumentType.of(SCHEMA), container -> {}));
+            String id = document.id();
+            await().until(() -> document.connectionState() == ConnectionState.CONNECTED);
             for (int i = 0; i < edits; i++) {
                 String key = "key " + i;
-                get(author.run(() -> {
+                document.edit(container -> {
                     container.object("root", SharedMap.TYPE).set(key, JsonValue.of("x".repeat(length)));
+                });
+                document.read(container -> {
                     container.flush();
-                }));
+                    return null;
+                });
             }
-            get(author.saved(container));
-            get(author.dispose(container));
+            document.close();
             await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(10))
                     .until(() -> store.page(new DocumentKey("tinylicious", id), 0, Integer.MAX_VALUE, 1000, 1 << 24)
                             .getLast().json().contains("\"type\":\"leave\""));

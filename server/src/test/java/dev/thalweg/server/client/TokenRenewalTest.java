@@ -16,7 +16,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.InsecureTokenProvider;
 import dev.thalweg.jvm.JvmPlatform;
-import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.ServerOptions;
@@ -25,6 +24,7 @@ import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.sync.SyncDocument;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.SyncSession;
+import dev.thalweg.testkit.process.ContainerClient;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -59,8 +59,9 @@ class TokenRenewalTest {
     @Tag("slow")
     @Test
     void onTheSameConnection() throws Exception {
-        try (ThalwegClient client = ThalwegClient.at(server.address(), "tinylicious", tokens,
-                ChannelTypes.of(SharedMap.TYPE)); JvmPlatform machine = new JvmPlatform()) {
+        try (JvmPlatform machine = new JvmPlatform();
+                ContainerClient client = new ContainerClient(machine::ask, () -> {}, ContainerClient
+                        .services(machine.platform(), server.address(), tokens, ChannelTypes.of(SharedMap.TYPE)))) {
             Container container = client
                     .createContainer(ContainerSchema.builder().object("map", SharedMap.TYPE).build())
                     .get(20, TimeUnit.SECONDS);

@@ -9,6 +9,7 @@ import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.SummaryReport;
 import dev.thalweg.dds.ChannelType;
 import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.claims.SharedClaims;
@@ -124,9 +125,9 @@ class VersionsTest {
                 ServiceEndpoint.at(server.address(), ServiceEndpoint.DEVELOPMENT_TENANT),
                 new InsecureTokenProvider("12345", "Summarizer"),
                 ChannelTypes.of(DataTypes.all().toArray(ChannelType<?>[]::new)), ContainerServices.SUMMARIZER)) {
-            Container container = get(summarizer.getContainer(id, Plan.TYPE.schema()));
-            get(summarizer.connected(container));
-            get(summarizer.summarize(container));
+            SharedDocument<Container> document = get(summarizer.openExisting(id, DocumentType.of(Plan.TYPE.schema())));
+            await().until(() -> document.connectionState() == ConnectionState.CONNECTED);
+            get(document.<SummaryReport>ask(Container::summarize));
         }
     }
 

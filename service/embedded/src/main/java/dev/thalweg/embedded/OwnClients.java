@@ -7,7 +7,6 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.internal.AllTenants;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.internal.ManagementRequest;
-import dev.thalweg.jvm.internal.SharesThreads;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.storage.SummaryNode;
@@ -106,7 +105,7 @@ final class OwnClients implements AutoCloseable {
         }
         if (clients.size() >= pruneAt) {
             // An application may open and close a client for each request.
-            clients.removeIf(OwnClients::isClosed);
+            clients.removeIf(ThalwegClient::isClosed);
             pruneAt = Math.max(16, 2 * clients.size());
         }
         Function<Platform, ServiceFactory> service = platform -> {
@@ -114,7 +113,7 @@ final class OwnClients implements AutoCloseable {
             platform.timers().schedule(0, () -> threads.add(Thread.currentThread()));
             return new Access(tenantId, (LocalFirstService) access.apply(platform), closeTime, added, tenants);
         };
-        ThalwegClient client = ThalwegClient.at(added ? (SharesThreads) service::apply : service);
+        ThalwegClient client = ThalwegClient.at(service, added);
         clients.add(client);
         return client;
     }
@@ -122,11 +121,6 @@ final class OwnClients implements AutoCloseable {
     /** Returns whether the caller is on the thread of one of these clients. */
     boolean isOwnThread() {
         return threads.contains(Thread.currentThread());
-    }
-
-    @SuppressWarnings("deprecation") // No other method of a client needs no document.
-    static boolean isClosed(ThalwegClient client) {
-        return client.call(() -> true).isCompletedExceptionally();
     }
 
     synchronized int count() {

@@ -73,7 +73,7 @@ public final class Tenant {
         if (isDeleted()) {
             return null;
         }
-        if (backend == null || OwnClients.isClosed(backend)) {
+        if (backend == null || backend.isClosed()) {
             backend = open(DocumentAccess.manager(id, context.backend()));
         }
         return backend;

@@ -79,7 +79,7 @@ class InternalTest {
                         () -> client.duplicate(ID, "copy", MAP, map -> {}),
                         () -> client.duplicate("offer", ID + "2", MAP, map -> {}), () -> client.lock(ID),
                         () -> client.delete(ID), () -> client.eraseHistory(ID), () -> client.openText(ID),
-                        () -> deprecated(client), () -> Internal.open(client, ID, MAP));
+                        () -> Internal.open(client, ID, MAP));
                 assertThat(calls).allSatisfy(
                         call -> assertThatThrownBy(() -> get(call.get())).hasMessageContaining("must not begin with"));
                 assertThat(get(Internal.read(client, "offer", MAP, SharedMap::keys))).containsExactly("cost");
@@ -87,11 +87,6 @@ class InternalTest {
             assertThatThrownBy(() -> remote.open(service.address() + "acme/thalweg%23internal%3Aoffer"))
                     .hasMessageContaining("must not begin with");
         }
-    }
-
-    @SuppressWarnings("deprecation")
-    private static CompletableFuture<?> deprecated(ThalwegClient client) {
-        return client.getContainer(ID, MAP.schema());
     }
 
     @Test

@@ -106,17 +106,6 @@ public final class SharedClaims extends SharedObject<ClaimsOperation, ClaimsEven
         submitClaim(key, JsonNull.NULL, outcome);
     }
 
-    /**
-     * Returns the pending value of a key.
-     *
-     * @deprecated use {@link #pendingValue}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public @Nullable JsonValue filed(String key) {
-        return pendingValue(key);
-    }
-
     private void submitClaim(String key, JsonValue value, Listener<? super ClaimOutcome> outcome) {
         if (kernel.pending(key) != null) {
             outcome.on(new ClaimOutcome.AlreadyPending());

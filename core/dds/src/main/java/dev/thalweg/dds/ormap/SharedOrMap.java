@@ -157,39 +157,6 @@ public final class SharedOrMap extends SharedLattice<OrMapOperation, OrMapEvent>
         return true;
     }
 
-    /**
-     * Returns the visible count of a key.
-     *
-     * @deprecated use {@link #count}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public long tally(String key) {
-        return count(key);
-    }
-
-    /**
-     * Returns the sequenced count of a key.
-     *
-     * @deprecated use {@link #sequencedCount}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public long sequencedTally(String key) {
-        return sequencedCount(key);
-    }
-
-    /**
-     * Adds a key.
-     *
-     * @deprecated use {@link #add}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester") // InlineMe needs an annotation library
-    public void open(String key) {
-        add(key);
-    }
-
     private static long count(HidingMap<OrMapValue> map, String key) {
         return map.has(key) ? (long) OrMapKernel.tally(map.value(key)).total() : 0;
     }

@@ -20,14 +20,6 @@ public sealed interface RegisterOperation extends ChannelOperation {
     int UNSPECIFIED = -1;
 
     /**
-     * The former name of {@link #UNSPECIFIED}.
-     *
-     * @deprecated use {@link #UNSPECIFIED}
-     */
-    @Deprecated
-    int UNSAID = UNSPECIFIED;
-
-    /**
      * Writes a register.
      *
      * @param key                     the register's key

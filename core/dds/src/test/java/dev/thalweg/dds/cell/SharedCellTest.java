@@ -21,7 +21,7 @@ class SharedCellTest {
     private final List<CellEvent> events = new ArrayList<>();
 
     SharedCellTest() {
-        cell.bind(host);
+        cell.driver().bind(host);
         cell.subscribe(events::add);
     }
 
@@ -43,7 +43,7 @@ class SharedCellTest {
         host.remote(cell, "{\"type\":\"setCell\",\"value\":{\"value\":\"theirs\"}}");
         assertThat(events).isEmpty();
         assertThat(cell.get()).isEqualTo(JsonValue.of("mine"));
-        assertThat(cell.summarize().text("header")).isEqualTo("{\"value\":\"theirs\"}");
+        assertThat(cell.driver().summarize().text("header")).isEqualTo("{\"value\":\"theirs\"}");
         host.acknowledge(cell);
         assertThat(events).isEmpty();
         assertThat(cell.pending()).isFalse();
@@ -66,22 +66,22 @@ class SharedCellTest {
 
     @Test
     void distinguishesEmptyCellFromNull() throws Exception {
-        assertThat(cell.summarize().text("header")).isEqualTo("{}");
-        assertThat(SharedCell.TYPE.load("cell", "r", cell.summarize()).empty()).isTrue();
+        assertThat(cell.driver().summarize().text("header")).isEqualTo("{}");
+        assertThat(SharedCell.TYPE.load("cell", "r", cell.driver().summarize()).empty()).isTrue();
         host.remote(cell, "{\"type\":\"setCell\",\"value\":{\"value\":null}}");
         assertThat(cell.empty()).isFalse();
-        assertThat(cell.summarize().text("header")).isEqualTo("{\"value\":null}");
-        assertThat(SharedCell.TYPE.load("cell", "r", cell.summarize()).get()).isEqualTo(JsonNull.NULL);
+        assertThat(cell.driver().summarize().text("header")).isEqualTo("{\"value\":null}");
+        assertThat(SharedCell.TYPE.load("cell", "r", cell.driver().summarize()).get()).isEqualTo(JsonNull.NULL);
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() {
         SharedCell detached = SharedCell.TYPE.create("cell", "r");
-        detached.bind(RecordingHost.detached());
+        detached.driver().bind(RecordingHost.detached());
         detached.set(JsonValue.of(1));
-        assertThat(detached.summarize().text("header")).isEqualTo("{\"value\":1}");
+        assertThat(detached.driver().summarize().text("header")).isEqualTo("{\"value\":1}");
         detached.delete();
-        assertThat(detached.summarize().text("header")).isEqualTo("{}");
+        assertThat(detached.driver().summarize().text("header")).isEqualTo("{}");
     }
 
     @Test

@@ -30,7 +30,7 @@ class SharedClaimsTest {
     private final List<ClaimsEvent> events = new ArrayList<>();
 
     SharedClaimsTest() {
-        claims.bind(host);
+        claims.driver().bind(host);
         claims.subscribe(events::add);
     }
 
@@ -129,7 +129,7 @@ class SharedClaimsTest {
         assertThat(claims.keys()).isEmpty();
         assertThat(outcomes).containsExactly(new Accepted(A), new Accepted(JsonNull.NULL));
         assertThat(events).last().isEqualTo(new ClaimsEvent.Released("gate", A, true));
-        assertThat(claims.summarize().text("header")).isEqualTo("{\"claims\":[],\"version\":1}");
+        assertThat(claims.driver().summarize().text("header")).isEqualTo("{\"claims\":[],\"version\":1}");
         host.remote(claims, claim("gate", "\"B\"", 0));
         assertThat(claims.holder("gate")).isEqualTo(B);
     }
@@ -148,7 +148,7 @@ class SharedClaimsTest {
     void referenceAndResultSurviveReconnect() throws Exception {
         host.remote(claims, claim("gate", "\"B\"", 0));
         claims.compareAndSet("gate", A, outcomes::add);
-        claims.resubmit(host.pending.removeFirst());
+        claims.driver().resubmit(host.pending.removeFirst());
         assertThat(host.sent).hasSize(2).containsOnly(claim("gate", "\"A\"", 1));
         host.remote(claims, claim("gate", "\"C\"", 1));
         host.acknowledge(claims);
@@ -164,7 +164,7 @@ class SharedClaimsTest {
         assertThat(claims.pending("levee")).isFalse();
         assertThat(claims.pending("gate")).isTrue();
         assertThat(events).last().isEqualTo(new ClaimsEvent.Aborted("levee", A));
-        claims.check();
+        claims.driver().check();
     }
 
     @Test
@@ -172,8 +172,8 @@ class SharedClaimsTest {
         claims.claim("gate", A, outcomes::add);
         claims.claim("levee", A, outcomes::add);
         host.acknowledge(claims);
-        claims.close("the dam broke");
-        claims.close("the dam broke");
+        claims.driver().close("the dam broke");
+        claims.driver().close("the dam broke");
         assertThat(outcomes).containsExactly(new Accepted(A), new Unknown("the dam broke"));
         host.acknowledge(claims);
         assertThat(outcomes).hasSize(2);
@@ -186,7 +186,7 @@ class SharedClaimsTest {
             throw new UnsupportedOperationException("mine");
         });
         claims.claim("levee", A, outcomes::add);
-        assertThatThrownBy(() -> claims.close("disposed")).isInstanceOf(UnsupportedOperationException.class);
+        assertThatThrownBy(() -> claims.driver().close("disposed")).isInstanceOf(UnsupportedOperationException.class);
         assertThat(outcomes).containsExactly(new Unknown("disposed"));
     }
 
@@ -214,15 +214,15 @@ class SharedClaimsTest {
     void detachedClaimIsAcceptedImmediately() throws Exception {
         SharedClaims detached = SharedClaims.TYPE.create("stations", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.bind(detachedHost);
+        detached.driver().bind(detachedHost);
         detached.claim("pump", A, outcomes::add);
         assertThat(outcomes).containsExactly(new Accepted(A));
         assertThat(detachedHost.sent).isEmpty();
-        assertThat(detached.summarize().text("header")).isEqualTo(
+        assertThat(detached.driver().summarize().text("header")).isEqualTo(
                 "{\"claims\":[{\"key\":\"pump\",\"sequenceNumber\":0,\"value\":\"A\"}],\"version\":1}");
-        SharedClaims loaded = SharedClaims.TYPE.load("stations", "b", detached.summarize());
+        SharedClaims loaded = SharedClaims.TYPE.load("stations", "b", detached.driver().summarize());
         RecordingHost there = new RecordingHost();
-        loaded.bind(there);
+        loaded.driver().bind(there);
         loaded.compareAndSet("pump", B, outcomes::add);
         there.acknowledge(loaded);
         assertThat(loaded.holder("pump")).isEqualTo(B);

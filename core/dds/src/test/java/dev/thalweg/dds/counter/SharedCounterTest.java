@@ -18,7 +18,7 @@ class SharedCounterTest {
     private final List<CounterEvent> events = new ArrayList<>();
 
     SharedCounterTest() {
-        counter.bind(host);
+        counter.driver().bind(host);
         counter.subscribe(events::add);
     }
 
@@ -37,7 +37,7 @@ class SharedCounterTest {
         assertThat(counter.sequencedValue()).isEqualTo(14);
         host.acknowledge(counter);
         assertThat(counter.value()).isEqualTo(13).isEqualTo(counter.sequencedValue());
-        counter.check();
+        counter.driver().check();
     }
 
     @Test
@@ -48,7 +48,7 @@ class SharedCounterTest {
         assertThat(events).endsWith(new Incremented(-2, 5, true));
         host.rollback(counter);
         assertThat(counter.value()).isZero();
-        counter.check();
+        counter.driver().check();
     }
 
     @Test
@@ -56,8 +56,8 @@ class SharedCounterTest {
         counter.increment(7);
         host.acknowledge(counter);
         counter.increment(1);
-        assertThat(counter.summarize().text("header")).isEqualTo("{\"value\":7}");
-        assertThat(SharedCounter.TYPE.load("counter", "r2", counter.summarize()).value()).isEqualTo(7);
+        assertThat(counter.driver().summarize().text("header")).isEqualTo("{\"value\":7}");
+        assertThat(SharedCounter.TYPE.load("counter", "r2", counter.driver().summarize()).value()).isEqualTo(7);
     }
 
     @Test

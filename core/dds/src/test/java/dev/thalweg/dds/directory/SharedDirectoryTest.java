@@ -31,7 +31,7 @@ class SharedDirectoryTest {
     private int sequenceNumber;
 
     SharedDirectoryTest() {
-        tree.bind(host);
+        tree.driver().bind(host);
         tree.subscribe(events::add);
     }
 
@@ -128,7 +128,7 @@ class SharedDirectoryTest {
         assertThat(tree.snapshot().toJson())
                 .isEqualTo("{\"storage\":{},\"subdirectories\":{\"a\":{\"storage\":{\"k\":2,\"l\":3},"
                         + "\"subdirectories\":{}}}}");
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -147,7 +147,7 @@ class SharedDirectoryTest {
         assertThat(header()).isEqualTo("{\"ci\":{\"csn\":0,\"ccIds\":[]},\"subdirectories\":{\"a\":{\"ci\":{\"csn\":1,"
                 + "\"ccIds\":[\"other\",\"me\"]},\"storage\":{\"theirs\":{\"type\":\"Plain\",\"value\":2},"
                 + "\"mine\":{\"type\":\"Plain\",\"value\":1}}}}}");
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -169,7 +169,7 @@ class SharedDirectoryTest {
         assertThat(events).isEmpty();
         assertThat(tree.getSubDirectory("a").size()).isZero();
         assertThat(tree.getSubDirectory("a")).isNotSameAs(a);
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -185,7 +185,7 @@ class SharedDirectoryTest {
         assertThat(events).isEmpty();
         assertThat(tree.getSubDirectory("a").getSubDirectory("b")).isSameAs(mine);
         assertThat(mine.get("k")).isEqualTo(ONE);
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -200,11 +200,11 @@ class SharedDirectoryTest {
         host.sent.clear();
         List<ChannelOperation> pending = List.copyOf(host.pending);
         host.pending.clear();
-        pending.forEach(tree::resubmit);
+        pending.forEach(tree.driver()::resubmit);
         assertThat(host.sent).containsExactly(
                 "{\"key\":\"k\",\"path\":\"/\",\"type\":\"set\",\"value\":{\"type\":\"Plain\",\"value\":1}}");
         acknowledge("me");
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -223,7 +223,7 @@ class SharedDirectoryTest {
         assertThat(tree.getSubDirectory("a")).isSameAs(a);
         assertThat(a.keys()).containsExactly("k");
         acknowledge("me");
-        tree.check();
+        tree.driver().check();
 
         Directory b = tree.createSubDirectory("b");
         remote("other", 5, create("/", "b"));
@@ -236,13 +236,13 @@ class SharedDirectoryTest {
         remote("other", 9, delete("/", "b"));
         List<ChannelOperation> pending = List.copyOf(host.pending);
         host.pending.clear();
-        pending.forEach(tree::resubmit);
+        pending.forEach(tree.driver()::resubmit);
         events.clear();
         tree.connectionChanged(true, "me2");
         assertThat(events).containsExactly(new Undisposed(b, true));
         assertThat(tree.hasSubDirectory("b")).isTrue();
         acknowledge("me2");
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
@@ -279,44 +279,45 @@ class SharedDirectoryTest {
                 new SubDirectoryDeleted(again, true), new Disposed(again, true), new Undisposed(a, true),
                 new SubDirectoryCreated(a, true));
         assertThat(tree.snapshot().toJson()).isEqualTo(before);
-        tree.check();
+        tree.driver().check();
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() throws Exception {
         SharedDirectory detached = SharedDirectory.TYPE.create("tree", "r");
-        detached.bind(RecordingHost.detached());
+        detached.driver().bind(RecordingHost.detached());
         Directory a = detached.createSubDirectory("a");
         a.set("k", ONE);
         detached.createSubDirectory("b");
         assertThat(detached.deleteSubDirectory("b")).isTrue();
         assertThat(detached.delete("none")).isFalse();
         detached.clear();
-        assertThat(detached.summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{\"ci\":{\"csn\":0,"
-                + "\"ccIds\":[]},\"subdirectories\":{\"a\":{\"ci\":{\"csn\":0,\"ccIds\":[\"detached\"]},\"storage\":"
-                + "{\"k\":{\"type\":\"Plain\",\"value\":1}}}}}}");
-        detached.check();
-        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", detached.summarize());
-        assertThat(loaded.summarize()).isEqualTo(detached.summarize());
+        assertThat(detached.driver().summarize().text("header"))
+                .isEqualTo("{\"blobs\":[],\"content\":{\"ci\":{\"csn\":0,"
+                        + "\"ccIds\":[]},\"subdirectories\":{\"a\":{\"ci\":{\"csn\":0,\"ccIds\":[\"detached\"]},\"storage\":"
+                        + "{\"k\":{\"type\":\"Plain\",\"value\":1}}}}}}");
+        detached.driver().check();
+        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", detached.driver().summarize());
+        assertThat(loaded.driver().summarize()).isEqualTo(detached.driver().summarize());
     }
 
     @Test
     void largeValuesHaveSeparateBlobs() throws Exception {
         SharedDirectory large = SharedDirectory.TYPE.create("tree", "r");
-        large.bind(RecordingHost.detached());
+        large.driver().bind(RecordingHost.detached());
         String text = "x".repeat(8190);
         Directory a = large.createSubDirectory("a");
         a.createSubDirectory("below").set("k", JsonValue.of(text));
         large.createSubDirectory("b").set("k", JsonValue.of(text));
         a.set("small", JsonValue.of(text.substring(1)));
-        SummaryNode.Tree summary = large.summarize();
+        SummaryNode.Tree summary = large.driver().summarize();
         assertThat(summary.text("blob0")).startsWith("{\"subdirectories\":{\"b\":{\"storage\":{\"k\":");
         assertThat(summary.text("blob1"))
                 .startsWith("{\"subdirectories\":{\"a\":{\"subdirectories\":{\"below\":{\"storage\":{\"k\":");
         assertThat(summary.entries()).containsOnlyKeys("blob0", "blob1", "header");
         SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", summary);
         assertThat(loaded.snapshot()).isEqualTo(large.snapshot());
-        assertThat(loaded.summarize()).isEqualTo(summary);
+        assertThat(loaded.driver().summarize()).isEqualTo(summary);
     }
 
     @Test
@@ -358,7 +359,7 @@ class SharedDirectoryTest {
         acknowledge("me");
         Directory last = deepest;
         assertThatThrownBy(() -> last.createSubDirectory("d")).isInstanceOf(IllegalArgumentException.class);
-        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", tree.summarize());
+        SharedDirectory loaded = SharedDirectory.TYPE.load("tree", "r", tree.driver().summarize());
         assertThat(loaded.getWorkingDirectory(deepest.path()).get("k")).isEqualTo(ONE);
         assertThat(loaded.snapshot()).isEqualTo(tree.snapshot());
     }
@@ -366,7 +367,7 @@ class SharedDirectoryTest {
     @Test
     void listenersMayEditChangedDirectory() {
         SharedDirectory other = SharedDirectory.TYPE.create("tree", "r");
-        other.bind(new RecordingHost());
+        other.driver().bind(new RecordingHost());
         other.subscribe(event -> {
             if (event instanceof SubDirectoryCreated created && created.directory().path().equals("/a")) {
                 other.deleteSubDirectory("a");
@@ -374,7 +375,7 @@ class SharedDirectoryTest {
         });
         Directory made = other.createSubDirectory("a");
         assertThat(made.disposed()).isTrue();
-        other.check();
+        other.driver().check();
     }
 
     @Test
@@ -399,7 +400,7 @@ class SharedDirectoryTest {
         while (!host.pending.isEmpty()) {
             acknowledge("me");
         }
-        tree.check();
+        tree.driver().check();
     }
 
     private SharedDirectory load(String header) throws Exception {
@@ -407,7 +408,7 @@ class SharedDirectoryTest {
     }
 
     private String header() {
-        String header = tree.summarize().text("header");
+        String header = tree.driver().summarize().text("header");
         String start = "{\"blobs\":[],\"content\":";
         assertThat(header).startsWith(start);
         return header.substring(start.length(), header.length() - 1);
@@ -451,6 +452,6 @@ class SharedDirectoryTest {
     private void process(String client, int reference, JsonValue contents, @Nullable ChannelOperation own)
             throws Exception {
         sequenceNumber++;
-        tree.process(contents, new OperationContext(sequenceNumber, reference, 0, client), own);
+        tree.driver().process(contents, new OperationContext(sequenceNumber, reference, 0, client), own);
     }
 }

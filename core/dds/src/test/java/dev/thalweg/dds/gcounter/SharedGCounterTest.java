@@ -21,7 +21,7 @@ class SharedGCounterTest {
     private final List<GCounterEvent> events = new ArrayList<>();
 
     SharedGCounterTest() {
-        counter.bind(host);
+        counter.driver().bind(host);
         counter.subscribe(events::add);
     }
 
@@ -49,16 +49,16 @@ class SharedGCounterTest {
         host.rollback(counter);
         assertThat(counter.value()).isEqualTo(35);
         assertThat(events).last().isEqualTo(new GCounterEvent.Incremented(-2, 35, true));
-        counter.check();
+        counter.driver().check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(counter, OTHER_ADDS_30);
         counter.increment(7);
-        assertThat(counter.summarize().text("header")).isEqualTo("{\"state\":{\"b\":30},\"version\":1}");
-        SharedGCounter loaded = SharedGCounter.TYPE.load("counter", "c", counter.summarize());
-        loaded.bind(RecordingHost.detached());
+        assertThat(counter.driver().summarize().text("header")).isEqualTo("{\"state\":{\"b\":30},\"version\":1}");
+        SharedGCounter loaded = SharedGCounter.TYPE.load("counter", "c", counter.driver().summarize());
+        loaded.driver().bind(RecordingHost.detached());
         loaded.increment(1);
         assertThat(loaded.sequencedValue()).isEqualTo(31);
         assertThat(loaded.merge(JsonValue.parse(host.sent.get(0)))).isTrue();
@@ -85,9 +85,9 @@ class SharedGCounterTest {
         "{\"type\":\"increment\",\"amount\":1,\"delta\":[]}",
         "{\"type\":\"increment\",\"amount\":1}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = counter.summarize().toString();
+        String before = counter.driver().summarize().toString();
         assertThatThrownBy(() -> host.remote(counter, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(counter.summarize()).hasToString(before);
+        assertThat(counter.driver().summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

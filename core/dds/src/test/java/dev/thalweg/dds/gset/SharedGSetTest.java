@@ -22,7 +22,7 @@ class SharedGSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedGSetTest() {
-        set.bind(host);
+        set.driver().bind(host);
         set.subscribe(events::add);
     }
 
@@ -51,16 +51,16 @@ class SharedGSetTest {
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events).containsExactly(new SetEvent.Added("fig", true), new SetEvent.Added("plum", true),
                 new SetEvent.Removed("plum", true));
-        set.check();
+        set.driver().check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_ADDS_FIG);
         set.add("plum");
-        assertThat(set.summarize().text("header")).isEqualTo("{\"state\":[\"fig\"],\"version\":1}");
-        SharedGSet loaded = SharedGSet.TYPE.load("set", "c", set.summarize());
-        loaded.bind(RecordingHost.detached());
+        assertThat(set.driver().summarize().text("header")).isEqualTo("{\"state\":[\"fig\"],\"version\":1}");
+        SharedGSet loaded = SharedGSet.TYPE.load("set", "c", set.driver().summarize());
+        loaded.driver().bind(RecordingHost.detached());
         loaded.add("apple");
         assertThat(loaded.sequencedElements()).containsExactly("apple", "fig");
     }
@@ -74,9 +74,9 @@ class SharedGSetTest {
         "{\"type\":\"remove\",\"element\":\"fig\",\"delta\":[\"fig\"]}",
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.summarize().toString();
+        String before = set.driver().summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.summarize()).hasToString(before);
+        assertThat(set.driver().summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

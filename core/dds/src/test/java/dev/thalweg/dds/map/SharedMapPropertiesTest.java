@@ -112,7 +112,7 @@ class SharedMapPropertiesTest {
         private final SharedMap map = SharedMap.TYPE.create("map", "r");
 
         Client() {
-            map.bind(host);
+            map.driver().bind(host);
             map.subscribe(events::add);
         }
 

@@ -23,7 +23,7 @@ class SharedMapTest {
     private final List<MapEvent> events = new ArrayList<>();
 
     SharedMapTest() {
-        map.bind(host);
+        map.driver().bind(host);
         map.subscribe(events::add);
     }
 
@@ -63,7 +63,7 @@ class SharedMapTest {
         assertThat(map.get("k")).isEqualTo(JsonValue.of("mine"));
         host.acknowledge(map);
         assertThat(map.get("k")).isEqualTo(JsonValue.of("mine"));
-        map.check();
+        map.driver().check();
     }
 
     @Test
@@ -104,7 +104,7 @@ class SharedMapTest {
         host.rollback(map);
         host.rollback(map);
         assertThat(map.keys()).containsExactly("d", "k");
-        map.check();
+        map.driver().check();
     }
 
     @Test
@@ -125,7 +125,7 @@ class SharedMapTest {
         assertThat(map.snapshot().toJson()).isEqualTo("{\"a\":1,\"b\":2}");
         host.rollback(map);
         assertThat(map.snapshot().toJson()).isEqualTo("{\"a\":1}");
-        map.check();
+        map.driver().check();
     }
 
     @Test
@@ -152,13 +152,13 @@ class SharedMapTest {
             host.acknowledge(map);
         }
         assertThat(map.size()).isEqualTo(many + 1);
-        map.check();
+        map.driver().check();
     }
 
     @Test
     void detachedEditsTakeEffectImmediately() {
         SharedMap detached = SharedMap.TYPE.create("map", "r");
-        detached.bind(RecordingHost.detached());
+        detached.driver().bind(RecordingHost.detached());
         List<MapEvent> received = new ArrayList<>();
         detached.subscribe(received::add);
         detached.set("k", JsonValue.of(1));
@@ -169,7 +169,7 @@ class SharedMapTest {
         assertThat(received).containsExactly(new ValueChanged("k", null, true),
                 new ValueChanged("k", JsonValue.of(1), true), new ValueChanged("k", null, true), new Cleared(true),
                 new ValueChanged("k", JsonNull.NULL, true));
-        assertThat(detached.summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{}}");
+        assertThat(detached.driver().summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{}}");
     }
 
     @Test
@@ -190,7 +190,7 @@ class SharedMapTest {
         remote("{\"type\":\"set\",\"key\":\"9\",\"value\":{\"type\":\"Plain\",\"value\":3}}");
         remote("{\"type\":\"set\",\"key\":\"09\",\"value\":{\"type\":\"Plain\",\"value\":4}}");
         map.set("pending", JsonValue.of(1));
-        assertThat(map.summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{"
+        assertThat(map.driver().summarize().text("header")).isEqualTo("{\"blobs\":[],\"content\":{"
                 + "\"9\":{\"type\":\"Plain\",\"value\":3},\"10\":{\"type\":\"Plain\",\"value\":2},"
                 + "\"b\":{\"type\":\"Plain\",\"value\":1},\"09\":{\"type\":\"Plain\",\"value\":4}}}");
     }
@@ -198,12 +198,12 @@ class SharedMapTest {
     @Test
     void splitsLargeSummaries() throws Exception {
         SharedMap large = SharedMap.TYPE.create("map", "r");
-        large.bind(RecordingHost.detached());
+        large.driver().bind(RecordingHost.detached());
         large.set("alone", JsonValue.of("x".repeat(8190)));
         for (int i = 0; i < 5; i++) {
             large.set("k" + i, JsonValue.of("y".repeat(5000)));
         }
-        SummaryNode.Tree summary = large.summarize();
+        SummaryNode.Tree summary = large.driver().summarize();
         assertThat(summary.entries().keySet()).containsExactly("blob0", "blob1", "header");
         assertThat(((JsonObject) JsonValue.parse(summary.text("blob1"))).size()).isEqualTo(3);
         SharedMap loaded = SharedMap.TYPE.load("map", "r2", summary);

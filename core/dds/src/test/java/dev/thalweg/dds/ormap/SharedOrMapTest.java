@@ -32,7 +32,7 @@ class SharedOrMapTest {
 
         Client(String name, SharedOrMap map) {
             this.map = map;
-            map.bind(host);
+            map.driver().bind(host);
             map.subscribe(events::add);
         }
 
@@ -47,8 +47,8 @@ class SharedOrMapTest {
         String contents = author.next();
         author.host.acknowledge(author.map);
         other.host.remote(other.map, contents);
-        author.map.check();
-        other.map.check();
+        author.map.driver().check();
+        other.map.driver().check();
     }
 
     /** Adds a key that both clients know. */
@@ -174,7 +174,7 @@ class SharedOrMapTest {
         assertThat(a.events).endsWith(new Striking("spoil", true, true), new Removed("spoil", false));
         order(a, b);
         assertThat(a.events).hasSize(3);
-        assertThat(a.map.summarize()).isEqualTo(b.map.summarize());
+        assertThat(a.map.driver().summarize()).isEqualTo(b.map.driver().summarize());
     }
 
     @Test
@@ -189,7 +189,7 @@ class SharedOrMapTest {
             assertThat(b.map.merge(JsonValue.parse(contents))).isFalse();
         }
         assertThat(b.map.count("spoil")).isEqualTo(13);
-        b.map.check();
+        b.map.driver().check();
     }
 
     @Test
@@ -214,7 +214,7 @@ class SharedOrMapTest {
         a.host.remote(a.map, remote);
         for (int i = 0; i < 3; i++) {
             a.host.rollback(a.map);
-            a.map.check();
+            a.map.driver().check();
         }
         assertThat(a.events).endsWith(new Removed("wash", true), new Striking("spoil", false, true),
                 new Tallied("spoil", -3, 12, true));
@@ -229,18 +229,18 @@ class SharedOrMapTest {
         a.map.remove("spoil");
         order(a, b);
         a.map.increment("wash", 1);
-        SharedOrMap loaded = SharedOrMap.TALLY.load("ledger", "c", a.map.summarize());
-        loaded.bind(new RecordingHost());
+        SharedOrMap loaded = SharedOrMap.TALLY.load("ledger", "c", a.map.driver().summarize());
+        loaded.driver().bind(new RecordingHost());
         assertThat(loaded.keys()).isEmpty();
-        assertThat(loaded.summarize()).isEqualTo(b.map.summarize());
+        assertThat(loaded.driver().summarize()).isEqualTo(b.map.driver().summarize());
         loaded.increment("spoil", 5);
         assertThat(loaded.count("spoil")).isEqualTo(17);
-        loaded.check();
+        loaded.driver().check();
     }
 
     @Test
     void rejectsSummaryOfOtherMode() {
-        assertThatThrownBy(() -> SharedOrMap.REGISTER.load("ledger", "c", a.map.summarize()))
+        assertThatThrownBy(() -> SharedOrMap.REGISTER.load("ledger", "c", a.map.driver().summarize()))
                 .isInstanceOf(ProtocolException.class).hasMessageContaining("mode must be register, was tally");
         assertThatThrownBy(() -> a.map.set("spoil", JsonNull.NULL)).isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("tally");
@@ -252,7 +252,7 @@ class SharedOrMapTest {
     void detachedEditsSendNoOperations() {
         SharedOrMap detached = SharedOrMap.TALLY.create("ledger", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.bind(detachedHost);
+        detached.driver().bind(detachedHost);
         detached.increment("spoil", 18);
         detached.increment("wash", 12);
         detached.remove("wash");
@@ -324,7 +324,7 @@ class SharedOrMapTest {
         }
         c.map.remove("x");
         order(c, d);
-        Client loaded = new Client("a0", SharedOrMap.REGISTER.load("pens", "a0", c.map.summarize()));
+        Client loaded = new Client("a0", SharedOrMap.REGISTER.load("pens", "a0", c.map.driver().summarize()));
         loaded.map.set("x", JsonValue.of("mine"));
         order(loaded, c);
         assertThat(c.map.register("x")).isEqualTo(JsonValue.of("mine"));
@@ -355,7 +355,7 @@ class SharedOrMapTest {
                         + "\"value\":{\"stamp\":[900,0,\"z\"],\"value\":\"old\"}}}},\"version\":1}")
                 .build());
         RecordingHost there = new RecordingHost();
-        copied.bind(there);
+        copied.driver().bind(there);
         copied.set("x", JsonValue.of("new"));
         assertThat(there.sent.get(0)).contains("\"stamp\":[900,1,\"d\"]");
         there.acknowledge(copied);
@@ -369,7 +369,7 @@ class SharedOrMapTest {
         JsonValue value = JsonValue.parse("{\"z\":1,\"a\":[{\"y\":null}]}");
         c.map.set("x", value);
         order(c, d);
-        SharedOrMap loaded = SharedOrMap.REGISTER.load("pens", "e", d.map.summarize());
+        SharedOrMap loaded = SharedOrMap.REGISTER.load("pens", "e", d.map.driver().summarize());
         assertThat(loaded.register("x")).hasToString("{\"z\":1,\"a\":[{\"y\":null}]}");
     }
 

@@ -23,7 +23,7 @@ class SharedOrSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedOrSetTest() {
-        set.bind(host);
+        set.driver().bind(host);
         set.subscribe(events::add);
     }
 
@@ -64,17 +64,17 @@ class SharedOrSetTest {
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events.subList(3, 5)).containsExactly(new SetEvent.Removed("plum", true),
                 new SetEvent.Added("fig", true));
-        set.check();
+        set.driver().check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_ADDS_FIG);
         set.add("plum");
-        assertThat(set.summarize().text("header")).isEqualTo(
+        assertThat(set.driver().summarize().text("header")).isEqualTo(
                 "{\"state\":{\"context\":{\"b\":[1,1]},\"entries\":{\"fig\":{\"b\":[1]}}},\"version\":1}");
-        SharedOrSet loaded = SharedOrSet.TYPE.load("set", "c", set.summarize());
-        loaded.bind(RecordingHost.detached());
+        SharedOrSet loaded = SharedOrSet.TYPE.load("set", "c", set.driver().summarize());
+        loaded.driver().bind(RecordingHost.detached());
         loaded.remove("fig");
         loaded.add("apple");
         assertThat(loaded.sequencedElements()).containsExactly("apple");
@@ -90,9 +90,9 @@ class SharedOrSetTest {
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{\"context\":{},\"entries\":{\"fig\":{\"b\":[1]}}}}",
         "{\"type\":\"clear\",\"element\":\"fig\",\"delta\":{\"context\":{},\"entries\":{}}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.summarize().toString();
+        String before = set.driver().summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.summarize()).hasToString(before);
+        assertThat(set.driver().summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

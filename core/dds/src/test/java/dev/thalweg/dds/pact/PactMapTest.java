@@ -32,7 +32,7 @@ class PactMapTest {
     private final List<PactEvent> events = new ArrayList<>();
 
     PactMapTest() {
-        pacts.bind(host);
+        pacts.driver().bind(host);
         pacts.subscribe(events::add);
         host.join(SELF);
         host.join(OTHER);
@@ -69,7 +69,7 @@ class PactMapTest {
         assertThat(events).containsExactly(new PactEvent.Pending("tempo", A, true),
                 new PactEvent.SignedOff("tempo", OTHER, false), new PactEvent.SignedOff("tempo", SELF, true),
                 new PactEvent.Accepted("tempo", A, null, true));
-        pacts.check();
+        pacts.driver().check();
     }
 
     @Test
@@ -115,7 +115,7 @@ class PactMapTest {
         host.acknowledge(pacts);
         assertThat(pacts.isPending("tempo")).isTrue();
         assertThat(pacts.getPending("tempo")).isNull();
-        assertThat(pacts.summarize().text("header")).isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":null,"
+        assertThat(pacts.driver().summarize().text("header")).isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":null,"
                 + "\"sequenceNumber\":5},\"pending\":{\"expectedSignoffs\":[\"self\"]}}]]");
         host.messageOver();
         host.acknowledge(pacts);
@@ -125,7 +125,8 @@ class PactMapTest {
         assertThat(pacts.keys()).containsExactly("tempo");
         pacts.delete("tempo", outcomes::add);
         assertThat(outcomes).hasSize(3);
-        assertThat(pacts.summarize().text("header")).isEqualTo("[[\"tempo\",{\"accepted\":{\"sequenceNumber\":7}}]]");
+        assertThat(pacts.driver().summarize().text("header"))
+                .isEqualTo("[[\"tempo\",{\"accepted\":{\"sequenceNumber\":7}}]]");
     }
 
     @Test
@@ -145,7 +146,7 @@ class PactMapTest {
                 new PactEvent.Accepted("key", JsonValue.of(2), null, false),
                 new PactEvent.SignedOff("bar", OTHER, false));
         assertThat(pacts.expectedSignoffs("bar")).containsExactly(SELF);
-        pacts.check();
+        pacts.driver().check();
     }
 
     @Test
@@ -172,7 +173,7 @@ class PactMapTest {
         host.sent.clear();
         host.reconnect(pacts, "again");
         assertThat(host.sent).isEmpty();
-        pacts.check();
+        pacts.driver().check();
     }
 
     @Test
@@ -203,7 +204,7 @@ class PactMapTest {
         assertThat(host.sent).containsExactly(set("tempo", "\"A\"", 2));
         assertThat(outcomes).containsExactly(new Refused(), new Refused());
         assertThat(host.pending).hasSize(1);
-        pacts.check();
+        pacts.driver().check();
     }
 
     @Test
@@ -214,7 +215,7 @@ class PactMapTest {
         host.rollback(pacts);
         assertThat(outcomes).containsExactly(new Aborted(), new Aborted());
         assertThat(events).containsExactly(new PactEvent.Aborted("tempo", B), new PactEvent.Aborted("tempo", A));
-        pacts.check();
+        pacts.driver().check();
     }
 
     @Test
@@ -222,7 +223,7 @@ class PactMapTest {
         pacts.set("tempo", A, outcomes::add);
         host.acknowledge(pacts);
         pacts.set("key", A, outcomes::add);
-        pacts.close("the container was disposed");
+        pacts.driver().close("the container was disposed");
         host.acknowledge(pacts);
         assertThat(outcomes).containsExactly(new Unknown("the container was disposed"),
                 new Unknown("the container was disposed"));
@@ -232,31 +233,31 @@ class PactMapTest {
     void detachedProposalIsAcceptedImmediately() throws Exception {
         RecordingHost alone = RecordingHost.detached();
         PactMap map = PactMap.TYPE.create("pacts", "a");
-        map.bind(alone);
+        map.driver().bind(alone);
         map.set("tempo", A, outcomes::add);
         map.set("tempo", B, outcomes::add);
         assertThat(outcomes).containsExactly(new Accepted(), new Accepted());
         assertThat(map.getWithDetails("tempo")).isEqualTo(new AcceptedPact(B, 0));
         alone.attach(map);
-        assertThat(map.summarize().text("header"))
+        assertThat(map.driver().summarize().text("header"))
                 .isEqualTo("[[\"tempo\",{\"accepted\":{\"value\":\"B\",\"sequenceNumber\":0}}]]");
     }
 
     @Test
     void summaryContainsMissingSignoffs() throws Exception {
         host.remote(pacts, set("tempo", "{\"n\":1}", 2));
-        SummaryNode.Tree summary = pacts.summarize();
+        SummaryNode.Tree summary = pacts.driver().summarize();
         assertThat(summary.text("header")).isEqualTo(
                 "[[\"tempo\",{\"pending\":{\"value\":{\"n\":1},\"expectedSignoffs\":[\"self\",\"other\"]}}]]");
         PactMap loaded = PactMap.TYPE.load("pacts", "b", summary);
         assertThat(loaded.snapshot()).isEqualTo(pacts.snapshot());
-        assertThat(loaded.summarize()).isEqualTo(summary);
+        assertThat(loaded.driver().summarize()).isEqualTo(summary);
         RecordingHost place = new RecordingHost();
-        loaded.bind(place);
+        loaded.driver().bind(place);
         place.leave(loaded, SELF);
         place.leave(loaded, OTHER);
         assertThat(loaded.get("tempo")).isNotNull();
-        loaded.check();
+        loaded.driver().check();
     }
 
     @ParameterizedTest

@@ -23,7 +23,7 @@ class SharedPnCounterTest {
     private final List<PnCounterEvent> events = new ArrayList<>();
 
     SharedPnCounterTest() {
-        counter.bind(host);
+        counter.driver().bind(host);
         counter.subscribe(events::add);
     }
 
@@ -82,7 +82,7 @@ class SharedPnCounterTest {
     @Test
     void resubmittedOperationCountsOnce() throws Exception {
         counter.update(5);
-        counter.resubmit(host.pending.removeFirst());
+        counter.driver().resubmit(host.pending.removeFirst());
         assertThat(host.sent.get(1)).isEqualTo(host.sent.get(0));
         host.acknowledge(counter);
         // The operation had also been sequenced with the first connection.
@@ -103,7 +103,7 @@ class SharedPnCounterTest {
         assertThat(counter.value()).isEqualTo(-25);
         assertThat(counter.decrements()).isEqualTo(30);
         assertThat(events).last().isEqualTo(new Updated(3, -25, true));
-        counter.check();
+        counter.driver().check();
     }
 
     @Test
@@ -111,10 +111,10 @@ class SharedPnCounterTest {
         counter.update(5);
         host.acknowledge(counter);
         counter.update(100);
-        assertThat(counter.summarize().text("header"))
+        assertThat(counter.driver().summarize().text("header"))
                 .isEqualTo("{\"state\":{\"n\":{},\"p\":{\"a\":5}},\"version\":1}");
-        SharedPnCounter loaded = SharedPnCounter.TYPE.load("balance", "b", counter.summarize());
-        loaded.bind(new RecordingHost());
+        SharedPnCounter loaded = SharedPnCounter.TYPE.load("balance", "b", counter.driver().summarize());
+        loaded.driver().bind(new RecordingHost());
         loaded.update(1);
         assertThat(loaded.value()).isEqualTo(6);
         assertThat(loaded.sequencedValue()).isEqualTo(5);
@@ -124,7 +124,7 @@ class SharedPnCounterTest {
     void detachedUpdateSendsNoOperation() {
         SharedPnCounter detached = SharedPnCounter.TYPE.create("balance", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.bind(detachedHost);
+        detached.driver().bind(detachedHost);
         detached.update(7);
         assertThat(detachedHost.sent).isEmpty();
         assertThat(detached.sequencedValue()).isEqualTo(7);

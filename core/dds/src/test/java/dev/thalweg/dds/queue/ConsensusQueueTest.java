@@ -30,7 +30,7 @@ class ConsensusQueueTest {
     private final List<QueueEvent> events = new ArrayList<>();
 
     ConsensusQueueTest() {
-        queue.bind(host);
+        queue.driver().bind(host);
         queue.subscribe(events::add);
         queue.connectionChanged(true, SELF);
     }
@@ -137,7 +137,7 @@ class ConsensusQueueTest {
         host.changed = false;
         host.leave(queue, "fourth");
         assertThat(host.changed).isFalse();
-        queue.check();
+        queue.driver().check();
     }
 
     @Test
@@ -153,7 +153,7 @@ class ConsensusQueueTest {
         assertThat(host.sent).isEmpty();
         host.leave(queue, SELF);
         assertThat(queue.items()).containsExactly(A, A);
-        queue.check();
+        queue.driver().check();
     }
 
     @Test
@@ -202,7 +202,7 @@ class ConsensusQueueTest {
         host.acknowledge(queue);
         assertThat(outcomes).hasSize(1);
         assertThat(outcomes.get(0)).isInstanceOf(AcquireOutcome.Acquired.class);
-        queue.close("disposed");
+        queue.driver().close("disposed");
         assertThat(outcomes).hasSize(2).last().isEqualTo(new AcquireOutcome.Unknown("disposed"));
     }
 
@@ -256,7 +256,7 @@ class ConsensusQueueTest {
         queue.waitAndAcquire(outcomes::add);
         host.remote(queue, by("acquire", "x"), OTHER);
         host.acknowledge(queue);
-        queue.close("disposed");
+        queue.driver().close("disposed");
         assertThat(outcomes).containsExactly(new AcquireOutcome.Unknown("disposed"));
     }
 
@@ -287,7 +287,7 @@ class ConsensusQueueTest {
         queue.add(B, outcomes::add);
         queue.acquire(outcomes::add);
         held.complete(outcomes::add);
-        queue.close("disposed");
+        queue.driver().close("disposed");
         assertThat(outcomes).containsExactlyInAnyOrder(new AddOutcome.Unknown("disposed"),
                 new AcquireOutcome.Unknown("disposed"), new CompleteOutcome.Unknown("disposed"),
                 new AcquireOutcome.Unknown("disposed"));
@@ -303,7 +303,7 @@ class ConsensusQueueTest {
     void detachedAcquisitionsReturnOnAttach() throws Exception {
         ConsensusQueue detached = ConsensusQueue.TYPE.create("q", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.bind(detachedHost);
+        detached.driver().bind(detachedHost);
         List<Acquisition> got = new ArrayList<>();
         detached.waitAndAcquire(outcome -> got.add(((AcquireOutcome.Acquired) outcome).acquisition()));
         detached.add(A, outcomes::add);
@@ -319,8 +319,8 @@ class ConsensusQueueTest {
         got.get(0).complete(outcomes::add);
         assertThat(outcomes).last().isEqualTo(new CompleteOutcome.Returned());
         assertThat(detachedHost.sent).isEmpty();
-        assertThat(detached.summarize().text("header")).isEqualTo("[\"A\"]");
-        assertThat(detached.summarize().text("jobTracking")).isEqualTo("[]");
+        assertThat(detached.driver().summarize().text("header")).isEqualTo("[\"A\"]");
+        assertThat(detached.driver().summarize().text("jobTracking")).isEqualTo("[]");
     }
 
     @Test
@@ -330,14 +330,15 @@ class ConsensusQueueTest {
         }
         host.remote(queue, by("acquire", "x"), OTHER);
         host.remote(queue, by("acquire", "w"), "third");
-        assertThat(queue.summarize().text("header")).isEqualTo("[3]");
-        assertThat(queue.summarize().text("jobTracking")).isEqualTo("[[\"x\",{\"value\":1,\"clientId\":\"other\"}],"
-                + "[\"w\",{\"value\":{\"n\":null},\"clientId\":\"third\"}]]");
-        ConsensusQueue loaded = ConsensusQueue.TYPE.load("q", "b", queue.summarize());
+        assertThat(queue.driver().summarize().text("header")).isEqualTo("[3]");
+        assertThat(queue.driver().summarize().text("jobTracking"))
+                .isEqualTo("[[\"x\",{\"value\":1,\"clientId\":\"other\"}],"
+                        + "[\"w\",{\"value\":{\"n\":null},\"clientId\":\"third\"}]]");
+        ConsensusQueue loaded = ConsensusQueue.TYPE.load("q", "b", queue.driver().summarize());
         assertThat(loaded.snapshot()).isEqualTo(queue.snapshot());
-        loaded.check();
+        loaded.driver().check();
         RecordingHost there = new RecordingHost();
-        loaded.bind(there);
+        loaded.driver().bind(there);
         there.leave(loaded, "third");
         assertThat(loaded.items()).hasSize(2);
     }
@@ -350,7 +351,7 @@ class ConsensusQueueTest {
         host.remote(queue, by("acquire", "x"), OTHER);
         host.remote(queue, by("acquire", "y"), "third");
         host.remote(queue, by("acquire", "x"), "third");
-        queue.check();
+        queue.driver().check();
         assertThat(queue.jobs()).containsExactly(new Job("x", JsonValue.of(3), "third"),
                 new Job("y", JsonValue.of(2), "third"));
         host.leave(queue, OTHER);

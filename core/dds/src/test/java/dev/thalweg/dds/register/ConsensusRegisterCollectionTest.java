@@ -30,7 +30,7 @@ class ConsensusRegisterCollectionTest {
     private final List<RegisterEvent> events = new ArrayList<>();
 
     ConsensusRegisterCollectionTest() {
-        registers.bind(host);
+        registers.driver().bind(host);
         registers.subscribe(events::add);
     }
 
@@ -113,7 +113,7 @@ class ConsensusRegisterCollectionTest {
         registers.write("k", A, outcomes::add);
         registers.write("k", A, outcomes::add);
         host.acknowledge(registers);
-        registers.close("disposed");
+        registers.driver().close("disposed");
         host.acknowledge(registers);
         assertThat(outcomes).containsExactly(new Won(), new Unknown("disposed"));
     }
@@ -137,7 +137,7 @@ class ConsensusRegisterCollectionTest {
     void detachedWriteReplacesAllVersionsImmediately() throws Exception {
         ConsensusRegisterCollection detached = ConsensusRegisterCollection.TYPE.create("r", "a");
         RecordingHost detachedHost = RecordingHost.detached();
-        detached.bind(detachedHost);
+        detached.driver().bind(detachedHost);
         detached.subscribe(event -> {
             if (event instanceof AtomicChanged changed && changed.value().equals(A)) {
                 detached.write("k", B, outcomes::add);
@@ -182,11 +182,12 @@ class ConsensusRegisterCollectionTest {
                 + "\"k\":{\"atomic\":{\"sequenceNumber\":2,\"value\":{\"type\":\"Plain\",\"value\":\"A\"}},"
                 + "\"versions\":[{\"sequenceNumber\":2,\"value\":{\"type\":\"Plain\",\"value\":\"A\"}},"
                 + "{\"sequenceNumber\":3,\"value\":{\"type\":\"Plain\",\"value\":\"B\"}}]}}";
-        assertThat(registers.summarize().text("header")).isEqualTo(header);
-        ConsensusRegisterCollection loaded = ConsensusRegisterCollection.TYPE.load("r", "b", registers.summarize());
-        assertThat(loaded.summarize().text("header")).isEqualTo(header);
+        assertThat(registers.driver().summarize().text("header")).isEqualTo(header);
+        ConsensusRegisterCollection loaded = ConsensusRegisterCollection.TYPE.load("r", "b",
+                registers.driver().summarize());
+        assertThat(loaded.driver().summarize().text("header")).isEqualTo(header);
         assertThat(loaded.snapshot()).isEqualTo(registers.snapshot());
-        loaded.check();
+        loaded.driver().check();
     }
 
     @ParameterizedTest
@@ -202,7 +203,7 @@ class ConsensusRegisterCollectionTest {
     void whatCannotBeTakenChangesNothing(String contents) {
         assertThatThrownBy(() -> host.remote(registers, contents)).isInstanceOf(ProtocolException.class);
         assertThat(registers.keys()).isEmpty();
-        registers.check();
+        registers.driver().check();
     }
 
     @ParameterizedTest

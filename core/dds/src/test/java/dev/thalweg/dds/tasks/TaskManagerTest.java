@@ -32,7 +32,7 @@ class TaskManagerTest {
     private final List<TaskEvent> events = new ArrayList<>();
 
     TaskManagerTest() {
-        tasks.bind(host);
+        tasks.driver().bind(host);
         tasks.subscribe(events::add);
         host.join(SELF);
         host.join(OTHER);
@@ -201,18 +201,18 @@ class TaskManagerTest {
         assertThat(tasks.queued("weir")).isFalse();
         assertThat(tasks.canVolunteer()).isFalse();
         assertThat(tasks.tasks()).containsExactly("weir");
-        assertThat(tasks.summarize().text("header"))
+        assertThat(tasks.driver().summarize().text("header"))
                 .isEqualTo("[[\"pump\",[\"self\"]],[\"weir\",[\"other\",\"self\"]]]");
         tasks.volunteer("pump", outcomes::add);
         assertThat(outcomes).hasSize(4).last().isEqualTo(new Disconnected());
         host.leave(tasks, SELF);
         assertThat(events).hasSize(3);
-        assertThat(tasks.summarize().text("header")).isEqualTo("[[\"weir\",[\"other\"]]]");
+        assertThat(tasks.driver().summarize().text("header")).isEqualTo("[[\"weir\",[\"other\"]]]");
         host.join("again");
         host.sent.clear();
         host.reconnect(tasks, "again");
         assertThat(host.sent).isEmpty();
-        tasks.check();
+        tasks.driver().check();
     }
 
     @Test
@@ -229,7 +229,7 @@ class TaskManagerTest {
         assertThat(tasks.assigned("pump")).isFalse();
         host.leave(tasks, SELF);
         assertThat(events).hasSize(2);
-        tasks.check();
+        tasks.driver().check();
     }
 
     @Test
@@ -245,7 +245,7 @@ class TaskManagerTest {
         host.reconnect(tasks, "again");
         assertThat(host.sent).containsExactly(VOLUNTEER, operation("volunteer", "weir"));
         host.pending.clear();
-        tasks.check();
+        tasks.driver().check();
     }
 
     @Test
@@ -272,7 +272,7 @@ class TaskManagerTest {
         host.rollback(tasks);
         assertThat(tasks.subscribed("pump")).isTrue();
         assertThat(events).hasSize(3).allMatch(event -> event.equals(new TaskEvent.RolledBack("pump")));
-        tasks.check();
+        tasks.driver().check();
     }
 
     @Test
@@ -280,8 +280,8 @@ class TaskManagerTest {
         host.remote(tasks, VOLUNTEER);
         tasks.volunteer("pump", outcomes::add);
         tasks.volunteer("weir", outcomes::add);
-        tasks.close("the container was disposed");
-        tasks.close("again");
+        tasks.driver().close("the container was disposed");
+        tasks.driver().close("again");
         host.acknowledge(tasks);
         assertThat(outcomes).containsExactly(new Unknown("the container was disposed"),
                 new Unknown("the container was disposed"));
@@ -315,7 +315,7 @@ class TaskManagerTest {
         assertThatThrownBy(() -> host.disconnect(tasks)).isInstanceOf(UnsupportedOperationException.class);
         assertThat(outcomes).containsExactly(new Disconnected());
         assertThat(host.sent).contains(operation("volunteer", "gate"));
-        tasks.close("disposed");
+        tasks.driver().close("disposed");
         assertThat(outcomes).hasSize(1);
     }
 
@@ -323,7 +323,7 @@ class TaskManagerTest {
     void detachedClientHasAllTasksUntilAttached() throws Exception {
         RecordingHost alone = RecordingHost.detached();
         TaskManager manager = TaskManager.TYPE.create("shifts", "a");
-        manager.bind(alone);
+        manager.driver().bind(alone);
         List<TaskEvent> received = new ArrayList<>();
         manager.subscribe(received::add);
         manager.volunteer("pump", outcomes::add);
@@ -337,7 +337,7 @@ class TaskManagerTest {
         manager.volunteer("levee", outcomes::add);
         manager.complete("levee");
         assertThat(manager.tasks()).containsExactly("pump", "weir");
-        assertThat(manager.summarize().text("header")).isEqualTo("[]");
+        assertThat(manager.driver().summarize().text("header")).isEqualTo("[]");
         received.clear();
         alone.attach(manager);
         assertThat(received).contains(new TaskEvent.Lost("pump"), new TaskEvent.Lost("weir"));
@@ -356,15 +356,15 @@ class TaskManagerTest {
         host.remote(tasks, VOLUNTEER);
         tasks.volunteer("weir", outcomes::add);
         host.acknowledge(tasks);
-        SummaryNode.Tree summary = tasks.summarize();
+        SummaryNode.Tree summary = tasks.driver().summarize();
         assertThat(summary.text("header")).isEqualTo("[[\"pump\",[\"other\"]],[\"weir\",[\"self\"]]]");
         TaskManager loaded = TaskManager.TYPE.load("shifts", "b", summary);
         assertThat(loaded.snapshot()).isEqualTo(tasks.snapshot());
         RecordingHost place = new RecordingHost();
         place.join(OTHER);
-        loaded.bind(place);
+        loaded.driver().bind(place);
         assertThat(loaded.tasks()).containsExactly("pump");
-        loaded.check();
+        loaded.driver().check();
     }
 
     @ParameterizedTest

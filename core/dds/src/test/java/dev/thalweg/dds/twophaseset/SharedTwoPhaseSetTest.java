@@ -23,7 +23,7 @@ class SharedTwoPhaseSetTest {
     private final List<SetEvent> events = new ArrayList<>();
 
     SharedTwoPhaseSetTest() {
-        set.bind(host);
+        set.driver().bind(host);
         set.subscribe(events::add);
     }
 
@@ -59,16 +59,16 @@ class SharedTwoPhaseSetTest {
         host.rollback(set);
         assertThat(set.elements()).containsExactly("fig");
         assertThat(events).last().isEqualTo(new SetEvent.Added("fig", true));
-        set.check();
+        set.driver().check();
     }
 
     @Test
     void otherClientContinuesFromSummary() throws Exception {
         host.remote(set, OTHER_REMOVES_FIG);
-        assertThat(set.summarize().text("header"))
+        assertThat(set.driver().summarize().text("header"))
                 .isEqualTo("{\"state\":{\"added\":[],\"removed\":[\"fig\"]},\"version\":1}");
-        SharedTwoPhaseSet loaded = SharedTwoPhaseSet.TYPE.load("set", "c", set.summarize());
-        loaded.bind(RecordingHost.detached());
+        SharedTwoPhaseSet loaded = SharedTwoPhaseSet.TYPE.load("set", "c", set.driver().summarize());
+        loaded.driver().bind(RecordingHost.detached());
         loaded.add("fig");
         loaded.add("plum");
         assertThat(loaded.sequencedElements()).containsExactly("plum");
@@ -82,9 +82,9 @@ class SharedTwoPhaseSetTest {
         "{\"type\":\"take\",\"element\":\"fig\",\"delta\":{\"added\":[\"fig\"],\"removed\":[]}}",
         "{\"type\":\"add\",\"element\":\"fig\",\"delta\":{\"added\":[\"fig\"],\"removed\":[],\"more\":[]}}"})
     void whatCannotBeReadChangesNothing(String contents) {
-        String before = set.summarize().toString();
+        String before = set.driver().summarize().toString();
         assertThatThrownBy(() -> host.remote(set, contents)).isInstanceOf(ProtocolException.class);
-        assertThat(set.summarize()).hasToString(before);
+        assertThat(set.driver().summarize()).hasToString(before);
         assertThat(events).isEmpty();
     }
 

@@ -289,16 +289,6 @@ public final class DistributedData {
     }
 
     /**
-     * The former name of {@link #storedKeys}.
-     *
-     * @deprecated use {@link #storedKeys}
-     */
-    @Deprecated
-    public int kept() {
-        return storedKeys();
-    }
-
-    /**
      * Returns the replica id of this node's changes. It is unique to this run of the node, and changes if the node has
      * to reset itself.
      */

@@ -138,16 +138,6 @@ public final class ReplicaLog {
     }
 
     /**
-     * The former name of {@link #pull}.
-     *
-     * @deprecated use {@link #pull}
-     */
-    @Deprecated
-    public void converge(Collection<String> replicas, Outcome<BlockDocument> outcome) {
-        pull(replicas, outcome);
-    }
-
-    /**
      * Records up to which version this replica has read other logs, so that those replicas can compact them. Writes
      * nothing if nothing has changed.
      *

@@ -23,7 +23,7 @@ public final class LinkModule {
     /** Returns the same as data, for pages that send headers, which an import cannot have. */
     public static JsonObject json(LinkDefinition link) {
         TypeScriptSchema schema = TypeScriptSchema.of(link.type);
-        return JsonObject.of("link", members(link, schema.asFunction()), "schema", schema.asJson().value());
+        return JsonObject.of("link", members(link, schema.asFunction()), "schema", schema.asJson());
     }
 
     /** Returns the name of the part with the record. */
