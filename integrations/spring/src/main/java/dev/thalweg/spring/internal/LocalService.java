@@ -8,6 +8,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.ServerSettings;
+import dev.thalweg.server.auth.internal.Revocation;
 import dev.thalweg.server.embedded.DocumentAccess;
 import dev.thalweg.server.internal.StartFailure;
 import dev.thalweg.service.postgres.internal.PostgresUrl;
@@ -209,6 +210,11 @@ final class LocalService implements Service {
         } catch (ServerException e) {
             throw failed(e);
         }
+    }
+
+    @Override
+    public void endLogin(Revocation.Target login) throws ServerException {
+        service.server().revoke(login);
     }
 
     @Override

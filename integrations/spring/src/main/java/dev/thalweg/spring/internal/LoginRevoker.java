@@ -54,10 +54,9 @@ final class LoginRevoker implements SmartLifecycle, AutoCloseable {
                 schedule(login, expiry, System.Logger.Level.DEBUG);
             }
         };
-        // Revoking all tokens of a user blocks until its second has passed, which must not delay other logouts.
-        Runnable task = login.session().isEmpty() ? () -> Thread.ofVirtual().name("thalweg-logout").start(attempt)
-                : attempt;
-        var unused = timer.schedule(task, DELAY.toMillis(), TimeUnit.MILLISECONDS);
+        // Revoking all tokens of a user blocks, as does a remote service, which must not delay other logouts.
+        var unused = timer.schedule(() -> Thread.ofVirtual().name("thalweg-logout").start(attempt), DELAY.toMillis(),
+                TimeUnit.MILLISECONDS);
     }
 
     private boolean revoke(Target login, System.Logger.Level level) {

@@ -11,6 +11,7 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.jvm.TokenIssuer;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.auth.internal.Revocation;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 /** A service in another process. The application also starts while it is unreachable. */
@@ -33,6 +35,7 @@ final class RemoteService implements Service {
     private final TokenIssuer issuer;
     private final ThalwegClient client;
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final AtomicBoolean revokes = new AtomicBoolean(true);
     private final AtomicBoolean closed = new AtomicBoolean();
 
     RemoteService(ThalwegProperties properties, TokenIssuer issuer) {
@@ -72,9 +75,30 @@ final class RemoteService implements Service {
             String whose = userId.isEmpty() ? "the document " + documentId : userId;
             String message = "cannot revoke the tokens of " + whose + ": " + url + " responded with " + status + " "
                     + member(response, "message")
-                    + (status == 404 || status == 405 ? ". Revocation needs the production service with accounts" : "");
+                    + (lacksRevocation(status) ? ". Revocation needs the production service with accounts" : "");
             throw new ServiceException(new Failure(status, message, status >= 500 || status == 429, 0));
         }
+    }
+
+    @Override
+    public void endLogin(Revocation.Target login) {
+        try {
+            if (revokes.get()) {
+                revoke(login.user(), null);
+            }
+        } catch (ServiceException e) {
+            if (!lacksRevocation(e.failure().code())) {
+                throw e;
+            } else if (revokes.getAndSet(false)) {
+                LogFactory.getLog(RemoteService.class).warn("After a logout, pages keep their access until their tokens"
+                        + " expire, because " + url + " cannot revoke tokens. That needs the production service with"
+                        + " accounts");
+            }
+        }
+    }
+
+    private static boolean lacksRevocation(int status) {
+        return status == 404 || status == 405;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package dev.thalweg.spring.internal;
 
 import dev.thalweg.jvm.ThalwegClient;
+import dev.thalweg.server.ServerException;
+import dev.thalweg.server.auth.internal.Revocation;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -47,6 +49,9 @@ sealed interface Service extends AutoCloseable permits LocalService, RemoteServi
      * @param documentId null for all documents
      */
     void revoke(String userId, @Nullable String documentId);
+
+    /** Revokes the tokens of a login that has ended, or else all tokens of its user. */
+    void endLogin(Revocation.Target login) throws ServerException;
 
     Status status();
 

@@ -93,7 +93,8 @@ final class SessionLogins extends OncePerRequestFilter
         if (id == null) {
             throw new Refusal(401, "You are not logged in");
         }
-        return new LoginId(id);
+        // A remote service would look for the id among the sessions of its own accounts.
+        return properties.url().isEmpty() ? new LoginId(id) : null;
     }
 
     /* Returns null if the session has ended. */

@@ -101,10 +101,6 @@ record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") Stri
                 throw new SetupException("thalweg.key is not set.", "Set it to the key of the tenant " + tenant
                         + ", for example with the environment variable THALWEG_KEY.");
             }
-            if (revokeAtLogout) {
-                throw new SetupException("thalweg.revoke-at-logout is set, but thalweg.url selects a remote service.",
-                        "Use the embedded service, or remove the property and shorten thalweg.token-lifetime.");
-            }
         }
         if (!publicUrl.isEmpty() && !PATH.matcher(publicUrl.replaceFirst("/$", "")).matches()) {
             requireUrl("public-url", publicUrl, "the address at which browsers reach the service, such as"

@@ -6,7 +6,6 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Condition;
@@ -43,13 +42,6 @@ public final class WebBeans {
         }
     }
 
-    static final class OnRevokeAtLogout implements Condition {
-        @Override
-        public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
-            return Binder.get(context.getEnvironment()).bind("thalweg.revoke-at-logout", Boolean.class).orElse(false);
-        }
-    }
-
     /* Filters are created with the web server. The service, and the beans that it needs, must not be that early. */
     @Bean
     @Conditional(OnSharedPort.class)
@@ -75,11 +67,11 @@ public final class WebBeans {
 
     @Bean
     RouterFunction<ServerResponse> thalwegRoutes(ThalwegProperties properties, DocumentTokens tokens, Service service,
-            FeatureRoutes features, ObjectProvider<DocumentTokens.Logins> logins, ObjectProvider<RowLink> links,
+            FeatureRoutes features, SessionLogins logins, ObjectProvider<RowLink> links,
             ConfigurableApplicationContext context) {
         boolean hasSecurityFilters = context.containsBean("springSecurityFilterChain");
-        return new PageRoutes(properties, tokens, logins.getIfAvailable(() -> DocumentTokens.Logins.NONE),
-                service, links.stream().toList(), hasSecurityFilters).routes(features);
+        return new PageRoutes(properties, tokens, logins, service, links.stream().toList(), hasSecurityFilters)
+                .routes(features);
     }
 
     @Bean
@@ -88,16 +80,14 @@ public final class WebBeans {
     }
 
     @Bean
-    @Conditional(OnRevokeAtLogout.class)
     SessionLogins thalwegLogins(ThalwegProperties properties, ObjectProvider<DocumentTokens> tokens,
             ObjectProvider<LoginRevoker> revoker) {
         return new SessionLogins(properties, tokens::getObject, login -> revoker.getObject().add(login));
     }
 
     @Bean
-    @Conditional(OnRevokeAtLogout.class)
     LoginRevoker thalwegLoginRevoker(ThalwegProperties properties, Service service) {
-        return new LoginRevoker(((LocalService) service).embedded().server()::revoke, properties.tokenLifetime());
+        return new LoginRevoker(service::endLogin, properties.tokenLifetime());
     }
 
     @Bean

@@ -3,6 +3,7 @@ package dev.thalweg.spring.internal;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.schema.DocumentType;
@@ -12,8 +13,11 @@ import jakarta.servlet.ServletException;
 import jakarta.servlet.http.HttpServletRequest;
 import java.io.IOException;
 import java.net.HttpCookie;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -29,6 +34,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -198,7 +204,7 @@ class LogoutsTest {
     @BeforeAll
     static void startShop() throws Exception {
         provider = new OidcProvider();
-        shop = start("thalweg.embedded.in-memory=true", "thalweg.revoke-at-logout=true");
+        shop = start("thalweg.embedded.in-memory=true");
     }
 
     @AfterAll
@@ -207,16 +213,46 @@ class LogoutsTest {
         provider.close();
     }
 
-    private static ConfigurableApplicationContext start(String... properties) {
-        ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class)
+    private static SpringApplicationBuilder application() {
+        return new SpringApplicationBuilder(Shop.class)
                 .properties("spring.config.name=none", "spring.main.banner-mode=off", "logging.level.root=error",
                         "server.address=127.0.0.1", "server.port=0", "server.shutdown=immediate",
                         "spring.autoconfigure.exclude=org.springframework.boot.autoconfigure.jdbc.DataSourceAutoConfiguration",
-                        "thalweg.tenant=acme", "thalweg.embedded.shared-port=true")
+                        "thalweg.tenant=acme");
+    }
+
+    private static ConfigurableApplicationContext start(String... properties) {
+        ConfigurableApplicationContext context = application().properties("thalweg.embedded.shared-port=true")
                 .properties(properties).run();
         context.getBean(ThalwegClient.class)
                 .open("plan", DocumentType.of(parts -> parts.object("root", SharedMap.TYPE))).join().close();
         return context;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"204, 2", "404, 1"})
+    void aRemoteServiceIsAskedToRevokeTheUserUnlessItCannot(int status, int requests) throws Exception {
+        List<String> revoked = new CopyOnWriteArrayList<>();
+        HttpServer remote = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        remote.createContext("/api/accounts/tenants/acme/revocations", exchange -> {
+            revoked.add(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8));
+            exchange.sendResponseHeaders(status, -1);
+            exchange.close();
+        });
+        remote.start();
+        try (var application = application().properties("thalweg.key=of the tenant",
+                "thalweg.url=http://127.0.0.1:" + remote.getAddress().getPort()).run()) {
+            for (int i = 0; i < 2; i++) {
+                Device laptop = new Device(application).logIn();
+                assertThat(TestApplication.claims(laptop.token()).has("thalweg")).isFalse();
+                laptop.post("/logout", "");
+                await().until(() -> !revoked.isEmpty());
+            }
+            // Stopping the application revokes what still waits.
+        } finally {
+            remote.stop(0);
+        }
+        assertThat(revoked).hasSize(requests).containsOnly("{\"user\":\"ada\"}");
     }
 
     @ParameterizedTest
@@ -319,7 +355,7 @@ class LogoutsTest {
 
     @Test
     void aLogoutJustBeforeAShutdownHoldsAfterTheRestart(@TempDir Path folder) throws Exception {
-        String[] properties = {"thalweg.embedded.data=" + folder, "thalweg.revoke-at-logout=true"};
+        String[] properties = {"thalweg.embedded.data=" + folder};
         List<String> tokens = new ArrayList<>();
         try (var first = start(properties)) {
             Device laptop = new Device(first).logIn();
@@ -333,12 +369,11 @@ class LogoutsTest {
 
     /* As if a listener had revoked the user's tokens. The browser still has the cookies that the logout deletes. */
     @Test
-    void byDefaultTokensStayAndNoRequestDuringALogoutLogsInAgain() throws Exception {
+    void noRequestDuringALogoutLogsInAgain() throws Exception {
         try (var plain = start("thalweg.embedded.in-memory=true")) {
             Device phone = new Device(plain).logIn();
             for (String path : List.of("/logout", "/servlet-logout", "/logout-in-session")) {
                 Device laptop = new Device(plain).logIn();
-                assertThat(TestApplication.claims(laptop.token()).has("thalweg")).isFalse();
                 List<Integer> statuses = new ArrayList<>();
                 DURING_LOGOUT.set(() -> statuses
                         .addAll(List.of(laptop.askForToken().statusCode(), phone.askForToken().statusCode())));

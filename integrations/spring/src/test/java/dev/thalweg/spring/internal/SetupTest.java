@@ -49,7 +49,6 @@ class SetupTest {
             tenant=a url=127.0.0.1:1 key=hidden                                  | thalweg.url is '127.0.0.1:1'
             tenant=a url=http://ada:hidden@127.0.0.1:1 key=hidden                | without a user
             tenant=a url=http://127.0.0.1:1 key=hidden webhook-secret=hidden!    | thalweg.webhook-secret
-            tenant=a url=http://127.0.0.1:1 key=hidden revoke-at-logout=true     | thalweg.revoke-at-logout is set
             tenant=a embedded.in-memory=true key=hidden                          | thalweg.key has 6 characters
             tenant=a embedded.in-memory=true webhook-secret=hidden               | needs no webhooks
             tenant=a embedded.in-memory=true embedded.port=70000                 | thalweg.embedded.port is 70000
