@@ -29,7 +29,7 @@ const rows = {
 async function open(id, release, mode) {
     const module = await load(`${release === 1 ? "first" : id}.js`);
     const client = new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), webSocket, mode });
-    const document = await client.open(id, module.schema, { addMissing: true });
+    const document = await client.open(id, module.schema);
     document.onRejectedEdit(({ reason }) => lost.push(`${id}: ${reason}`));
     document.onUnsentEdit(({ reason }) => lost.push(`${id}: ${reason}`));
     const roots = Object.entries(module.configurations)
@@ -40,7 +40,7 @@ async function open(id, release, mode) {
 const viewer = await open("add-part", 2, "read");
 assert.deepEqual([viewer.review.state, ...viewer.review.actions], ["open", "declared"]);
 const undeclared = await new ThalwegClient({ url, tenant: "acme", tokenProvider: new InsecureTokenProvider(key, "page"), webSocket, mode: "read" })
-    .open("add-part", { initialObjects: { other: SharedTree } }, { addMissing: true });
+    .open("add-part", { initialObjects: { incident: SharedTree, other: SharedTree } });
 assert.equal(treeStore(undeclared.initialObjects.other, viewer.module.configurations.incident).get(), undefined);
 
 const offline = [await open("add-part", 2)];

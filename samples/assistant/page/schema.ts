@@ -13,7 +13,7 @@ export class Terms extends sf.object("Terms", {
     annualFee: sf.optional(sf.string),
     paymentDays: sf.optional(sf.number),
     start: sf.optional(sf.string),
-}) {
+}, { allowUnknownOptionalFields: true }) {
     static readonly formats = {
         annualFee: "decimal",
         paymentDays: "integer",

@@ -14,17 +14,17 @@ export class Card extends sf.object("Card", {
     title: sf.string,
     description: sf.handle,
     images: sf.array(sf.handle),
-}) {}
+}, { allowUnknownOptionalFields: true }) {}
 
 export class Column extends sf.object("Column", {
     id: sf.identifier,
     title: sf.string,
     cards: sf.array(Card),
-}) {}
+}, { allowUnknownOptionalFields: true }) {}
 
 export class Board extends sf.object("Board", {
     columns: sf.array(Column),
-}) {}
+}, { allowUnknownOptionalFields: true }) {}
 
 export const schema = { initialObjects: {
     board: SharedTree,

@@ -28,7 +28,7 @@ public final class Internal {
      * @param type the parts that the document lacks are added
      */
     public static <T> CompletableFuture<SharedDocument<T>> open(ThalwegClient client, String id, DocumentType<T> type) {
-        return client.documents.open(locate(client, id), type.addMissing(), created -> {}, null);
+        return client.documents.open(locate(client, id), type, created -> {}, null);
     }
 
     /**
@@ -40,7 +40,7 @@ public final class Internal {
      */
     public static <T, R extends @Nullable Object> CompletableFuture<R> read(ThalwegClient client, String id,
             DocumentType<T> type, Function<? super T, ? extends R> reader) {
-        return client.documents.<T, R>read(locate(client, id), type.addMissing(), reader);
+        return client.documents.<T, R>read(locate(client, id), type, reader);
     }
 
     /** Does what {@link ThalwegClient#eraseHistory(String)} does to an internal document. */

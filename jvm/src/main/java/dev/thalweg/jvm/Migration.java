@@ -60,7 +60,7 @@ public final class Migration<T> {
      * Returns a migration that does not edit locked documents.
      *
      * @param name      under which the progress is stored, with the same form as that of a {@link Projection}
-     * @param type      with {@link DocumentType#addMissing}, the migration also adds the missing parts
+     * @param type      the migration adds the parts that a document lacks
      * @param documents tells from its id whether a document is migrated
      * @param function  gets the id and the document on the client's thread, so it must not block. It is called several
      *                  times for a document, and must not change one that it has migrated. If it does, or if it throws,

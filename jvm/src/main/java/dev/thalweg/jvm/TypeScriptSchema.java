@@ -30,8 +30,7 @@ import java.util.List;
  * {@code Codec} and a type for each record. {@code Codecs.STRING}, {@code NUMBER} and {@code BOOL} become the same
  * codecs. Other codecs become {@code Codec.json()}, and so do handles, nullable elements, and a record within itself.
  *
- * <p>{@code addMissing} and {@code undoAll} are options of {@code open} in JavaScript, and not part of the module. All
- * modules export the name {@code schema}, so a page that imports two must rename one.
+ * <p>All modules export the name {@code schema}, so a page that imports two must rename one.
  */
 public final class TypeScriptSchema {
     private static final String USAGE = "the arguments must be CLASS.FIELD FILE [MODULE] [--formats], such as "
@@ -129,7 +128,7 @@ public final class TypeScriptSchema {
 
     private void declare(TypeScriptSource source) {
         TypeScriptCodecs codecs = new TypeScriptCodecs(source);
-        TypeScriptTrees trees = new TypeScriptTrees(source, release > 0);
+        TypeScriptTrees trees = new TypeScriptTrees(source);
         List<String> objects = new ArrayList<>();
         List<String> configurations = new ArrayList<>();
         for (Declarations.Part part : parts) {

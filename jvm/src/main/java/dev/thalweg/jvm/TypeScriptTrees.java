@@ -29,17 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class TypeScriptTrees {
     private final TypeScriptSource source;
-    private final boolean tolerant;
     private final Map<String, NodeSchema> nodes = new HashMap<>();
     /* By stored name. */
     private final Map<String, String> classes = new HashMap<>();
     /* By the expression for the scope. */
     private final Map<String, String> factories = new HashMap<>();
 
-    /** @param tolerant whether views stay usable when a later release adds optional fields, as those in Java do */
-    TypeScriptTrees(TypeScriptSource source, boolean tolerant) {
+    TypeScriptTrees(TypeScriptSource source) {
         this.source = source;
-        this.tolerant = tolerant;
     }
 
     /**
@@ -161,7 +158,8 @@ final class TypeScriptTrees {
         String modifiers = "static" + source.ifTyped(" readonly");
         source.declare(source.exported("class") + declared + " extends " + method + (recursive ? "Recursive(" : "(")
                 + TypeScriptSource.quoted(local) + ", " + contents
-                + (tolerant && node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
+                // As in Java, a view stays usable when a later release adds optional fields.
+                + (node instanceof NodeSchema.ObjectNode ? ", { allowUnknownOptionalFields: true }" : "")
                 + ") {"
                 + (formats == null ? "" : "\n" + (modifiers + " formats = " + formats + ";").indent(4)) + "}");
         return declared;

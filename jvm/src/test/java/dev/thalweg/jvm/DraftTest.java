@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
@@ -240,9 +241,13 @@ class DraftTest {
     @Test
     void missingPartsAreAddedBeforeTheDraftIsOpened() {
         backend.open("shed").join().close();
-        DocumentType<SharedString> later = DocumentType.of(parts -> parts.object("log", SharedString.TYPE));
-        assertFails(backend.draft("shed", later), 422, "log");
-        Draft<SharedString> draft = backend.draft("shed", later.addMissing()).join();
+        assertFails(backend.draft("shed", DocumentType.of(parts -> parts.object("log", SharedString.TYPE))), 422,
+                "log");
+        DocumentType<SharedString> later = DocumentType.of(parts -> {
+            parts.object("root", SharedMap.TYPE);
+            return parts.object("log", SharedString.TYPE);
+        });
+        Draft<SharedString> draft = backend.draft("shed", later).join();
         draft.edit(log -> log.insertText(0, "Swept"));
         draft.mergeIfUnchanged().join();
         assertThat(backend.<SharedString, String>read("shed", later, SharedString::getText).join()).isEqualTo("Swept");

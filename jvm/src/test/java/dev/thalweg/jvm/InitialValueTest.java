@@ -177,7 +177,7 @@ class InitialValueTest {
             if (!edit.changed(Review.class, "state", String.class).isEmpty()) {
                 edit.reject("The state stays");
             }
-        }).acceptUpgrades());
+        }));
         open(service.client("Ada"), SECOND).close();
         var writer = open(limited(Scopes.READ, "part:write:review"), SECOND);
 
@@ -272,7 +272,10 @@ class InitialValueTest {
     }
 
     private static <T> DocumentType<TypedTree<T>> type(Class<T> root, T initial) {
-        return DocumentType.of(parts -> parts.tree("review", TreeTypes.of("incident", root), initial)).addMissing();
+        return DocumentType.of(parts -> {
+            parts.object("notes", SharedMap.TYPE);
+            return parts.tree("review", TreeTypes.of("incident", root), initial);
+        });
     }
 
     private static TypedArrayNode<String> actions(TypedTree<Review> tree) {

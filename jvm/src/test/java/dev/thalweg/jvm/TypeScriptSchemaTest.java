@@ -29,7 +29,7 @@ class TypeScriptSchemaTest {
 
     private static final DocumentType<Parts> TYPE = DocumentType.of(parts -> new Parts(
             parts.tree("header", TreeTypes.of("app", Request.class)), parts.object("votes", SharedCounter.TYPE)))
-            .addMissing().undoAll();
+            .undoAll();
 
     @TempDir
     Path folder;
@@ -70,10 +70,9 @@ class TypeScriptSchemaTest {
     }
 
     @Test
-    void theClassesOfANumberedReleaseIgnoreLaterFields() {
-        assertThat(TypeScriptSchema.of(TYPE.release(1)).text())
+    void theClassesIgnoreLaterFields() {
+        assertThat(TypeScriptSchema.of(TYPE).text())
                 .containsOnlyOnce("    notes: sf.array(sf.string),\n}, { allowUnknownOptionalFields: true }) {}");
-        assertThat(TypeScriptSchema.of(TYPE).text()).doesNotContain("allowUnknownOptionalFields");
     }
 
     @Test

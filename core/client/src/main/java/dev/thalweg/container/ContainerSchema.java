@@ -4,16 +4,25 @@ import dev.thalweg.dds.ChannelType;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The initial objects of a document: the channels that programs find by constant keys. */
+/**
+ * The initial objects of a document: the channels that programs find by constant keys.
+ *
+ * <p>Loading a document adds the objects that it lacks, as empty ones, and waits for that. Clients that do so concurrently
+ * receive the same objects. A document that has none of the objects is of another type, and fails with the code 422.
+ *
+ * <p>A client may be unable to add an object: it may not write, it has no connection, or a rule rejects the object.
+ * Loading succeeds then, too. The object is empty, and {@linkplain Container#canEdit accepts no edits} until any client
+ * has added it. {@link ContainerEvent.ChannelAttached} announces that.
+ */
 public final class ContainerSchema {
     private final Map<String, ChannelType<?>> objects;
-    private final boolean addsMissing;
+    private final boolean fitsAnyDocument;
     private final int release;
 
-    private ContainerSchema(Map<String, ChannelType<?>> objects, boolean addsMissing, int release) {
+    private ContainerSchema(Map<String, ChannelType<?>> objects, boolean fitsAnyDocument, int release) {
         this.release = release;
         this.objects = objects;
-        this.addsMissing = addsMissing;
+        this.fitsAnyDocument = fitsAnyDocument;
     }
 
     /** Returns a builder for a schema. */
@@ -21,15 +30,13 @@ public final class ContainerSchema {
         return new Builder();
     }
 
-    /**
-     * Returns a copy with which loading a document adds the objects that it lacks, as empty ones. Clients that do so
-     * concurrently receive the same objects. Loading waits for that.
-     *
-     * <p>A client may be unable to add an object: it may not write, it has no connection, or a rule rejects the object.
-     * Loading succeeds then, too. The object is empty, and {@linkplain Container#canEdit accepts no edits} until any client
-     * has added it. {@link ContainerEvent.ChannelAttached} announces that.
-     */
+    /** Has no effect. */
     public ContainerSchema addMissing() {
+        return this;
+    }
+
+    /** Returns a copy that also fits a document that has none of its objects. Not API. */
+    public ContainerSchema forAnyDocument() {
         return new ContainerSchema(objects, true, release);
     }
 
@@ -44,7 +51,7 @@ public final class ContainerSchema {
         if (number < 0) {
             throw new IllegalArgumentException("the release must be at least 0, was " + number);
         }
-        return new ContainerSchema(objects, addsMissing, number);
+        return new ContainerSchema(objects, fitsAnyDocument, number);
     }
 
     /** Returns the {@linkplain #release(int) release}, which by default is 0. */
@@ -52,8 +59,8 @@ public final class ContainerSchema {
         return release;
     }
 
-    boolean addsMissing() {
-        return addsMissing;
+    boolean fitsAnyDocument() {
+        return fitsAnyDocument;
     }
 
     /** Returns the channel types by key, in the order in which they were added. */

@@ -11,8 +11,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The initial objects of a container by key. If its schema {@linkplain ContainerSchema#addMissing permits that}, a
- * placeholder stands for each object that the document lacks. It is empty and accepts no edits.
+ * The initial objects of a container by key. A placeholder stands for each object of the schema that the document lacks.
+ * It is empty and accepts no edits.
  */
 /*
  * An added object is the only channel of a data store whose alias contains the key, see PartAdditions. A placeholder is in
@@ -96,19 +96,20 @@ final class InitialObjects {
 
     /** Returns the objects with the placeholders, which are created when they are first needed. */
     Map<String, Channel> all() {
-        if (container.schema.addsMissing()) {
-            container.schema.objects().forEach((key, type) -> {
-                // With the alias as its id, a handle of the placeholder finds the object that is added later.
-                String id = ALIAS + Percent.encode(key);
-                if (!objects.containsKey(key) && !container.stores.all().containsKey(id)) {
-                    DataStore store = new DataStore(id, DocumentFormat.rootComponent(), -1);
-                    container.stores.add(store);
-                    Channel placeholder = container.stores.create(store, CHANNEL_ID, type, -1);
-                    placeholder.missing = true;
-                    objects.put(key, placeholder);
-                }
-            });
-        }
+        container.schema.objects().forEach((key, type) -> {
+            if (objects.containsKey(key)) {
+                return;
+            }
+            // With the alias as its id, a handle of the placeholder finds the object that is added later.
+            String id = ALIAS + Percent.encode(key);
+            if (!container.stores.all().containsKey(id)) {
+                DataStore store = new DataStore(id, DocumentFormat.rootComponent(), -1);
+                container.stores.add(store);
+                Channel placeholder = container.stores.create(store, CHANNEL_ID, type, -1);
+                placeholder.missing = true;
+                objects.put(key, placeholder);
+            }
+        });
         return objects;
     }
 }

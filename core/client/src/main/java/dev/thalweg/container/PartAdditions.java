@@ -6,13 +6,14 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Nack;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Checks that a loaded document has the initial objects of its schema, and adds those that it lacks if permitted. */
+/** Checks that a loaded document fits its schema, and adds the initial objects that it lacks if permitted. */
 /*
  * Clients that add an object concurrently each attach a data store, and the first alias that is sequenced wins. Nobody can
  * edit the object before that, so the other data stores stay empty and no edit is lost. Each object has a batch of its
@@ -65,7 +66,7 @@ final class PartAdditions {
             attempts = Math.min(attempts, 2);
         } else if (event instanceof ContainerEvent.ReconnectScheduled scheduled && opening != null
                 && --attempts <= 0) {
-            end(container.schema.addsMissing() ? null
+            end(!isOfOtherType(container.initial.missing()) ? null
                     : Failure.temporary(0, "document " + container.documentId() + " lacks the initial object "
                             + String.join(", ", container.initial.missing())
                             + ", which cannot be loaded without a connection: " + scheduled.reason().message()));
@@ -84,7 +85,7 @@ final class PartAdditions {
         if (opening != null && !fits(missing, current)) {
             return;
         }
-        if (container.schema.addsMissing()) {
+        if (!isOfOtherType(missing)) {
             missing.removeIf(
                     key -> !container.writable() || !WriteScopes.allowAdding(container.connection.scopes, key));
             if (connected()) {
@@ -98,19 +99,24 @@ final class PartAdditions {
         }
     }
 
-    /* Ends the opening unless the document has the objects of the schema, as far as that is known. */
+    /* Adding the objects would hide a wrong id or schema, and could not be undone. */
+    private boolean isOfOtherType(List<String> missing) {
+        return !missing.isEmpty() && missing.size() == container.schema.objects().size()
+                && !container.schema.fitsAnyDocument() && !ReservedIds.isReserved(container.documentId());
+    }
+
+    /* Ends the opening unless the document fits the schema, as far as that is known. */
     private boolean fits(List<String> missing, boolean current) {
         try {
             for (Map.Entry<String, ChannelType<?>> wanted : container.schema.objects().entrySet()) {
-                if (!missing.contains(wanted.getKey()) || current && !container.schema.addsMissing()) {
+                if (!missing.contains(wanted.getKey()) || current && isOfOtherType(missing)) {
                     container.initial.require(wanted.getKey(), wanted.getValue());
                 }
             }
             return true;
         } catch (IllegalArgumentException e) {
             end(Failure.permanent(UNPROCESSABLE, "document " + container.documentId() + ": " + e.getMessage()
-                    + "; it has " + String.join(", ", container.initial.present())
-                    + (missing.isEmpty() || container.schema.addsMissing() ? "" : "; addMissing adds objects")));
+                    + "; it has " + String.join(", ", container.initial.present())));
             return false;
         }
     }

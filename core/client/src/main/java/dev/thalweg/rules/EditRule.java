@@ -16,10 +16,14 @@ import java.util.function.Predicate;
  *             edit.reject("status", "Only approvers decide");
  *         }
  *     }
- * }).acceptUpgrades();
+ * });
  * }</pre>
  *
  * <p>The type is a rule, too: a changed value that it cannot read is rejected before the function is called.
+ *
+ * <p>The function does not see upgrades: the addition of a part that the type declares, and a schema of a tree that allows
+ * nothing new except what the type declares. It is not called for an edit without other changes, unless that creates the
+ * document. It still sees the content of a new part.
  *
  * <p>Pass rules to the builder of the embedded service or to the in-memory service, or declare them as Spring beans.
  *
@@ -29,11 +33,8 @@ public final class EditRule<T> {
     private final DocumentType<T> type;
     private final Predicate<String> documents;
     private final Consumer<Edit<T>> check;
-    private final boolean acceptsUpgrades;
 
-    private EditRule(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check,
-            boolean acceptsUpgrades) {
-        this.acceptsUpgrades = acceptsUpgrades;
+    private EditRule(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check) {
         this.type = Objects.requireNonNull(type, "type");
         this.documents = Objects.requireNonNull(documents, "documents");
         this.check = Objects.requireNonNull(check, "check");
@@ -50,22 +51,12 @@ public final class EditRule<T> {
      *                  read, the edit is rejected
      */
     public static <T> EditRule<T> of(DocumentType<T> type, Predicate<String> documents, Consumer<Edit<T>> check) {
-        return new EditRule<>(type, documents, check, false);
+        return new EditRule<>(type, documents, check);
     }
 
-    /**
-     * Returns a copy that leaves two kinds of changes to the library: the addition of a part that the rule's type declares,
-     * and a schema of a tree that allows nothing new except what the type declares. The function does not see them in
-     * {@link Edit#changes}, and is not called for an edit without other changes, unless that creates the document. It
-     * still sees the content of a new part.
-     */
+    /** Has no effect. */
     public EditRule<T> acceptUpgrades() {
-        return new EditRule<>(type, documents, check, true);
-    }
-
-    /** Returns whether the rule was made by {@link #acceptUpgrades}. */
-    public boolean acceptsUpgrades() {
-        return acceptsUpgrades;
+        return this;
     }
 
     /** Returns the type of the documents. */

@@ -34,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * }
  * }</pre>
  *
+ * <p>Opening a document {@linkplain ContainerSchema adds the parts that it lacks}, so a later release can declare more.
+ *
  * @param <T> what the application uses
  */
 public final class DocumentType<T> {
@@ -46,8 +48,24 @@ public final class DocumentType<T> {
 
             @Override
             public <T> TypeCheck<T> check(DocumentType<T> type) {
-                return new PartTypes<>(type.declared == null ? List.of() : type.declared, type.addsMissing,
-                        container -> type.view.apply(new Parts(container, true, type.schema.release())));
+                return new PartTypes<>(type.declared == null ? List.of() : type.declared,
+                        container -> type.view.apply(new Parts(container, true)));
+            }
+
+            @Override
+            public <T> DocumentType<T> forAnyDocument(DocumentType<T> type) {
+                return new DocumentType<>(type.schema.forAnyDocument(), type.declared, type.comments, type.view,
+                        type.undoAll);
+            }
+
+            @Override
+            public void declareComments(Parts parts, String key) {
+                parts.comments.add(key);
+            }
+
+            @Override
+            public List<String> comments(DocumentType<?> type) {
+                return type.comments;
             }
 
             @Override
@@ -84,17 +102,17 @@ public final class DocumentType<T> {
 
     private final ContainerSchema schema;
     private final @Nullable List<Declarations.Part> declared;
+    private final List<String> comments;
     private final Function<Parts, T> view;
     private final boolean undoAll;
-    private final boolean addsMissing;
 
-    private DocumentType(ContainerSchema schema, @Nullable List<Declarations.Part> declared,
-            Function<Parts, T> view, boolean undoAll, boolean addsMissing) {
+    private DocumentType(ContainerSchema schema, @Nullable List<Declarations.Part> declared, List<String> comments,
+            Function<Parts, T> view, boolean undoAll) {
         this.schema = schema;
         this.declared = declared;
+        this.comments = comments;
         this.view = view;
         this.undoAll = undoAll;
-        this.addsMissing = addsMissing;
     }
 
     /**
@@ -105,24 +123,22 @@ public final class DocumentType<T> {
      * @throws IllegalArgumentException if it asks for two parts with one key
      */
     public static <T> DocumentType<T> of(Function<Parts, T> parts) {
-        Parts empty = new Parts(null, false, 0);
+        Parts empty = new Parts(null, false);
         T unused = parts.apply(empty);
         ContainerSchema.Builder schema = ContainerSchema.builder();
         empty.declared.forEach(part -> schema.object(part.key(), part.type()));
-        return new DocumentType<>(schema.build(), List.copyOf(empty.declared), parts, false, false);
+        return new DocumentType<>(schema.build(), List.copyOf(empty.declared), List.copyOf(empty.comments), parts,
+                false);
     }
 
     /** Returns the type of documents that the application uses as containers. */
     public static DocumentType<Container> of(ContainerSchema schema) {
-        return new DocumentType<>(schema, null, parts -> Objects.requireNonNull(parts.container), false, false);
+        return new DocumentType<>(schema, null, List.of(), parts -> Objects.requireNonNull(parts.container), false);
     }
 
-    /**
-     * Returns a copy with which opening a document adds the parts that it lacks, because an earlier release of the
-     * application has created it. See {@link ContainerSchema#addMissing}.
-     */
+    /** Has no effect. */
     public DocumentType<T> addMissing() {
-        return new DocumentType<>(schema.addMissing(), declared, view, undoAll, true);
+        return this;
     }
 
     /**
@@ -132,7 +148,7 @@ public final class DocumentType<T> {
      * @throws IllegalArgumentException if it is negative
      */
     public DocumentType<T> release(int number) {
-        return new DocumentType<>(schema.release(number), declared, view, undoAll, addsMissing);
+        return new DocumentType<>(schema.release(number), declared, comments, view, undoAll);
     }
 
     /**
@@ -141,7 +157,7 @@ public final class DocumentType<T> {
      * Otherwise it covers the initial objects.
      */
     public DocumentType<T> undoAll() {
-        return new DocumentType<>(schema, declared, view, true, addsMissing);
+        return new DocumentType<>(schema, declared, comments, view, true);
     }
 
     /**
@@ -185,19 +201,18 @@ public final class DocumentType<T> {
      * @throws IllegalArgumentException if the document lacks one, or has one of another type
      */
     public T in(Container container) {
-        return view.apply(new Parts(container, false, schema.release()));
+        return view.apply(new Parts(container, false));
     }
 
     /** Finds the initial objects of a document by key. */
     public static final class Parts {
         private final List<Declarations.Part> declared = new ArrayList<>();
+        private final List<String> comments = new ArrayList<>();
         private final @Nullable Container container;
         /* Whether a part that the container lacks, or has with another type, is replaced by an empty one. */
         private final boolean lenient;
-        private final int release;
 
-        private Parts(@Nullable Container container, boolean lenient, int release) {
-            this.release = release;
+        private Parts(@Nullable Container container, boolean lenient) {
             this.lenient = lenient;
             this.container = container;
         }
@@ -238,7 +253,7 @@ public final class DocumentType<T> {
 
         /** Returns a tree whose root has a type. */
         public <V> TypedTree<V> tree(String key, TreeType<V> type) {
-            return new TypedTree<>(find(key, SharedTree.TYPE, null, type, null), type, release > 0);
+            return TypedTree.over(find(key, SharedTree.TYPE, null, type, null), type);
         }
 
         /**
@@ -251,7 +266,7 @@ public final class DocumentType<T> {
             TreeContent content = type.content(initial);
             SharedTree tree = find(key, SharedTree.TYPE, null, type, content);
             tree.initializeOnWrite(type.schema(), content);
-            return new TypedTree<>(tree, type, release > 0);
+            return TypedTree.over(tree, type);
         }
 
         /** Returns a cell whose value has one type. */

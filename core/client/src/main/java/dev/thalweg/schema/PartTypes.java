@@ -28,15 +28,13 @@ final class PartTypes<T> implements TypeCheck<T> {
     private static final int MAX_CONSTRUCTED_NODES = 100;
 
     private final Map<String, Declarations.Part> parts = new LinkedHashMap<>();
-    private final boolean addsMissing;
     private final Function<Container, T> view;
 
     /** A node that its type cannot read, although it can read all children. */
     private record Unreadable(TreeNode node, List<String> path, RuntimeException cause) {}
 
-    PartTypes(List<Declarations.Part> declared, boolean addsMissing, Function<Container, T> view) {
+    PartTypes(List<Declarations.Part> declared, Function<Container, T> view) {
         declared.forEach(part -> parts.put(part.key(), part));
-        this.addsMissing = addsMissing;
         this.view = view;
     }
 
@@ -54,7 +52,7 @@ final class PartTypes<T> implements TypeCheck<T> {
     public @Nullable Rejection missing(Set<String> present) {
         List<String> missing = new ArrayList<>(parts.keySet());
         missing.removeIf(present::contains);
-        return addsMissing || missing.isEmpty() ? null
+        return missing.isEmpty() || missing.size() < parts.size() ? null
                 : Rejection.of("the document lacks the part " + String.join(", ", missing));
     }
 

@@ -15,18 +15,15 @@ import dev.thalweg.dds.tree.internal.UnnamedTypes;
 public final class TypedTree<T> {
     private final SharedTree tree;
     private final TreeType<T> type;
-    private final boolean numbered;
 
-    /** @param numbered whether the type belongs to a numbered release, and so expects the schemas of later ones */
-    TypedTree(SharedTree tree, TreeType<T> type, boolean numbered) {
-        this.numbered = numbered;
+    private TypedTree(SharedTree tree, TreeType<T> type) {
         this.tree = tree;
         this.type = type;
     }
 
     /** Returns a typed view of a tree. */
     public static <T> TypedTree<T> over(SharedTree tree, TreeType<T> type) {
-        return new TypedTree<>(tree, type, false);
+        return new TypedTree<>(tree, type);
     }
 
     /** Returns the tree, for transactions and events. */
@@ -45,14 +42,14 @@ public final class TypedTree<T> {
 
     /**
      * Stores the schema of the type if it allows more than the stored one, as {@link SharedTree#upgradeSchema} does.
-     * Unnamed arrays and maps keep the names that they have in the document. In a document whose type has a
-     * {@linkplain DocumentType#release release}, it does nothing if the stored schema allows all that the type does.
+     * Unnamed arrays and maps keep the names that they have in the document. It does nothing if the stored schema allows
+     * all that the type does, as that of a later release can.
      *
-     * @throws IllegalArgumentException if the stored schema allows something that the type does not
+     * @throws IllegalArgumentException if each of the two schemas allows something that the other does not
      */
     public void upgradeSchema() {
         TreeSchema own = UnnamedTypes.rename(type.schema(), tree.schema());
-        if (!numbered || tree.schema().missingFrom(own) != null) {
+        if (tree.schema().missingFrom(own) != null) {
             tree.upgradeSchema(own);
         }
     }

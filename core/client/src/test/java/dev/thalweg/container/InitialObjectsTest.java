@@ -110,9 +110,9 @@ class InitialObjectsTest {
     @Test
     void explainsWhyAnObjectIsNotAdded() {
         rig.create();
-        assertThat(failure(ContainerServices.WRITER, SECOND)).isEqualTo(Failure.permanent(422, "document "
-                + rig.documentId
-                + ": there is no initial object likes; it has gauges, sandbags; addMissing adds objects"));
+        assertThat(failure(ContainerServices.WRITER, ContainerSchema.builder().object("likes", SharedCounter.TYPE)
+                .build())).isEqualTo(Failure.permanent(422,
+                        "document " + rig.documentId + ": there is no initial object likes; it has gauges, sandbags"));
         assertThat(failure(ContainerServices.WRITER, ContainerSchema.builder().object("likes", SharedCounter.TYPE)
                 .object("gauges", SharedCounter.TYPE).build().addMissing()).message()).contains("gauges is of type");
         assertThat(rig.operations()).isEmpty();
@@ -144,7 +144,7 @@ class InitialObjectsTest {
         rig.create();
         RecordedOutcome<Container> counter = load(rig.service.link(), ContainerServices.WRITER, SECOND.addMissing());
         RecordedOutcome<Container> map = load(rig.service.link(), ContainerServices.WRITER,
-                ContainerSchema.builder().object("likes", SharedMap.TYPE).build().addMissing());
+                ContainerSchema.builder().object("gauges", SharedMap.TYPE).object("likes", SharedMap.TYPE).build());
         rig.service.settle();
         assertThat(likes(counter.get()).value()).isZero();
         assertThat(map.requireFailure().message()).contains("likes is of type");

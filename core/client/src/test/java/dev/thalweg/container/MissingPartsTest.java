@@ -45,12 +45,12 @@ class MissingPartsTest {
 
     @Test
     void aReaderKeepsItsObjectsOfEveryTypeWhenTheyAreAdded() {
-        Peer reader = open(ContainerServices.READER, MarkedEdit.SCHEMA.addMissing());
+        Peer reader = open(ContainerServices.READER, MarkedEdit.SCHEMA.forAnyDocument());
         Map<String, SharedObject<?, ?>> before = reader.container.initialObjects();
         assertThat(before).hasSize(2 + DataTypes.all().size());
         assertThat(rig.operations()).isEmpty();
 
-        Peer writer = open(ContainerServices.WRITER, MarkedEdit.SCHEMA.addMissing());
+        Peer writer = open(ContainerServices.WRITER, MarkedEdit.SCHEMA.forAnyDocument());
         MarkedEdit.initialize(writer.container);
         MarkedEdit.ALL.forEach(edit -> edit.make().accept(writer.container, "mark-" + edit.name()));
         rig.service.advance(10_000);
@@ -180,7 +180,7 @@ class MissingPartsTest {
         List<Replacement> replacements = new ArrayList<>();
         reader.container.replaceWhenOutdated(replacements::add);
         open(ContainerServices.WRITER,
-                ContainerSchema.builder().object("notes", SharedCounter.TYPE).build().addMissing());
+                ContainerSchema.builder().object("gauges", SharedMap.TYPE).object("notes", SharedCounter.TYPE).build());
         assertThat(replacements).singleElement().satisfies(next -> {
             assertThat(next.container().object("notes", SharedCounter.TYPE).value()).isZero();
             assertThat(next.container().object("likes", SharedCounter.TYPE).value()).isZero();

@@ -41,10 +41,10 @@ class ChangesTest {
     }
 
     @Test
-    void aNewDocumentIsItsWholeContent() {
+    void aNewDocumentIsItsWholeContentWithoutTheDeclaredSchema() {
         assertThat(created).contains("SET lists[status]: - -> 'draft'",
                 "SET lists[open]: - -> [{'title':'a'},{'title':'b'},{'title':'c'}]")
-                .anyMatch(change -> change.startsWith("SCHEMA lists[]: - -> {"));
+                .noneMatch(change -> change.startsWith("SCHEMA"));
     }
 
     @Test
@@ -210,7 +210,10 @@ class ChangesTest {
 
     @Test
     void anAddedPartIsAChangeOfTheSchema() {
-        DocumentType<SharedMap> newer = DocumentType.of(parts -> parts.object("extra", SharedMap.TYPE)).addMissing();
+        DocumentType<SharedMap> newer = DocumentType.of(parts -> {
+            parts.object("map", SharedMap.TYPE);
+            return parts.object("extra", SharedMap.TYPE);
+        });
         newer.in(ruled.open(newer)).set("k", ONE);
         assertThat(ruled.seen()).containsExactly("SCHEMA extra[]: - -> -", "SET extra[k]: - -> 1");
     }

@@ -58,20 +58,23 @@ class TypeRuleTest {
     }
 
     @Test
-    void aNewDocumentMustHaveThePartsAndValuesOfTheType() {
+    void aNewDocumentMustHaveAPartAndTheValuesOfTheType() {
         assertThatThrownBy(() -> ruled.create(board -> {
             board.initialize();
             board.list("open").get(0).set("amount", TreeContent.of("x"));
         })).hasMessageStartingWith("422 lists.open.0.amount cannot be \"x\"");
         assertThatThrownBy(() -> ruled.create(DocumentType.of(parts -> parts.object("map", SharedCell.TYPE)), cell -> {
         })).hasMessageContaining("the part map must be of type");
-        assertThatThrownBy(() -> ruled.create(DocumentType.of(parts -> parts.object("map", SharedMap.TYPE)), map -> {
-        })).hasMessageContaining("lacks the part folders, cell");
+        assertThatThrownBy(() -> ruled.create(DocumentType.of(parts -> parts.object("pam", SharedMap.TYPE)), map -> {
+        })).hasMessageContaining("lacks the part map, folders, cell");
     }
 
     @Test
     void aPartThatAnOlderDocumentLacksIsEmpty() {
-        DocumentType<TypedMap<Double>> newer = DocumentType.of(parts -> parts.map("added", Codecs.NUMBER)).addMissing();
+        DocumentType<TypedMap<Double>> newer = DocumentType.of(parts -> {
+            parts.object("map", SharedMap.TYPE);
+            return parts.map("added", Codecs.NUMBER);
+        });
         Ruled<TypedMap<Double>> upgraded = new Ruled<>(newer, 1);
         upgraded.rule = edit -> assertThat(edit.after().keys()).isEmpty();
         Container old = upgraded.create(Board.TYPE, Board::initialize);

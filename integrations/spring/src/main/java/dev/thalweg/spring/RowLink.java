@@ -101,7 +101,8 @@ public final class RowLink {
      * </ul>
      *
      * @param prefix the id of a document is this text followed by the key of its row. No other document may begin with it
-     * @param type   has one tree whose root is the record, and may have further parts, such as comments
+     * @param type   has one tree whose root is the record, and may have further parts. The authors of its
+     *               comments are {@linkplain dev.thalweg.jvm.comments.Comments#rule protected}
      */
     public static RowLink of(String prefix, DocumentType<?> type, Class<?> record, Class<?> entity) {
         return new RowLink(new LinkDefinition(prefix, type, record, new LinkDefinition.Entity(entity)), null);
@@ -135,9 +136,8 @@ public final class RowLink {
      * <li>If a hook trims, escapes, inserts or appends, editors keep what was typed. That lasts until other code writes
      * the column, the service loads the document again, or another instance refreshes it.
      * <li>{@code NULL} is read as an empty text, and CRLF as LF. An emptied text writes an empty string.
-     * <li>When a release adds a text, the next refresh adds the part, or replaces its content. An instance that does
-     * not link a text returns the words of {@code thalweg-document}. For other clients, raise the release of the type, so
-     * that earlier instances defer edits of a new part.
+     * <li>When a release adds a text, the next refresh adds the part, or replaces its content. An instance whose type
+     * lacks the text returns the words that users type into it, or defers them if their type has a higher release.
      * <li>Without a {@code typingInterval}, each key is an edit. A longer interval saves transactions, but a rejection
      * takes back more words. Keys that wait count as unsaved, and a store keeps them across a reload.
      * <li>Each poll reads the texts of all open documents.
@@ -150,26 +150,9 @@ public final class RowLink {
     }
 
     /**
-     * Like {@link #text}, for rich text in a column with HTML. Edits write no scripts, event handlers or unsafe URLs. A
-     * value with {@linkplain #unsupportedHtml unsupported markup} is read-only, unless you call {@link #keepMarkup}.
-     *
-     * <p>A value is also read-only if it has more than 256 levels of elements, or is too large for the maximum heap.
-     *
-     * <p>A hook that adds unsupported markup needs {@link #keepMarkup} or {@link #allowSimplifying}.
-     *
-     * <p>In a Tiptap of your own, leave the option {@code inline} of {@code Image} off, because it hides each image
-     * that is alone in its paragraph.
-     *
-     * @throws IllegalStateException without the dependency {@code thalweg-richtext}, which the starter includes
-     */
-    public RowLink html(String name) {
-        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"),
-                new HtmlText(copy.keptMarkup.contains(name))));
-    }
-
-    /**
-     * Makes an edit of some {@link #html} columns change only what the user has changed. Classes, ids, styles, figures,
-     * comments, frames and blank lines stay, although editors do not show them. So do scripts that other code has written.
+     * Like {@link #text}, for rich text in a column with HTML. An edit changes only what the user has changed, and adds
+     * no scripts, event handlers or unsafe URLs. Classes, ids, styles, figures, comments, frames and blank lines stay,
+     * although editors do not show them. So do scripts that other code has written.
      *
      * <p>Enter repeats a paragraph or an item with its class and style, but without its id and event handlers. Spaces that
      * a browser would collapse can be left out. A font that a block inherits from an element around it can be replaced,
@@ -188,8 +171,8 @@ public final class RowLink {
      *
      * <p>An edit that cannot be applied in this way is rejected with {@code row-invalid-value}, such as one inside a
      * MathML formula. A value is read-only if it cannot be written back unchanged, or if browsers might parse it in
-     * another way. Only {@code canEdit} of the document tells that. With {@link #allowSimplifying}, both are written in
-     * the standard markup instead.
+     * another way. With {@link #allowSimplifying}, both are written in the standard markup instead. A value is also
+     * read-only if it has more than 256 levels of elements, or is too large for the maximum heap.
      *
      * <p>A new paragraph, item or cell repeats the class and style of a neighbour of its kind. An emptied text still
      * has its comments, frames and scripts. The block comments of WordPress do not follow when users split, join or
@@ -197,37 +180,36 @@ public final class RowLink {
      *
      * <p>The element {@code thalweg-status} names a text that is read-only. A hook that sanitizes the column removes
      * the kept markup at the first edit, unless its rules allow that markup.
+     *
+     * <p>In a Tiptap of your own, leave the option {@code inline} of {@code Image} off, because it hides each image
+     * that is alone in its paragraph.
+     *
+     * @throws IllegalStateException without the dependency {@code thalweg-richtext}, which the starter includes
      */
+    public RowLink html(String name) {
+        return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText(true)));
+    }
+
+    /** Has no effect. */
     public RowLink keepMarkup(String... names) {
-        return with(copy -> {
-            copy.keptMarkup.addAll(List.of(names));
-            copy.texts.replaceAll((name, format) -> format instanceof HtmlText && copy.keptMarkup.contains(name)
-                    ? new HtmlText(true) : format);
-        });
+        return this;
+    }
+
+    /** Has no effect. */
+    public RowLink protectComments() {
+        return this;
     }
 
     /**
-     * Lets users write comments only under their own id and name, and neither edit nor delete those of others. This adds
-     * {@link dev.thalweg.jvm.comments.Comments#rule} for the link's documents. If moderators or the backend must change
-     * the comments of others, declare that rule as a bean instead, with its exceptions.
-     *
-     * @throws IllegalStateException if the document's type has no {@code SharedMap} named {@code comments}
+     * Lets an edit of some {@link #html} columns rewrite the whole value in the standard markup if it cannot keep the
+     * markup. That removes classes, ids and all else that editors do not show, and can damage a template.
      */
-    public RowLink protectComments() {
-        if (!definition.hasComments()) {
-            throw new IllegalStateException("the type of the link '" + definition.prefix
-                    + "' has no comments: add Comments.in(parts, \"comments\")");
-        }
-        return with(copy -> copy.protectsComments = true);
-    }
-
-    /** Lets the first edit of some {@link #html} columns remove their {@linkplain #unsupportedHtml unsupported markup}. */
     public RowLink allowSimplifying(String... names) {
         return with(copy -> copy.simplified.addAll(List.of(names)));
     }
 
     /**
-     * Returns what an edit would remove from the value of an {@link #html} column without {@link #keepMarkup}, such as
+     * Returns what an edit would remove from the value of an {@link #html} column that it simplifies, such as
      * {@code <p class="lead">}. The descriptions quote the value, so escape them when you show them.
      *
      * @throws IllegalArgumentException if the HTML is nested too deeply to be read

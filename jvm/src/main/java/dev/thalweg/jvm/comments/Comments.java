@@ -19,6 +19,7 @@ import dev.thalweg.rules.EditRule;
 import dev.thalweg.rules.internal.Rules;
 import dev.thalweg.schema.DocumentObjects;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.internal.Declarations;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -90,12 +91,17 @@ public final class Comments {
      * @param part its key; pages use {@code comments} by default
      */
     public static Comments in(DocumentType.Parts parts, String part) {
+        Declarations.get().declareComments(parts, part);
         return new Comments(parts.object(part, SharedMap.TYPE), parts.objects(), part);
     }
 
     /**
      * Returns the rule that users write only under the id and name in their token, and neither edit nor delete the
      * comments of others. They can resolve and reopen every thread, and restore its anchor. The rule ignores other parts.
+     *
+     * <p>An embedded service applies this rule by itself to internal documents, and wherever the type of another rule or
+     * of a link has comments. Its moderators are then those with the scope {@code doc:manage}, such as the backend. A
+     * result of this method replaces that for its part and its documents.
      *
      * @param documents selects documents by their ids
      */
@@ -111,7 +117,7 @@ public final class Comments {
      */
     public static EditRule<Comments> rule(String part, Predicate<String> documents, Predicate<Edit<?>> moderators) {
         Objects.requireNonNull(moderators, "moderators");
-        var type = DocumentType.of(parts -> in(parts, part)).addMissing().release(Rules.EVERY_RELEASE);
+        var type = DocumentType.of(parts -> in(parts, part)).release(Rules.EVERY_RELEASE);
         return EditRule.of(type, documents, edit -> {
             String reason = new AuthorCheck(edit, part).reason();
             if (reason != null && !moderators.test(edit)) {

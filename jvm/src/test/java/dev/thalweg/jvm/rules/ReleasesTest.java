@@ -59,7 +59,7 @@ class ReleasesTest {
         parts.object("notes", SharedMap.TYPE);
         parts.object("tags", SharedOrSet.TYPE);
         return parts.tree("trip", TreeTypes.of("travel", Wider.Trip.class));
-    }).addMissing();
+    });
 
     private final InMemoryService service = ThalwegClient.inMemory();
     private final List<RejectedEdit> rejections = new CopyOnWriteArrayList<>();
@@ -70,15 +70,15 @@ class ReleasesTest {
     }
 
     @Test
-    void aRuleCanLeaveItsOwnPartsAndSchemaToTheLibrary() throws Exception {
+    void aRuleDoesNotSeeTheUpgradesThatItsTypeDeclares() throws Exception {
         create("2031-03-01", "2031-03-04");
         List<String> seenByOthers = new CopyOnWriteArrayList<>();
-        service.rule(EditRule.of(WIDER, id -> true, edit -> edit.changes().forEach(c -> seenByOthers.add("" + c))));
+        service.rule(EditRule.of(LOOSE, id -> true, edit -> edit.changes().forEach(c -> seenByOthers.add("" + c))));
         service.rule(EditRule.of(WIDER, id -> true, edit -> {
             if (!edit.changes().toString().equals("[SET trip[hotel]]")) {
                 edit.reject(edit.changes().toString());
             }
-        }).acceptUpgrades());
+        }));
 
         edit(WIDER, trip -> {
             trip.upgradeSchema();
@@ -93,11 +93,10 @@ class ReleasesTest {
     @Test
     void itStillSeesOtherSchemasAndTheContentOfParts() throws Exception {
         create("2031-03-01", "2031-03-04");
-        service.rule(EditRule.of(WIDER, id -> true, edit -> edit.reject(edit.changes().toString())).acceptUpgrades());
+        service.rule(EditRule.of(WIDER, id -> true, edit -> edit.reject(edit.changes().toString())));
 
         edit(type(Widest.Trip.class), TypedTree::upgradeSchema);
-        edit(DocumentType.of(parts -> parts.object("notes", SharedMap.TYPE)).addMissing(),
-                notes -> notes.set("k", JsonValue.of(1)));
+        edit(withMap("notes"), notes -> notes.set("k", JsonValue.of(1)));
 
         assertThat(rejections).extracting(RejectedEdit::reason).containsExactly("[SCHEMA trip[]]", "[SET notes[k]]");
     }
@@ -154,8 +153,7 @@ class ReleasesTest {
     @Test
     void soDoesOneThatFailsAtAConstructor() throws Exception {
         create("2031-03-09", "2031-03-04");
-        SharedDocument<SharedMap> notes = open(
-                DocumentType.of(parts -> parts.object("notes", SharedMap.TYPE)).addMissing());
+        SharedDocument<SharedMap> notes = open(withMap("notes"));
         service.rule(EditRule.of(STRICT, id -> true, ReleasesTest::readAll));
         notes.edit(map -> map.set("k", JsonValue.of(1)));
         get(service.settled());
@@ -194,17 +192,39 @@ class ReleasesTest {
         create("2031-03-01", "2031-03-04");
         service.rule(EditRule.of(STRICT, id -> true, edit -> {})).rule(Comments.rule("comments", id -> true));
 
-        edit(DocumentType.of(parts -> parts.object("comments", SharedMap.TYPE)).addMissing().release(3),
-                comments -> comments.set("no/comment", JsonValue.of(1)));
+        edit(withMap("comments").release(3), comments -> comments.set("no/comment", JsonValue.of(1)));
 
         assertThat(rejections).hasSize(1);
     }
 
     @Test
+    void anEarlierProgramKeepsEditingAfterAnOptionalFieldWasAdded() throws Exception {
+        create("2031-03-01", "2031-03-04");
+        edit(WIDER, trip -> {
+            trip.upgradeSchema();
+            trip.root().set("hotel", "Astoria");
+        });
+
+        edit(LOOSE, trip -> {
+            trip.upgradeSchema();
+            trip.root().set("city", "Graz");
+        });
+
+        assertThat(stored(WIDER)).isEqualTo(new Wider.Trip("Graz", "2031-03-01", "2031-03-04", "Astoria"));
+    }
+
+    @Test
     void pagesGetTheReleaseWithTheirSchema() {
-        assertThat(TypeScriptSchema.of(LOOSE.release(7).addMissing()).text()).contains("schema = { release: 7, ");
+        assertThat(TypeScriptSchema.of(LOOSE.release(7)).text()).contains("schema = { release: 7, ");
         assertThat(TypeScriptSchema.of(LOOSE).text()).doesNotContain("release");
         assertThatThrownBy(() -> LOOSE.release(-1)).hasMessage("the release must be at least 0, was -1");
+    }
+
+    private static DocumentType<SharedMap> withMap(String key) {
+        return DocumentType.of(parts -> {
+            parts.tree("trip", TreeTypes.of("travel", Loose.Trip.class));
+            return parts.object(key, SharedMap.TYPE);
+        });
     }
 
     private static void readAll(Edit<TypedTree<Strict.Trip>> edit) {

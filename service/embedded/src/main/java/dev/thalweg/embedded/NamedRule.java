@@ -14,10 +14,9 @@ import java.util.List;
 record NamedRule<T>(String name, EditRule<T> rule) {
     /** Returns a rule that decides in the same way, inside the scopes of some observers. */
     EditRule<T> observed(List<CallObserver> observers) {
-        EditRule<T> observed = EditRule.of(rule.type(), (ReservedIds.Selector) rule::appliesTo,
+        return EditRule.of(rule.type(), (ReservedIds.Selector) rule::appliesTo,
                 edit -> new ObservedCall(ObservedCall.RULE, name, edit.tenantId(), edit.documentId(), edit.userId())
                         .run(observers, () -> check(edit), () -> Rules.isRejected(edit)));
-        return rule.acceptsUpgrades() ? observed.acceptUpgrades() : observed;
     }
 
     private void check(Edit<T> edit) {

@@ -46,7 +46,7 @@ final class ServiceStart {
         Consumer<Throwable> crashed = observers::crashed;
         // The summaries log errors, which the default monitor would repeat.
         // Afterwards, so that a function that returns other settings cannot drop them.
-        for (NamedRule<?> rule : builder.rules) {
+        for (NamedRule<?> rule : CommentRules.addTo(builder.rules)) {
             settings = settings.withRule(rule.observed(calls));
         }
         settings = settings.withFatalErrors(crashed.andThen(settings.fatalErrors()))

@@ -5,6 +5,7 @@ import static dev.thalweg.service.management.Setting.remote;
 import static dev.thalweg.service.management.Setting.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.Migration;
 import dev.thalweg.jvm.SharedDocument;
@@ -23,9 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 class AddedTreeTest {
     record Visits(List<String> names) {}
 
-    private static final DocumentType<TypedTree<Visits>> TYPE = DocumentType
-            .of(parts -> parts.tree("visits", TreeTypes.of("survey", Visits.class), new Visits(List.of("first"))))
-            .addMissing();
+    private static final DocumentType<TypedTree<Visits>> TYPE = DocumentType.of(parts -> {
+        parts.object("root", SharedMap.TYPE);
+        return parts.tree("visits", TreeTypes.of("survey", Visits.class), new Visits(List.of("first")));
+    });
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})

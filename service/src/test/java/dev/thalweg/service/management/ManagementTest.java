@@ -153,7 +153,10 @@ class ManagementTest {
     }
 
     private static DocumentType<SharedMap> part(String key) {
-        return DocumentType.of(parts -> parts.object(key, SharedMap.TYPE)).addMissing();
+        return DocumentType.of(parts -> {
+            parts.object("root", SharedMap.TYPE);
+            return parts.object(key, SharedMap.TYPE);
+        });
     }
 
     @Test

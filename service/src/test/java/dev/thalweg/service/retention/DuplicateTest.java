@@ -102,7 +102,10 @@ class DuplicateTest {
 
     @Test
     void theEditCanAddContentAndPartsWhichAreThenEditedAsUsual() {
-        DocumentType<SharedMap> notes = DocumentType.of(parts -> parts.object("notes", SharedMap.TYPE)).addMissing();
+        DocumentType<SharedMap> notes = DocumentType.of(parts -> {
+            parts.object("values", SharedMap.TYPE);
+            return parts.object("notes", SharedMap.TYPE);
+        });
         edit(Dossier.open(plan.ada), dossier -> dossier.list().root().add(TreeContent.of("second")));
         String id = get(plan.ada.duplicate("plan", null, Dossier.TYPE, dossier -> {
             dossier.list().root().add(TreeContent.of("third"));

@@ -41,9 +41,7 @@ final class RuleCall<T> implements Edit<T> {
         this.typed = typed;
         this.subject = subject;
         documentId = subject.replica.container().documentId();
-        changes = subject.changes.forRules(typed.rule().acceptsUpgrades()
-                ? typed.declared().withoutUpgrades(subject.changes)
-                : subject.changes.changes());
+        changes = subject.changes.forRules(typed.declared().withoutUpgrades(subject.changes));
         typedChanges = new TypedChanges(typed.declared(), subject.changes);
     }
 
@@ -51,7 +49,7 @@ final class RuleCall<T> implements Edit<T> {
     @Nullable
     Rejection run() {
         try {
-            if (!typed.rule().acceptsUpgrades() || !changes.isEmpty() || creates()) {
+            if (!changes.isEmpty() || creates()) {
                 typed.rule().check(this);
             }
         } catch (RuntimeException e) {
@@ -65,6 +63,10 @@ final class RuleCall<T> implements Edit<T> {
             returned = true;
         }
         return rejection;
+    }
+
+    List<String> scopes() {
+        return subject.author.scopes();
     }
 
     boolean isRejected() {

@@ -6,8 +6,10 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.protocol.internal.Rejection;
+import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Edit;
 import dev.thalweg.rules.EditRule;
@@ -51,6 +53,16 @@ public final class Rules {
     /** Returns whether the rule to which a service has passed an edit has rejected it. */
     public static boolean isRejected(Edit<?> edit) {
         return edit instanceof RuleCall<?> call && call.isRejected();
+    }
+
+    /** Returns whether the author of an edit that a service has passed to a rule may manage the document. */
+    public static boolean isOfManager(Edit<?> edit) {
+        return edit instanceof RuleCall<?> call && Scopes.contain(call.scopes(), Scopes.MANAGE);
+    }
+
+    /** Returns whether a rule belongs to the library, as that for the authors of comments does. */
+    public static boolean isOfLibrary(EditRule<?> rule) {
+        return rule.type().schema().release() == EVERY_RELEASE;
     }
 
     /** Returns whether there are no rules. */
@@ -114,7 +126,8 @@ public final class Rules {
             // A rule can rely on its type, and on those of the others.
             for (Typed<?> each : rules) {
                 Rejection rejection = mismatch(each.type, changes);
-                if (rejection == null && subject.batch() == null) {
+                if (rejection == null && subject.batch() == null && !isOfLibrary(each.rule)
+                        && !ReservedIds.isReserved(subject.replica().container().documentId())) {
                     rejection = each.type.missing(subject.replica().container().initialObjects().keySet());
                 }
                 if (rejection != null) {
@@ -143,15 +156,14 @@ public final class Rules {
         String field = rejection.field();
         String code = rejection.code();
         return new Decision.Reject(new Rejection(shortened(rejection.reason()), field == null ? null : shortened(field),
-                code == null ? null : shortened(code)));
+                code == null ? null : shortened(code), rejection.known()));
     }
 
     /* Returns -1 if all are rules of the library. */
     private static int release(List<Typed<?>> some) {
         int highest = -1;
         for (Typed<?> each : some) {
-            int release = each.rule.type().schema().release();
-            highest = release == EVERY_RELEASE ? highest : Math.max(highest, release);
+            highest = isOfLibrary(each.rule) ? highest : Math.max(highest, each.rule.type().schema().release());
         }
         return highest;
     }

@@ -50,6 +50,15 @@ public abstract class Declarations {
     /** Returns what checks documents against a type. */
     public abstract <T> TypeCheck<T> check(DocumentType<T> type);
 
+    /** Returns a copy of a type that also fits a document that has none of its parts. */
+    public abstract <T> DocumentType<T> forAnyDocument(DocumentType<T> type);
+
+    /** Notes that a part has comments, since its data structure does not tell. */
+    public abstract void declareComments(DocumentType.Parts parts, String key);
+
+    /** Returns the keys of the parts that have comments. */
+    public abstract List<String> comments(DocumentType<?> type);
+
     /** Returns what a tree type consists of. */
     public abstract Composition composition(TreeType<?> type);
 

@@ -19,7 +19,7 @@ public interface TypeCheck<T> {
     /** Returns the objects of a document. A part that is missing or of another type is empty in the result. */
     T in(Container container);
 
-    /** Checks that a new document has the parts that opening it would not add. */
+    /** Checks that a new document has one of the parts, so that opening it would add the others. */
     @Nullable
     Rejection missing(Set<String> parts);
 

@@ -36,6 +36,8 @@ import org.junit.jupiter.api.Test;
 class PeriodsTest {
     private static final ChannelTypes TYPES = ChannelTypes.of(SharedCounter.TYPE, SharedMap.TYPE);
     private static final ContainerSchema SCHEMA = ContainerSchema.builder().object("votes", SharedCounter.TYPE).build();
+    private static final ContainerSchema WITH_NOTES = ContainerSchema.builder().object("votes", SharedCounter.TYPE)
+            .object("notes", SharedMap.TYPE).build();
 
     private final LoopbackTimers timers = new LoopbackTimers(0);
     private final LoopbackIds ids = new LoopbackIds(1);
@@ -205,8 +207,7 @@ class PeriodsTest {
 
     @Test
     void aPageOfLargeEditsEndsEarly() throws Exception {
-        ContainerSchema more = ContainerSchema.builder().object("notes", SharedMap.TYPE).build().addMissing();
-        Container bob = await(outcome -> Container.load(services("bob", null), "poll", more, outcome));
+        Container bob = await(outcome -> Container.load(services("bob", null), "poll", WITH_NOTES, outcome));
         for (int i = 0; i < 60; i++) {
             bob.object("notes", SharedMap.TYPE).set("key", JsonValue.of("x".repeat(40_000) + i));
             bob.flush();
@@ -221,8 +222,7 @@ class PeriodsTest {
 
     @Test
     void theClientJoinsThePagesOfChanges() throws Exception {
-        ContainerSchema more = ContainerSchema.builder().object("notes", SharedMap.TYPE).build().addMissing();
-        Container bob = await(outcome -> Container.load(services("bob", null), "poll", more, outcome));
+        Container bob = await(outcome -> Container.load(services("bob", null), "poll", WITH_NOTES, outcome));
         int from = bob.sequenceNumber();
         for (int i = 0; i < 12; i++) {
             bob.object("notes", SharedMap.TYPE).set("key", JsonValue.of(String.valueOf(i).repeat(300_000)));
@@ -236,7 +236,9 @@ class PeriodsTest {
                 outcome)).array("edits").values();
         assertThat(edits).hasSize(12).doesNotHaveDuplicates().allSatisfy(
                 edit -> assertThat(((JsonObject) edit).object("user").string("id")).isEqualTo("bob"));
-        assertThat(this.<Container>await(outcome -> history.openAt(0, more, outcome)).object("notes", SharedMap.TYPE)
-                .size()).as("a part that was added later").isZero();
+        assertThat(
+                this.<Container>await(outcome -> history.openAt(0, WITH_NOTES, outcome)).object("notes", SharedMap.TYPE)
+                        .size())
+                .as("a part that was added later").isZero();
     }
 }

@@ -5,7 +5,6 @@ import static dev.thalweg.spring.internal.TestApplication.json;
 import static dev.thalweg.spring.internal.TestApplication.request;
 import static dev.thalweg.spring.internal.TestApplication.send;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.embedded.ThalwegTenants;
@@ -69,7 +68,7 @@ class FeatureRoutesTest {
         RowLink notesLink() {
             return link(DocumentType.of(parts -> List.of(parts.tree("note", TreeTypes.of("app", Note.class)),
                     Comments.in(parts, "comments"), parts.object("draft", SharedString.TYPE))))
-                    .tenantScope((tenant, work) -> work.run()).protectComments();
+                    .tenantScope((tenant, work) -> work.run());
         }
 
         RowLink link(DocumentType<?> type) {
@@ -220,11 +219,5 @@ class FeatureRoutesTest {
             assertThat(get(port, "ada", SCHEMA + "note-1&tenant=north").statusCode()).isEqualTo(200);
             assertThat(get(port, "ada", SCHEMA + "note-1&tenant=south").statusCode()).isEqualTo(401);
         }
-    }
-
-    @Test
-    void commentsThatDoNotExistCannotBeProtected() {
-        RowLink link = new Notes().link(DocumentType.of(parts -> parts.tree("note", TreeTypes.of("app", Note.class))));
-        assertThatThrownBy(link::protectComments).hasMessageContaining("Comments.in");
     }
 }

@@ -164,8 +164,8 @@ class RestoreTest {
     @Test
     void partsCanBeChosenAndLaterOnesBecomeEmpty() {
         int point = document.point();
-        SharedMap later = document.open(ContainerSchema.builder().object("later", SharedMap.TYPE).build().addMissing())
-                .object("later", SharedMap.TYPE);
+        SharedMap later = document.open(ContainerSchema.builder().object("text", SharedString.TYPE)
+                .object("later", SharedMap.TYPE).build()).object("later", SharedMap.TYPE);
         later.set("key", JsonValue.of(1));
         text(ada).insertText(0, "stays");
         document.point();

@@ -7,6 +7,7 @@ import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.comments.internal.ThreadContent;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.schema.DocumentType;
+import dev.thalweg.schema.internal.Declarations;
 import dev.thalweg.spring.Inbox;
 import dev.thalweg.spring.internal.inbox.InboxTable.Subject;
 import java.time.Duration;
@@ -33,7 +34,8 @@ record ThreadReader(Supplier<ThalwegClient> client, DocumentType<Comments> type)
     private static final DocumentType<Comments> INTERNAL_TYPE = type(INTERNAL_PART);
 
     static DocumentType<Comments> type(String part) {
-        return DocumentType.of(parts -> Comments.in(parts, part)).addMissing();
+        DocumentType<Comments> type = DocumentType.of(parts -> Comments.in(parts, part));
+        return Declarations.get().forAnyDocument(type);
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.internal.ChangeRecorder;
@@ -69,12 +70,14 @@ final class EditWriter {
         LinkedScope author = LinkedScope.in(submission.claims().scopes());
         String unwritten = unwrittenPart(all, author);
         int release = tree.documents.schema().release();
-        if (batch.release() > release && (linked || unwritten != null || tree.texts.editsUnknown(all))) {
+        if (batch.release() > release && (linked || unwritten != null)) {
             // It may have components or texts that this instance would not write.
             return new Decision.Defer(Reasons.laterRelease(batch.release(), release), UPDATE_RETRY_SECONDS);
         } else if (unwritten != null) {
             return new Rejected(unwritten, Rejected.READ_ONLY,
-                    "This page has another version of the application, and must be reloaded").decision("");
+                    Reason.of("This page has another version of the application, and must be reloaded",
+                            "reasonFormChanged"))
+                    .decision("");
         } else if (isRefresh ? addsPart(batch) : !linked) {
             return Decision.ACCEPT;
         } else if (!texts.isEmpty() && polls.form(submission.document()).defersTexts()) {
@@ -107,12 +110,12 @@ final class EditWriter {
         return author.contradicts(tree.texts.scope) || (refreshed.needsRebuild() && !tree.changes(container).isEmpty());
     }
 
-    /* Returns an edited part that the author's release links, and that this one would not write in the same way. */
+    /* Returns an edited part that the author's release may link, and that this one would not write in the same way. */
     private @Nullable String unwrittenPart(List<Change> changes, LinkedScope author) {
         return changes.stream()
                 .filter(change -> change.kind() != Change.Kind.INTERVAL && change.kind() != Change.Kind.SCHEMA)
                 .map(Change::part).distinct().filter(part -> author.expectsInVain(part, tree.texts.scope)).findFirst()
-                .orElse(null);
+                .orElseGet(() -> tree.texts.editedUnknown(changes));
     }
 
     /* A refresh adds each missing part in a batch of its own, before it can rebuild the tree. The part is still empty. */
@@ -124,16 +127,18 @@ final class EditWriter {
             @Nullable Row after) {
         try {
             if (before == null || after == null || !tables.hasKey(submission.document())) {
-                throw new Rejected(null, Rejected.UNREADABLE, "This form does not fit its record");
+                throw new Rejected(null, Rejected.UNREADABLE,
+                        Reason.of("This form does not fit its record", "linkNotSaved"));
             }
             for (Change change : changes) {
                 if (change.path().isEmpty() && change.kind() == Change.Kind.SET) {
-                    throw new Rejected(null, Rejected.READ_ONLY, "This record cannot be replaced as a whole");
+                    throw new Rejected(null, Rejected.READ_ONLY,
+                            Reason.of("This record cannot be replaced as a whole", "linkReadOnly"));
                 }
                 List<String> unknown = tables.root.undeclared(change.path(), tree.added(container, change));
                 if (unknown != null) {
                     throw new Rejected(String.join(".", unknown), Rejected.READ_ONLY,
-                            "This field has no column in the database");
+                            Reason.of("This field has no column in the database", "reasonFormChanged"));
                 }
             }
             Difference edit = new Difference(before, after, RestoreClient.is(submission.client()));

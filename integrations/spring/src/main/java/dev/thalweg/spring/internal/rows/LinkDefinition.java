@@ -59,7 +59,7 @@ public final class LinkDefinition {
     }
 
     /** The part in which pages keep comments. */
-    public static final String COMMENTS = "comments";
+    private static final String COMMENTS = "comments";
 
     public final String prefix;
     public final DocumentType<?> type;
@@ -69,10 +69,8 @@ public final class LinkDefinition {
     public final Map<String, Reference<?>> references = new HashMap<>();
     public final Map<String, TextFormat> texts = new HashMap<>();
     public final Set<String> simplified = new HashSet<>();
-    public final Set<String> keptMarkup = new HashSet<>();
     public final List<Hook<?>> hooks = new ArrayList<>();
     public @Nullable Function<Authentication, Authentication> author;
-    public boolean protectsComments;
     public boolean encodesKeys;
     public @Nullable String tenantAttribute;
     public @Nullable BiConsumer<String, Runnable> tenantScope;
@@ -100,10 +98,8 @@ public final class LinkDefinition {
         copy.references.putAll(references);
         copy.texts.putAll(texts);
         copy.simplified.addAll(simplified);
-        copy.keptMarkup.addAll(keptMarkup);
         copy.hooks.addAll(hooks);
         copy.author = author;
-        copy.protectsComments = protectsComments;
         copy.encodesKeys = encodesKeys;
         copy.tenantAttribute = tenantAttribute;
         copy.tenantScope = tenantScope;

@@ -36,9 +36,6 @@ final class LinkedTexts {
         names.forEach(name -> Table.require(
                 declared.stream().anyMatch(part -> part.key().equals(name) && part.type().equals(SharedString.TYPE)),
                 name, "must be a SharedString of the document's type"));
-        link.keptMarkup
-                .forEach(
-                        name -> Table.require(link.texts.get(name) instanceof HtmlText, name, "is not linked as HTML"));
         String problem = link.texts.values().stream().anyMatch(HtmlText.class::isInstance) ? HtmlText.libraryProblem()
                 : null;
         if (problem != null) {
@@ -61,10 +58,11 @@ final class LinkedTexts {
                 .filter(names::contains).collect(Collectors.toSet());
     }
 
-    /** Returns whether some changes concern a text that this release does not declare, and a later one may link. */
-    boolean editsUnknown(List<Change> changes) {
-        return changes.stream().anyMatch(change -> change.position() >= 0 && change.path().isEmpty()
-                && !change.part().isEmpty() && !parts.contains(change.part()));
+    /** Returns a text that some changes concern and this release does not declare, or null. Another one may link it. */
+    @Nullable
+    String editedUnknown(List<Change> changes) {
+        return changes.stream().filter(change -> change.position() >= 0 && change.path().isEmpty()).map(Change::part)
+                .filter(part -> !part.isEmpty() && !parts.contains(part)).findFirst().orElse(null);
     }
 
     /**

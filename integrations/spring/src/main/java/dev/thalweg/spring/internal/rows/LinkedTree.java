@@ -42,8 +42,8 @@ final class LinkedTree {
         type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
         schema = type.schema();
         texts = new LinkedTexts(link, table);
-        // A release may have added a part.
-        documents = DocumentType.of(link.type.schema().addMissing());
+        // A release may have renamed the only part.
+        documents = DocumentType.of(link.type.schema().forAnyDocument());
     }
 
     TypedTree<Object> in(Container container) {
@@ -149,8 +149,7 @@ final class LinkedTree {
             table.read(old).all().forEach(shown -> {
                 Row row = rows.get(shown.id);
                 if (row != null) {
-                    row.table.columns.stream().filter(column -> Row.same(row.get(column), shown.get(column)))
-                            .forEach(column -> row.set(column, shown.get(column)));
+                    row.table.columns.forEach(column -> row.set(column, row.shownOver(shown, column)));
                 }
             });
             return record(stored);

@@ -3,7 +3,6 @@ package dev.thalweg.spring.internal.rows;
 import dev.thalweg.container.internal.Decision;
 import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.ServiceException;
-import dev.thalweg.jvm.comments.Comments;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.internal.ReservedIds;
@@ -65,12 +64,6 @@ public final class RowLinks implements SmartInitializingSingleton, SmartLifecycl
             return;
         }
         definitions.forEach((name, link) -> builder.rule(name, guard(link.type, link.prefix)));
-        definitions.forEach((name, link) -> {
-            if (link.protectsComments) {
-                builder.rule(name + ".comments",
-                        Comments.rule(LinkDefinition.COMMENTS, id -> id.startsWith(link.prefix)));
-            }
-        });
         ServerMonitor owned = new ServerMonitor() {
             @Override
             public void loaded(DocumentKey document, int sequenceNumber) {

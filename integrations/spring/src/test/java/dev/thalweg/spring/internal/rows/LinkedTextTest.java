@@ -52,7 +52,11 @@ import org.springframework.util.FileSystemUtils;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LinkedTextTest {
     private static final String DATABASE = "jdbc:h2:mem:texts;DB_CLOSE_DELAY=-1";
-    private static final Author ADA = new Author("ada", "Ada");
+    private static final Author ADA = new Author("ada", "ada");
+    private static final DocumentType<SharedString> WITH_SUMMARY = DocumentType.of(parts -> {
+        Catalog.form(parts);
+        return parts.object("summary", SharedString.TYPE);
+    });
     private static volatile Runnable inWrite = () -> {};
 
     static class EarlierRelease {
@@ -73,12 +77,12 @@ class LinkedTextTest {
 
         @Bean
         RowLink kept() {
-            return Catalog.link("kept-").keepMarkup("body");
+            return Catalog.link("kept-");
         }
 
         @Bean
         RowLink lenient() {
-            return Catalog.link("lenient-").keepMarkup("body").allowSimplifying("body");
+            return Catalog.link("lenient-").allowSimplifying("body");
         }
 
         @Bean
@@ -164,7 +168,7 @@ class LinkedTextTest {
         save(ada, page -> append(page.notes(), "!"));
         assertThat(column("concat(notes, body, author)")).isEqualTo("one\ntwo!A <b>strong</b> pumpacme/ada");
         save(ada, page -> append(page.body(), "!"));
-        assertThat(column("body")).isEqualTo("<p>A <strong>strong</strong> pump!</p>");
+        assertThat(column("body")).isEqualTo("A <b>strong</b> pump!");
     }
 
     @Test
@@ -256,7 +260,7 @@ class LinkedTextTest {
         awaitTexts(ada, "A **** good |A **** good");
         assertThat(column("version")).isEqualTo(version);
         save(ada, page -> List.of(page.notes(), page.body()).forEach(text -> append(text, "pump")));
-        assertThat(column("notes || body")).isEqualTo("A **** good pump<p>A **** good pump</p>");
+        assertThat(column("notes || body")).isEqualTo("A **** good pump<p>A **** good pump </p>");
         try (var earlier = result(backend.openAt(ada.id(), typed, Catalog.TYPE))) {
             assertThat(earlier.<String>read(page -> page.notes().getText())).isEqualTo("A darn good ");
         }
@@ -433,7 +437,8 @@ class LinkedTextTest {
 
     @Test
     void htmlThatAnEditWouldDamageIsReadOnly() {
-        String value = "<p class=\"lead\">A pump</p>";
+        String unsafe = "<noscript><p title='</noscript><script>'></p></noscript>";
+        String value = unsafe + "<p>A pump</p>";
         var ada = create("", value);
         assertThat(ada.canEdit("body")).isFalse();
         save(ada, page -> {
@@ -441,7 +446,7 @@ class LinkedTextTest {
             page.comments().add(page.body(), "pump", ADA, "Which?");
         });
         assertThat(rejection(open(backend, ada.id()), page -> append(page.body(), "!"))).isEqualTo(
-                "body row-read-only: This text cannot be edited here, because it would lose <p class=\"lead\">");
+                "body row-read-only: This text cannot be edited here, because it would lose markup that cannot be kept");
         assertThat(column("body")).isEqualTo(value);
 
         // Rights follow the column only after the first poll; see docs/specifications/rare-faults.md.
@@ -452,7 +457,7 @@ class LinkedTextTest {
         save(simplified, page -> append(page.body(), "!"));
         assertThat(column("body")).isEqualTo("<p>A pump!</p>");
         soon().until(() -> ada.canEdit("body"));
-        job("body = '<p id=\"top\">A pump!</p>'");
+        sql.update("update article set body = ? where id = ?", value, key);
         soon().until(() -> !ada.canEdit("body") && ada.canEdit("notes"));
     }
 
@@ -547,8 +552,7 @@ class LinkedTextTest {
 
     @Test
     void theTextOfALaterReleaseWaitsForAnInstanceThatMayLinkIt() {
-        var type = DocumentType.of(parts -> parts.object("summary", SharedString.TYPE)).addMissing().release(2);
-        var later = result(user.openExisting(create("", "").id(), type));
+        var later = result(user.openExisting(create("", "").id(), WITH_SUMMARY.release(2)));
         opened.add(later);
         CompletableFuture<String> reason = new CompletableFuture<>();
         later.onDeferredEdit(deferred -> reason.complete(deferred == null ? "" : deferred.reason()));
@@ -558,14 +562,23 @@ class LinkedTextTest {
     }
 
     @Test
+    void withoutAReleaseTheWordsOfAnUndeclaredTextAreReturned() {
+        var later = result(user.openExisting(create("", "").id(), WITH_SUMMARY));
+        opened.add(later);
+        CompletableFuture<String> returned = new CompletableFuture<>();
+        later.onReturnedWork(work -> returned.complete(work.document().getText()));
+        assertThat(rejection(later, text -> append(text, "New"))).startsWith("summary row-read-only");
+        assertThat(result(returned)).isEqualTo("New");
+    }
+
+    @Test
     void aTextThatCannotWorkFailsTheStart() {
         RowLink valid = Catalog.link("other-");
         LinkThreads threads = new LinkThreads(null);
         Map.of(valid.text("summary"), "'summary' has @Size", valid.text("code"), "'code' has @Pattern",
                 valid.text("name"), "'name' cannot be both", valid.text("author"), "'author' must be a SharedString",
                 valid.text("missing"), "'missing' is no attribute", valid.text("version"), "'version' is a",
-                valid.allowSimplifying("notes"), "'notes' is not linked as HTML",
-                valid.keepMarkup("teaser"), "'teaser' is not linked as HTML")
+                valid.allowSimplifying("notes"), "'notes' is not linked as HTML")
                 .forEach((invalid, message) -> assertThatIllegalArgumentException()
                         .isThrownBy(() -> new LinkedTree(invalid.definition(),
                                 new LinkedTables(invalid.definition(), application, threads, 1000).root))
