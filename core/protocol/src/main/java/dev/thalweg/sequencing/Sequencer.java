@@ -44,6 +44,7 @@ import org.jspecify.annotations.Nullable;
 public final class Sequencer {
     /** Sequence numbers above this are reserved for joins, leaves and messages of the service. */
     private static final int LAST_FOR_CLIENTS = Integer.MAX_VALUE - 1_000_000;
+    private static final int PAUSE_MILLIS = 1000;
 
     private final SequencerLimits limits;
     private final Map<String, Writer> writers = new LinkedHashMap<>();
@@ -51,6 +52,9 @@ public final class Sequencer {
     private final BatchIds batches = new BatchIds();
     private int sequenceNumber;
     private int announced;
+    /* The last operation or proposal. Clients confirm only these with a noop. */
+    private int lastEdit;
+    private double lastEditTime;
 
     /** Creates a sequencer for a new document. */
     public Sequencer(SequencerLimits limits) {
@@ -65,6 +69,7 @@ public final class Sequencer {
         Sequencer sequencer = new Sequencer(limits);
         sequencer.sequenceNumber = checkpoint.sequenceNumber();
         sequencer.announced = checkpoint.announced();
+        sequencer.lastEdit = checkpoint.sequenceNumber();
         for (WriterState state : checkpoint.writers()) {
             Writer writer = new Writer(state.clientId(), state.scopes(), state.clientSequenceNumber(),
                     state.referenceSequenceNumber(), state.heard());
@@ -190,6 +195,7 @@ public final class Sequencer {
         if (message.type() == MessageType.NOOP && !asksForAnswer(message)) {
             return new Ticket.Absorbed();
         }
+        noteEdit(message.type(), now);
         return new Ticket.Sequenced(new SequencedMessage(clientId, next(), announced, expected, reference,
                 message.type(), message.contents(), message.metadata(), message.compression(), null, now));
     }
@@ -206,11 +212,15 @@ public final class Sequencer {
         }
         int last = sequenceNumber;
         int announcedBefore = announced;
+        int editBefore = lastEdit;
+        double editTimeBefore = lastEditTime;
         int clientSequenceNumber = writer.clientSequenceNumber;
         int reference = writer.referenceSequenceNumber;
         return () -> {
             sequenceNumber = last;
             announced = announcedBefore;
+            lastEdit = editBefore;
+            lastEditTime = editTimeBefore;
             writer.clientSequenceNumber = clientSequenceNumber;
             references.change(writer, reference);
             batches.removeAfter(last);
@@ -253,6 +263,37 @@ public final class Sequencer {
     }
 
     /**
+     * Returns those {@linkplain #idle idle} clients that have also been behind an operation or a proposal since that
+     * time. The others delay no edit, and would lose their tasks and the items of queues if they left the quorum.
+     */
+    public List<String> lagging(double before) {
+        List<String> lagging = new ArrayList<>();
+        for (Writer writer : writers.values()) {
+            if (writer.referenceSequenceNumber < lastEdit && Math.max(writer.lastActive, writer.behindSince) < before) {
+                lagging.add(writer.clientId);
+            }
+        }
+        return lagging;
+    }
+
+    /* Called before a message gets its sequence number. */
+    private void noteEdit(MessageType type, double now) {
+        if (type != MessageType.OP && type != MessageType.PROPOSE) {
+            return;
+        }
+        // Without a pause, a writer that has confirmed the previous edit has just been active.
+        if (now - lastEditTime > PAUSE_MILLIS) {
+            for (Writer writer : writers.values()) {
+                if (writer.referenceSequenceNumber >= lastEdit) {
+                    writer.behindSince = now;
+                }
+            }
+        }
+        lastEdit = sequenceNumber + 1;
+        lastEditTime = now;
+    }
+
+    /**
      * Applies a message that was sequenced after the checkpoint from which this sequencer was created. Absorbed noops
      * are not in the log; their effect is included in the minimum of later messages.
      *
@@ -282,6 +323,7 @@ public final class Sequencer {
             sender.lastActive = message.timestamp();
             references.change(sender, Math.max(message.referenceSequenceNumber(), message.minimumSequenceNumber()));
         }
+        noteEdit(message.type(), message.timestamp());
         references.raise(message.minimumSequenceNumber());
         sequenceNumber = message.sequenceNumber();
         announced = message.minimumSequenceNumber();

@@ -16,6 +16,8 @@ final class Writer {
     int clientSequenceNumber;
     int referenceSequenceNumber;
     double lastActive;
+    /** When an edit last arrived after a pause in which this writer had nothing to confirm. */
+    double behindSince;
     /** Set once the client's reference fell below the minimum. Everything it sends is then rejected. */
     boolean refused;
     /** The index in {@link References}, which is the only writer of this field. */

@@ -258,6 +258,30 @@ class SequencerTest {
     }
 
     @Test
+    void aSilentWriterLagsOnlyFromTheEditThatItHasNotConfirmed() {
+        for (MessageType edit : List.of(MessageType.OP, MessageType.PROPOSE)) {
+            Sequencer quiet = new Sequencer(new SequencerLimits(1000));
+            quiet.join("worker", writer(Scopes.ALL), 0);
+            quiet.join("editor", writer(Scopes.ALL), 0);
+            quiet.ticket("worker", message(1, 2, MessageType.OP, "{}"), 0);
+            quiet.ticket("worker", message(2, 3, MessageType.NOOP, null), 0);
+            quiet.ticket("editor", message(1, 3, MessageType.NOOP, null), 0);
+            quiet.join("visitor", writer(Scopes.ALL), 5000);
+            quiet.leave("visitor", 5000);
+            quiet.system(MessageType.SUMMARY_ACK, JsonValue.of(1), 5000);
+            Runnable reject = quiet.savepoint("editor");
+            quiet.ticket("editor", message(2, 6, edit, "{}"), 6000);
+            reject.run();
+            assertThat(quiet.lagging(600_000)).isEmpty();
+
+            quiet.ticket("editor", message(2, 6, edit, "{}"), 600_000);
+            quiet.ticket("editor", message(3, 7, edit, "{}"), 700_000);
+            assertThat(quiet.lagging(600_000)).isEmpty();
+            assertThat(quiet.lagging(600_001)).containsExactly("worker");
+        }
+    }
+
+    @Test
     void findsIdleClients() {
         sequencer.join("a", writer(Scopes.ALL), 10);
         sequencer.join("b", writer(Scopes.ALL), 10);

@@ -8,7 +8,7 @@ import dev.thalweg.sequencing.SequencerLimits;
  * @param maxMessageSize characters of one submitted message or signal
  * @param maxConnections connections to one document
  * @param noopMillis time until a new minimum sequence number is sent without an operation
- * @param writerIdleMillis time without a message until a writer leaves the quorum
+ * @param writerIdleMillis time without a message until a writer that is behind an edit leaves the quorum
  * @param sessionIdleMillis time until a document without connections is unloaded
  * @param messagesPerCheckpoint messages between two checkpoints of the sequencer's state
  */
