@@ -85,6 +85,9 @@ final class PhoenixSocket implements SocketEndpoint.Handler {
             return;
         }
         DocumentChannel channel = channels.get(message.topic());
+        if (channel != null && !message.event().equals("phx_join") && isStale(message, channel)) {
+            return;
+        }
         switch (message.event()) {
             case "phx_join" -> join(message, channel);
             case "phx_leave" -> {
@@ -99,6 +102,11 @@ final class PhoenixSocket implements SocketEndpoint.Handler {
                 }
             }
         }
+    }
+
+    /* Returns whether a message was meant for an earlier join of its topic. Phoenix ignores those. */
+    private static boolean isStale(PhoenixMessage message, DocumentChannel channel) {
+        return message.joinRef() != null && channel.joinRef() != null && !message.joinRef().equals(channel.joinRef());
     }
 
     private void join(PhoenixMessage message, @Nullable DocumentChannel before) {
