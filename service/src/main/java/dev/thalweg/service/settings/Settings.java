@@ -308,10 +308,12 @@ public final class Settings {
             throw new IllegalArgumentException(source + ": there is no setting '" + setting + "'"
                     + (closest.isEmpty() ? "" : "; did you mean " + (file ? closest : Names.variable(closest)) + "?"));
         }
-        List<Value> known = values.computeIfAbsent(setting, absent -> new ArrayList<>());
+        List<Value> added = new ArrayList<>();
         for (String text : all) {
-            known.add(new Value(meant(setting, text, source), source, path));
+            added.add(new Value(meant(setting, text, source), source, path));
         }
+        List<Value> known = values.computeIfAbsent(setting, absent -> new ArrayList<>());
+        known.addAll(added);
         OptionSpec option = options.get(setting);
         if (known.size() != 1 && (option == null || !option.isMultiValue())) {
             throw new IllegalArgumentException(source + ": " + setting + " needs exactly one value"
@@ -322,7 +324,13 @@ public final class Settings {
     /* Removes quotes and a comment, unless the value is valid with them. */
     private String meant(String name, String text, String source) {
         if (!isSecret(name) && !Values.isLiteral(name, options.get(name), text)) {
-            return Punctuation.remove(text.replaceFirst("^\\h+", ""));
+            String plain = Punctuation.remove(text.replaceFirst("^\\h+", ""));
+            // A missing folder is created, so a wrong guess would start a service without its documents.
+            if (name.equals("data") && !plain.strip().equals(text.strip())) {
+                throw new IllegalArgumentException(source + ": data is " + text + ", but there is no folder with these"
+                        + " quotes or this comment in its name; write only " + plain);
+            }
+            return name.equals("data") ? text : plain;
         }
         String warning = Punctuation.warning(source, name, text);
         if (warning != null) {

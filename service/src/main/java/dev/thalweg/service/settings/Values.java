@@ -28,7 +28,8 @@ final class Values {
     /** Returns whether a value with quotes or a comment is valid as it is written, for a setting that is no secret. */
     static boolean isLiteral(String name, @Nullable OptionSpec option, String text) {
         return switch (name) {
-            case "tenant", "data" -> true;
+            case "tenant" -> true;
+            case "data" -> exists(text, false);
             case "login" -> LOGIN.matcher(text).matches();
             case "audit-log" -> exists(text, true);
             default -> option != null && option.type() == Path.class && exists(text, false);

@@ -117,14 +117,14 @@ class SettingsTest {
         String file = file("\uFEFF# a comment", "", "max-sockets = 1", "max-body=1", "ping-interval = 1", "rate = 1");
         assertThat(run(Map.of(), "--config", file)).isEqualTo(2);
         file = file("\uFEFF# a comment", "", "max-sockets = 1", "max-body=1", "ping-interval = 1", "max-pull = 1",
-                "registration = true", "data = C:\\data # 1");
+                "registration = true", "data = C:\\data#1");
         Map<String, String> environment = Map.of("THALWEG_MAX_SOCKETS", "2", "THALWEG_MAX_BODY", "2",
                 "THALWEG_PING_INTERVAL", "2", "THALWEG_CONFIG", file, "THALWEG_PORT", "");
         assertThat(run(environment, "--max-sockets", "3", "--max-body", "3")).as(errors.toString()).isZero();
         assertThat(List.of(Limit.MAX_SOCKETS, Limit.MAX_BODY, Limit.PING_INTERVAL, Limit.MAX_PULL))
                 .map(program.service.limits()::get).containsExactly(3L, 3L, 2L, 1L);
         assertThat(program.registration).isTrue();
-        assertThat(program.service.data()).isEqualTo(Path.of("C:\\data # 1"));
+        assertThat(program.service.data()).isEqualTo(Path.of("C:\\data#1"));
     }
 
     @Test
@@ -175,15 +175,28 @@ class SettingsTest {
 
     @Test
     void keepsThemInPathsAndSecretsWithAWarning() throws Exception {
-        String file = file("data = \"disk\"", "tenant = a:hunter2 # old", "database-password = 'hunter2' # new",
+        Path disk = Files.createDirectory(folder.resolve("disk # 2"));
+        String file = file("data = " + disk, "tenant = a:hunter2 # old", "database-password = 'hunter2' # new",
                 "administrator-key = hunter#2");
         assertThat(run(Map.of(), "--config", file)).isZero();
-        assertThat(program.service.data()).isEqualTo(Path.of("\"disk\""));
+        assertThat(program.service.data()).isEqualTo(disk);
         assertThat(program.service.keys()).containsEntry("a", List.of("hunter2 # old"));
         assertThat(secrets).containsEntry("THALWEG_DATABASE_PASSWORD", "'hunter2' # new");
         assertThat(errors.toString()).hasLineCount(3).doesNotContain("hunter").contains(
-                file + ", line 1: the quotes are part of the value of data", "line 2: what looks like a comment is",
+                file + ", line 1: what looks like a comment is part of the value of data",
+                "line 2: what looks like a comment is",
                 "line 3: the quotes and the comment are");
+    }
+
+    @Test
+    void refusesANewDataFolderWithQuotesOrAComment() throws Exception {
+        for (String value : List.of("\"" + folder + "\"", folder + " # the large disk")) {
+            String problem = "data is " + value + ", but there is no folder with these quotes or this comment in its"
+                    + " name; write only " + folder;
+            String file = file("data = " + value);
+            fails(file + ", line 1: " + problem, Map.of(), "--config", file);
+            fails("variable THALWEG_DATA: " + problem, Map.of("THALWEG_DATA", value));
+        }
     }
 
     @Test
