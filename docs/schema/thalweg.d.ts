@@ -1301,6 +1301,13 @@ export interface Account {
     name: string;
     role: Role;
   }[];
+  /** Only in the list of all users. */
+  guestOf?: {
+    id: string;
+    name: string;
+  }[];
+  /** Only in the list of all users. */
+  locked?: boolean;
 }
 
 /** The user who sent the request. */
@@ -1361,7 +1368,12 @@ export interface PasswordReset {
   password: string;
 }
 
-/** The account whose password was set. */
+/** A code that resets a password. */
+export interface CheckedCode {
+  code: string;
+}
+
+/** The account whose password a code sets. */
 export interface ResetAccount {
   /** With which the user logs in. */
   email: string;
@@ -1464,7 +1476,23 @@ export interface Members {
     id: string;
     name: string;
     role: Role;
+    /** Only for admins and owners. */
+    email?: string;
   }[];
+}
+
+/** Roles in single documents, by user and document. */
+export interface Guests {
+  guests: {
+    id: string;
+    name: string;
+    role: Role;
+    /** Only for admins and owners. */
+    email?: string;
+    document: string;
+  }[];
+  /** False if there are more. */
+  complete: boolean;
 }
 
 /** A user to add to a tenant. */
@@ -1487,6 +1515,12 @@ export interface Invitation {
   expires: number;
   /** Missing for the whole tenant. */
   document?: string;
+  /** Missing if an earlier release has created the invitation. */
+  issuer?: {
+    /** Missing for the administrator key. */
+    id?: string;
+    name: string;
+  };
   /** The secret, only in the response to its creation. */
   invitation?: string;
 }
@@ -1504,6 +1538,8 @@ export interface DocumentMembers {
     id: string;
     name: string;
     role: Role;
+    /** Only for admins and owners. */
+    email?: string;
   }[];
   /** Those that are still valid. */
   invitations: Invitation[];
@@ -1690,6 +1726,11 @@ export interface Delivery {
 /** The latest deliveries, the newest first. */
 export interface Deliveries {
   deliveries: Delivery[];
+  /** Parameters for the next page. Missing on the last one. */
+  next?: {
+    before: number;
+    after: string;
+  };
 }
 
 /** The load of the service. */
@@ -1798,8 +1839,10 @@ export interface Contents {
     type: string;
     /** Whether the service can read the type. */
     known: boolean;
-    /** Absent if it is too long. */
+    /** For a string, its text. Absent if it is too long. */
     value?: unknown;
+    /** The value with its formatting, intervals or types of nodes. */
+    state?: unknown;
     /** The beginning of a long value. */
     start?: string;
     /** The length of a long value. */
@@ -1815,6 +1858,11 @@ export interface LocalFirstDocuments {
     tenant: string;
     id: string;
   }[];
+  /** Parameters for the next results. */
+  next?: {
+    in: string;
+    after: string;
+  };
 }
 
 /** Messages of a document. */

@@ -157,7 +157,8 @@ class RoutesTest {
                 "{'email':'ada@example.org','password':'correct horse'}"), "session");
         call("GET " + accounts + "/me", session, "");
         call("PATCH " + accounts + "/me", session, "{'name':'Ada L.'}");
-        call("POST " + accounts + "/users/{user}/password-reset", KEY, "", ada);
+        String code = text(call("POST " + accounts + "/users/{user}/password-reset", KEY, "", ada), "code");
+        call("POST " + accounts + "/password-reset/account", "", "{'code':'" + code + "'}");
         call("GET " + tenant, session, "", "acme");
         call("PATCH " + tenant, session, "{'name':'ACME'}", "acme");
         call("GET " + tenant + "/keys", session, "", "acme");
@@ -177,6 +178,7 @@ class RoutesTest {
         String guest = text(call("POST " + tenant + "/invitations", session, "{'role':'member','document':'plan'}",
                 "acme"), "id");
         call("GET " + shared + "/members", session, "", "acme", "plan");
+        call("GET " + tenant + "/guests", session, "", "acme");
         call("GET " + tenant + "/documents", his, "", "acme");
         call("GET " + accounts + "/me", his, "");
         call("DELETE " + shared + "/invitations/{invitation}", session, "", "acme", "plan", guest);
@@ -198,6 +200,9 @@ class RoutesTest {
         call("POST " + accounts + "/logout", his, "");
         call("GET " + accounts + "/users", KEY, "");
         call("PATCH " + accounts + "/users/{user}", KEY, "{'administrator':true}", bob);
+        call("DELETE " + accounts + "/users/{user}/sessions", KEY, "", bob);
+        call("PUT " + accounts + "/users/{user}/lock", KEY, "", bob);
+        call("DELETE " + accounts + "/users/{user}/lock", KEY, "", bob);
         call("DELETE " + accounts + "/users/{user}", KEY, "", bob);
         // Its path ends like that of the route for tokens, which is not audited.
         call("POST " + accounts + "/tenants", KEY, "{'id':'token'}");

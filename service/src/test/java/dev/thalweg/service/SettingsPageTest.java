@@ -31,7 +31,7 @@ class SettingsPageTest {
 
             - In the file, a value is the rest of its line. Lines that begin with `#` or `;` are comments.
             - Quotes around a value and a comment after it are removed, unless the value is valid with them. So they are part
-              of secrets, of `tenant` and of the folder `data`, and a warning names the line.
+              of secrets and of `tenant`, and a warning names the line. In `data`, they stop the start, unless a folder has that very name.
             - Times and sizes can have units: `ms`, `s`, `min`, `h` and `d`; `kB`, `MB` and `GB`; `KiB`, `MiB` and `GiB`.
               A switch is `true` or `on`, `false` or `off`.
             - `NAME_FILE` or `NAME-file` names a file that contains the value, for example
@@ -85,6 +85,7 @@ class SettingsPageTest {
         all.put("public-url", List.of("the address in the request", "correct without a proxy"));
         all.put("proxies", List.of("0", "clients could forge the header otherwise"));
         all.put("login", List.of("none", "each provider needs a client registered there"));
+        all.put("login-same-users", List.of("none", "another issuer gives the same subjects to other people"));
         all.put("login-page", List.of("none", "a login must not send users to unknown pages"));
         all.put("webhook-edit-interval",
                 List.of("60 s", "receivers get few events about a document that is being edited"));

@@ -97,6 +97,7 @@ final class AccessCache implements TenantKeys, AutoCloseable {
             tryRefresh(reload);
         }
         if (polls % POLLS_PER_CLEANING == 0) {
+            store.compact();
             long before = oldestToken.getAsLong();
             revocations.forgetSessions(before);
             try {

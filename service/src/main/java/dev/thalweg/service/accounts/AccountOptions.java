@@ -3,6 +3,7 @@ package dev.thalweg.service.accounts;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -20,12 +21,14 @@ import org.jspecify.annotations.Nullable;
  * @param tokenTime after which a document token expires, unless it is revoked earlier
  * @param providers where users can log in besides with a password; they need a public URL
  * @param redirects pages to which users can return after that, each exactly as it is requested
+ * @param sameUsers the new issuers of providers, by id, at which every user has the same subject as before
  */
 public record AccountOptions(boolean registration, @Nullable String administratorKey, @Nullable URI publicUrl,
-        int proxies, Duration sessionTime, Duration tokenTime, List<LoginProvider> providers, Set<URI> redirects) {
+        int proxies, Duration sessionTime, Duration tokenTime, List<LoginProvider> providers, Set<URI> redirects,
+        Map<String, String> sameUsers) {
     /** No registration, no administrator key, no proxies, sessions of 30 days and document tokens of 15 minutes. */
     public static final AccountOptions DEFAULT = new AccountOptions(false, null, null, 0, Duration.ofDays(30),
-            Duration.ofMinutes(15), List.of(), Set.of());
+            Duration.ofMinutes(15), List.of(), Set.of(), Map.of());
 
     private static final int MIN_KEY = 32;
 
@@ -52,6 +55,7 @@ public record AccountOptions(boolean registration, @Nullable String administrato
         }
         providers = List.copyOf(providers);
         redirects = Set.copyOf(redirects);
+        sameUsers = Map.copyOf(sameUsers);
     }
 
     /** Returns the address of a path of the service in browsers. There must be a public URL. */
@@ -62,30 +66,36 @@ public record AccountOptions(boolean registration, @Nullable String administrato
     /** Returns a copy that allows or forbids registration without an invitation. */
     public AccountOptions withRegistration(boolean allowed) {
         return new AccountOptions(allowed, administratorKey, publicUrl, proxies, sessionTime, tokenTime, providers,
-                redirects);
+                redirects, sameUsers);
     }
 
     /** Returns a copy with another administrator key. */
     public AccountOptions withAdministratorKey(@Nullable String key) {
         return new AccountOptions(registration, key, publicUrl, proxies, sessionTime, tokenTime, providers,
-                redirects);
+                redirects, sameUsers);
     }
 
     /** Returns a copy for a service behind reverse proxies. */
     public AccountOptions withProxies(@Nullable URI url, int count) {
         return new AccountOptions(registration, administratorKey, url, count, sessionTime, tokenTime, providers,
-                redirects);
+                redirects, sameUsers);
     }
 
     /** Returns a copy with other lifetimes. */
     public AccountOptions withTimes(Duration session, Duration token) {
         return new AccountOptions(registration, administratorKey, publicUrl, proxies, session, token, providers,
-                redirects);
+                redirects, sameUsers);
     }
 
     /** Returns a copy with other login providers, and the pages to which users return after logging in there. */
     public AccountOptions withProviders(List<LoginProvider> others, Set<URI> pages) {
         return new AccountOptions(registration, administratorKey, publicUrl, proxies, sessionTime, tokenTime, others,
-                pages);
+                pages, sameUsers);
+    }
+
+    /** Returns a copy that accepts changed issuers of providers, by id, and lets their users keep the accounts. */
+    public AccountOptions withSameUsers(Map<String, String> issuers) {
+        return new AccountOptions(registration, administratorKey, publicUrl, proxies, sessionTime, tokenTime, providers,
+                redirects, issuers);
     }
 }

@@ -15,11 +15,12 @@ interface AccountStore {
      * @param name shown to other users
      * @param email with which the user logs in, in lower case; null without a password
      * @param administrator whether the user manages all tenants and users
+     * @param locked whether the user is prevented from logging in
      */
-    record User(String id, String name, @Nullable String email, long created, boolean administrator) {
+    record User(String id, String name, @Nullable String email, long created, boolean administrator, boolean locked) {
         /** Creates a user who is no administrator. */
         User(String id, String name, @Nullable String email, long created) {
-            this(id, name, email, created, false);
+            this(id, name, email, created, false, false);
         }
     }
 
@@ -55,18 +56,30 @@ interface AccountStore {
     }
 
     /** A user's role in a tenant. */
-    record Member(String tenantId, String tenantName, String userId, String userName, Role role) {}
+    record Member(String tenantId, String tenantName, String userId, String userName, @Nullable String email,
+            Role role) {}
 
     /**
-     * An invitation, which can be used once.
+     * Who has created an invitation.
      *
-     * @param document null for the whole tenant
+     * @param userId null for the administrator key
      */
-    record Invitation(String id, String tenantId, Role role, long expires, @Nullable String document) {
-        Invitation(String id, String tenantId, Role role, long expires) {
-            this(id, tenantId, role, expires, null);
+    record Issuer(@Nullable String userId, String name) {
+        static final Issuer KEY = new Issuer(null, "administrator key");
+
+        static Issuer of(@Nullable String userId, String name) {
+            return userId == null ? KEY : new Issuer(userId, name);
         }
     }
+
+    /**
+     * An invitation, which can be used once, and only while its issuer may create it.
+     *
+     * @param document null for the whole tenant
+     * @param issuer null if an earlier release has created it; it then ends when anybody loses the right to create it
+     */
+    record Invitation(String id, String tenantId, Role role, long expires, @Nullable String document,
+            @Nullable Issuer issuer) {}
 
     /** The result of {@link #addUser}. */
     enum Added {
@@ -124,8 +137,28 @@ interface AccountStore {
     /** Makes a user an administrator, or an administrator a usual user. Returns false if there is no such user. */
     boolean setAdministrator(String userId, boolean administrator) throws SQLException;
 
-    /** Removes a user with everything that belongs to them, even the last owner of a tenant. */
-    boolean removeUser(String id) throws SQLException;
+    /**
+     * Locks an account. This ends its sessions and tokens, the links that reset its password, and the links and
+     * invitations that the user has issued. Returns false if there is no such user.
+     */
+    boolean lock(String userId) throws SQLException;
+
+    /**
+     * Lets a locked user log in again. Returns false if there is no such user.
+     *
+     * @param keepPassword false if the user must set another one first
+     */
+    boolean unlock(String userId, boolean keepPassword) throws SQLException;
+
+    /**
+     * Removes a user with everything that belongs to them, unless a tenant would be left without an owner.
+     *
+     * @return the ids of those tenants
+     */
+    List<String> removeUser(String id) throws SQLException;
+
+    /** Erases what is left of removed users in the files of the database. */
+    void compact();
 
     // ---- administrators
 
@@ -137,7 +170,7 @@ interface AccountStore {
 
     /**
      * Uses a one-time code to make a user an administrator. If there is one with the email address or id of the given
-     * user, it gets the password, and its sessions end; otherwise the given user is added.
+     * user, it is unlocked and gets the password, and its sessions end; otherwise the given user is added.
      *
      * @param password hash of the password, or null for a user who cannot log in
      * @return the user, or null if the code has expired, was used, or never existed
@@ -150,7 +183,7 @@ interface AccountStore {
     /** Adds a session and removes those of the user that have expired. */
     void addSession(Session session, String hash) throws SQLException;
 
-    /** Returns the session with a token unless it has expired. */
+    /** Returns the session with a token unless it has expired or its user is locked. */
     @Nullable
     SignedIn session(String hash, long now) throws SQLException;
 
@@ -158,6 +191,9 @@ interface AccountStore {
     List<Session> sessions(String userId, long now) throws SQLException;
 
     boolean removeSession(String userId, String id) throws SQLException;
+
+    /** Ends all sessions of a user, and their logins with a provider that are not complete yet. */
+    void removeSessions(String userId) throws SQLException;
 
     // ---- tenants
 
@@ -217,7 +253,7 @@ interface AccountStore {
 
     // ---- invitations
 
-    /** Returns false if the tenant does not exist. */
+    /** Returns false if the tenant does not exist, or if the issuer has lost the right. */
     boolean addInvitation(Invitation invitation, String hash) throws SQLException;
 
     /** Returns the invitations to a tenant, and then those to its documents. */

@@ -70,7 +70,7 @@ public final class Accounts implements AutoCloseable {
      * Opens the accounts of a database, and creates their tables if there are none.
      *
      * @param database a pool of connections; closed by the caller, after the accounts
-     * @throws SQLException if the database cannot be used
+     * @throws SQLException if the database cannot be used, or if a login provider has another issuer than before
      */
     public static Accounts open(DataSource database, AccountOptions options) throws SQLException {
         return open(database, options, Passwords.MEMORY_KIB, System::currentTimeMillis);
@@ -78,7 +78,10 @@ public final class Accounts implements AutoCloseable {
 
     static Accounts open(DataSource database, AccountOptions options, int memoryKib, LongSupplier clock)
             throws SQLException {
-        return new Accounts(options, Database.open(database), memoryKib, clock);
+        Database tables = Database.open(database);
+        ProviderIssuers.check(tables, options);
+        tables.compact();
+        return new Accounts(options, tables, memoryKib, clock);
     }
 
     /** Returns settings with the routes of accounts and their tenants, in addition to the tenants that it has. */
@@ -120,7 +123,7 @@ public final class Accounts implements AutoCloseable {
         if (!caller.administrates() && managed.isEmpty()) {
             throw new AccountException(403, "This needs an administrator, or an owner or admin of a tenant");
         }
-        return new Permissions(caller.actor(), caller.administrates(), managed);
+        return new Permissions(caller.actor(), callers.address(request), caller.administrates(), managed);
     }
 
     /**

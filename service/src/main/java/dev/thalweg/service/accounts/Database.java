@@ -1,5 +1,6 @@
 package dev.thalweg.service.accounts;
 
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.service.postgres.internal.Migrations;
 import dev.thalweg.service.postgres.internal.Statistics;
 import java.sql.Connection;
@@ -22,6 +23,8 @@ public final class Database {
     /* A release does not start if the first history has a migration that it does not know, but it ignores this one. */
     private static final String HISTORY_OF_ADDITIONS = "account_addition_history";
     private static final int LOCK_MILLIS = 10_000;
+    /* The user_version of an SQLite file that has no remains of deleted users. Others have 0. */
+    private static final int COMPACTED = 1;
 
     private final DataSource source;
     private final boolean sqlite;
@@ -99,6 +102,13 @@ public final class Database {
             return all.isEmpty() ? null : all.get(0);
         }
 
+        /** Lets the next {@link Database#compact} rewrite the file. */
+        void requestCompaction() throws SQLException {
+            if (sqlite) {
+                update("PRAGMA user_version = 0");
+            }
+        }
+
         /* PostgreSQL cannot store the character NUL, and even refuses to search for it. */
         private boolean findsNothing(String sql, @Nullable Object... values) {
             return !sqlite && (sql.startsWith("SELECT") || sql.startsWith("DELETE"))
@@ -149,6 +159,26 @@ public final class Database {
         }
     }
 
+    /**
+     * Rewrites the file of SQLite if that was requested, or has never been done. Deleted rows are overwritten at once,
+     * but SQLite leaves copies of a few where it has moved them from, and earlier releases have left all.
+     */
+    void compact() {
+        if (!sqlite) {
+            return;
+        }
+        try (Connection connection = connect(); Statement statement = connection.createStatement()) {
+            if (!new Transaction(connection, true).list(row -> row.getInt(1), "PRAGMA user_version")
+                    .contains(COMPACTED)) {
+                statement.execute("VACUUM");
+                statement.execute("PRAGMA user_version = " + COMPACTED);
+            }
+        } catch (SQLException e) {
+            SafeLog.of(Database.class).log(System.Logger.Level.WARNING,
+                    "The file of the accounts may still have data of deleted users: {0}", e.getMessage());
+        }
+    }
+
     /** Returns whether only one process uses the database. */
     public boolean exclusive() {
         return sqlite;
@@ -157,10 +187,11 @@ public final class Database {
     private Connection connect() throws SQLException {
         Connection connection = source.getConnection();
         if (sqlite) {
-            // SQLite forgets both when a connection is closed.
+            // SQLite forgets these when a connection is closed.
             try (Statement statement = connection.createStatement()) {
                 statement.execute("PRAGMA foreign_keys = ON");
                 statement.execute("PRAGMA busy_timeout = " + LOCK_MILLIS);
+                statement.execute("PRAGMA secure_delete = ON");
             } catch (SQLException e) {
                 connection.close();
                 throw e;

@@ -4,6 +4,7 @@ import static dev.thalweg.server.http.internal.route.Permission.DOCUMENT_LISTER;
 import static dev.thalweg.server.http.internal.route.Permission.DOCUMENT_MANAGER;
 import static dev.thalweg.server.http.internal.route.Permission.DOCUMENT_MANAGER_OR_SELF;
 import static dev.thalweg.server.http.internal.route.Permission.REVOKER;
+import static dev.thalweg.server.http.internal.route.Permission.TENANT_ADMIN;
 import static dev.thalweg.service.accounts.AccountCall.now;
 
 import dev.thalweg.json.JsonArray;
@@ -16,6 +17,7 @@ import dev.thalweg.server.http.HttpEndpoint.Response;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
+import dev.thalweg.service.accounts.DocumentMemberStore.Guest;
 import dev.thalweg.service.operations.Logs;
 import java.sql.SQLException;
 import java.util.List;
@@ -30,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 final class DocumentMemberRoutes {
     private static final String TENANT = "/tenants/{tenant}";
     private static final String DOCUMENT = TENANT + "/documents/{document}";
+    private static final int MAX_GUESTS = 1000;
 
     private final AccountStore accounts;
     private final DocumentMemberStore members;
@@ -50,6 +53,7 @@ final class DocumentMemberRoutes {
 
     void addTo(RouteTable<AccountCall.Handler> table) {
         table.add("GET", TENANT + "/documents", DOCUMENT_LISTER, now(new DocumentList(members, rights)::respond))
+                .add("GET", TENANT + "/guests", TENANT_ADMIN, now(this::guests))
                 .add("GET", DOCUMENT + "/members", DOCUMENT_MANAGER, now(this::list))
                 .addAudited("PUT", DOCUMENT + "/members/{user}", DOCUMENT_MANAGER, now(this::put))
                 .addAudited("DELETE", DOCUMENT + "/members/{user}", DOCUMENT_MANAGER_OR_SELF, now(this::remove))
@@ -78,13 +82,25 @@ final class DocumentMemberRoutes {
         DocumentKey key = key(call);
         DocumentMemberStore.Known known = members.known(key);
         AccountStore.User creator = known == null || known.creator() == null ? null : accounts.user(known.creator());
-        List<JsonValue> guests = members.members(key).stream().<JsonValue>map(guest -> user(guest.userId(),
-                guest.userName()).put("role", guest.role().label()).build()).toList();
+        List<JsonValue> guests = members.members(key).stream().<JsonValue>map(guest -> json(call, guest).build())
+                .toList();
         List<JsonValue> invitations = members.invitations(key, clock.getAsLong()).stream()
                 .<JsonValue>map(invitation -> TenantRoutes.json(invitation).build()).toList();
         JsonObject.Builder body = JsonObject.builder().put("members", new JsonArray(guests)).put("invitations",
                 new JsonArray(invitations));
         return Responses.ok(creator == null ? body : body.put("creator", user(creator.id(), creator.name()).build()));
+    }
+
+    private Response guests(AccountCall call) throws SQLException {
+        List<Guest> found = members.guests(call.tenant().id(), MAX_GUESTS + 1);
+        return Responses.ok(JsonObject.builder().put("guests", new JsonArray(found.stream().limit(MAX_GUESTS)
+                .<JsonValue>map(guest -> json(call, guest).put("document", guest.document()).build()).toList()))
+                .put("complete", found.size() <= MAX_GUESTS));
+    }
+
+    private static JsonObject.Builder json(AccountCall call, Guest guest) {
+        return user(guest.userId(), guest.userName()).put("role", guest.role().label()).putIfPresent("email",
+                call.role().includes(Role.ADMIN) ? guest.email() : null);
     }
 
     private static JsonObject.Builder user(String id, String name) {

@@ -2,6 +2,7 @@ package dev.thalweg.service.accounts;
 
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
+import dev.thalweg.service.accounts.AccountStore.Issuer;
 import dev.thalweg.service.accounts.Database.Transaction;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -13,8 +14,10 @@ import org.jspecify.annotations.Nullable;
 /** Stores the creators, members and invitations of single documents. Blocks. Thread-safe. */
 final class DocumentMemberStore {
     private static final String OF_DOCUMENT = " WHERE tenant_id = ? AND document_id = ?";
-    private static final String INVITATIONS = "SELECT id, tenant_id, role, expires, document_id"
-            + " FROM account_document_invitation";
+    private static final String INVITATIONS = "SELECT i.id, tenant_id, role, expires, document_id, inviter, u.name"
+            + " FROM account_document_invitation i LEFT JOIN account_user u ON u.id = inviter";
+    private static final String GUESTS = "SELECT u.id, u.name, u.email, m.document_id, m.role"
+            + " FROM account_document_member m JOIN account_user u ON u.id = m.user_id";
 
     private final Database database;
     private final RevocationStore revocations;
@@ -33,7 +36,7 @@ final class DocumentMemberStore {
     record Known(long incarnation, @Nullable String creator) {}
 
     /** A user's role in one document. */
-    record Guest(String userId, String userName, Role role) {}
+    record Guest(String userId, String userName, @Nullable String email, String document, Role role) {}
 
     // ---- documents
 
@@ -100,10 +103,19 @@ final class DocumentMemberStore {
     }
 
     private static List<Guest> members(Transaction work, DocumentKey key) throws SQLException {
-        return work.list(row -> new Guest(row.getString(1), row.getString(2), SqlAccountStore.role(row.getString(3))),
-                "SELECT u.id, u.name, m.role FROM account_document_member m JOIN account_user u ON u.id = m.user_id"
-                        + OF_DOCUMENT + " ORDER BY u.name, u.id",
-                key.tenantId(), key.documentId());
+        return work.list(DocumentMemberStore::guest, GUESTS + OF_DOCUMENT + " ORDER BY u.name, u.id", key.tenantId(),
+                key.documentId());
+    }
+
+    /** Returns the first roles in single documents of a tenant, by user and document. */
+    List<Guest> guests(String tenantId, int limit) throws SQLException {
+        return database.run(work -> work.list(DocumentMemberStore::guest, GUESTS
+                + " WHERE tenant_id = ? ORDER BY u.name, u.id, document_id LIMIT ?", tenantId, limit));
+    }
+
+    private static Guest guest(ResultSet row) throws SQLException {
+        return new Guest(row.getString(1), row.getString(2), row.getString(3), row.getString(4),
+                SqlAccountStore.role(row.getString(5)));
     }
 
     /** Returns the first documents after an id in which a user was given a role, by id. */
@@ -132,13 +144,21 @@ final class DocumentMemberStore {
         return Map.entry(row.getString(1), SqlAccountStore.role(row.getString(2)));
     }
 
-    /** Returns the ids and names of the tenants of which a user is no member, but has documents. */
-    List<Map.Entry<String, String>> hosts(String userId) throws SQLException {
-        return database.run(work -> work.list(row -> Map.entry(row.getString(1), row.getString(2)),
-                "SELECT id, name FROM account_tenant WHERE deleted IS NULL AND id IN (SELECT tenant_id"
-                        + " FROM account_document_member WHERE user_id = ?) AND id NOT IN (SELECT tenant_id"
-                        + " FROM account_member WHERE user_id = ?) ORDER BY id",
-                userId, userId));
+    /** A tenant of which a user is no member, but has documents. */
+    record Host(String userId, String tenantId, String tenantName) {}
+
+    /**
+     * Returns those tenants by id.
+     *
+     * @param userId null for all users
+     */
+    List<Host> hosts(@Nullable String userId) throws SQLException {
+        return database.run(work -> work.list(row -> new Host(row.getString(1), row.getString(2), row.getString(3)),
+                "SELECT DISTINCT g.user_id, t.id, t.name FROM account_document_member g JOIN account_tenant t"
+                        + " ON t.id = g.tenant_id WHERE t.deleted IS NULL AND NOT EXISTS (SELECT 1 FROM account_member m"
+                        + " WHERE m.tenant_id = t.id AND m.user_id = g.user_id)"
+                        + (userId == null ? "" : " AND g.user_id = ?") + " ORDER BY t.id",
+                Stream.ofNullable(userId).toArray()));
     }
 
     /**
@@ -192,33 +212,25 @@ final class DocumentMemberStore {
                 Role.higher(inTenant, after));
     }
 
-    /**
-     * Updates the documents of a user whose role in a tenant has changed. Who leaves a tenant loses all its documents,
-     * and who cannot edit any more loses the invitations that they created.
-     */
-    static void memberChanged(Transaction work, String tenantId, String userId, @Nullable Role role)
-            throws SQLException {
-        if (role == null) {
-            work.update("DELETE FROM account_document_member WHERE user_id = ? AND tenant_id = ?", userId, tenantId);
-        }
-        if (role == null || role == Role.VIEWER) {
-            work.update("DELETE FROM account_document_invitation WHERE tenant_id = ? AND inviter = ?", tenantId,
-                    userId);
-        }
+    /** Takes all documents of a tenant from a user who has left it. */
+    static void memberLeft(Transaction work, String tenantId, String userId) throws SQLException {
+        work.update("DELETE FROM account_document_member WHERE user_id = ? AND tenant_id = ?", userId, tenantId);
     }
 
-    /** Deletes the invitations that a former administrator created in tenants where they cannot edit. */
-    static void administratorRemoved(Transaction work, String userId) throws SQLException {
-        work.update("DELETE FROM account_document_invitation WHERE inviter = ? AND tenant_id NOT IN"
-                + " (SELECT tenant_id FROM account_member WHERE user_id = ? AND role <> ?)", userId, userId,
-                Role.VIEWER.label());
+    /** Deletes the invitations of a user to the documents that they do not manage any more. */
+    static void rightsChanged(Transaction work, String userId) throws SQLException {
+        work.update("DELETE FROM account_document_invitation AS i WHERE inviter = ? AND NOT EXISTS (SELECT 1"
+                + " FROM account_user u LEFT JOIN account_member m ON m.user_id = u.id AND m.tenant_id = i.tenant_id"
+                + " JOIN account_document d ON d.tenant_id = i.tenant_id AND d.document_id = i.document_id"
+                + " WHERE u.id = i.inviter AND " + SqlAccountStore.UNLOCKED + " AND (u.administrator = 1"
+                + " OR m.role IN ('admin', 'owner') OR m.role = 'member' AND d.creator = u.id))", userId);
     }
 
     // ---- invitations
 
     private static Invitation invitation(ResultSet row) throws SQLException {
         return new Invitation(row.getString(1), row.getString(2), SqlAccountStore.role(row.getString(3)),
-                row.getLong(4), row.getString(5));
+                row.getLong(4), row.getString(5), Issuer.of(row.getString(6), row.getString(7)));
     }
 
     /**
@@ -241,13 +253,13 @@ final class DocumentMemberStore {
 
     List<Invitation> invitations(DocumentKey key, long now) throws SQLException {
         return database.run(work -> work.list(DocumentMemberStore::invitation, INVITATIONS + OF_DOCUMENT
-                + " AND expires > ? ORDER BY expires, id", key.tenantId(), key.documentId(), now));
+                + " AND expires > ? ORDER BY expires, i.id", key.tenantId(), key.documentId(), now));
     }
 
     /** Returns the invitations to all documents of a tenant. */
     static List<Invitation> invitations(Transaction work, String tenantId, long now) throws SQLException {
         return work.list(DocumentMemberStore::invitation, INVITATIONS
-                + " WHERE tenant_id = ? AND expires > ? ORDER BY expires, id", tenantId, now);
+                + " WHERE tenant_id = ? AND expires > ? ORDER BY expires, i.id", tenantId, now);
     }
 
     boolean removeInvitation(DocumentKey key, String id) throws SQLException {

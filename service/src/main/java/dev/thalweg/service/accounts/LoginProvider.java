@@ -2,7 +2,10 @@ package dev.thalweg.service.accounts;
 
 import java.net.URI;
 
-/** A service where users have an account already. Its identifier is part of stored identities and must not change. */
+/**
+ * A service where users have an account already. Its identifier is part of stored identities and must not change. Its
+ * issuer can change only with {@link AccountOptions#withSameUsers}.
+ */
 public sealed interface LoginProvider {
     /** Returns the name in URLs, for example {@code google}. */
     String id();

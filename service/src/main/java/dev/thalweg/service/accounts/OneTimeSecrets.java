@@ -4,6 +4,8 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.service.accounts.Database.Transaction;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -84,21 +86,42 @@ final class OneTimeSecrets {
 
     /** Invalidates the secrets of a user. */
     void remove(Purpose purpose, String userId) throws SQLException {
-        database.run(work -> work.update("DELETE FROM account_secret WHERE purpose = ? AND user_id = ?",
-                purpose.stored, userId));
+        database.run(work -> remove(work, purpose, userId));
+    }
+
+    static int remove(Transaction work, Purpose purpose, String userId) throws SQLException {
+        return work.update("DELETE FROM account_secret WHERE purpose = ? AND user_id = ?", purpose.stored, userId);
+    }
+
+    /** Invalidates the links with which other users reset their passwords, if a user has issued them. */
+    static void removeIssuedBy(Transaction work, String userId) throws SQLException {
+        for (Entry link : work.list(OneTimeSecrets::entry, "SELECT user_id, contents FROM account_secret"
+                + " WHERE purpose = ?", Purpose.PASSWORD_RESET.stored)) {
+            if (link.userId() != null && JsonValue.of(userId).equals(link.contents().get(PasswordResets.ISSUER))) {
+                remove(work, Purpose.PASSWORD_RESET, link.userId());
+            }
+        }
+    }
+
+    /** Reads a secret without using it. Returns null if it has expired, was used, or never existed. */
+    @Nullable
+    Entry read(Purpose purpose, String secret) throws SQLException {
+        return database.run(work -> work.first(OneTimeSecrets::entry,
+                "SELECT user_id, contents FROM account_secret WHERE hash = ? AND purpose = ? AND expires > ?",
+                Secrets.hash(secret), purpose.stored, clock.getAsLong()));
     }
 
     /** Uses a secret. Returns null if it has expired, was used, or never existed. */
     @Nullable
     Entry take(Purpose purpose, String secret) throws SQLException {
-        return database.run(work -> work.first(row -> new Entry(row.getString(1), parse(row.getString(2))),
+        return database.run(work -> work.first(OneTimeSecrets::entry,
                 "DELETE FROM account_secret WHERE hash = ? AND purpose = ? AND expires > ? RETURNING user_id, contents",
                 Secrets.hash(secret), purpose.stored, clock.getAsLong()));
     }
 
-    private static JsonObject parse(String contents) throws SQLException {
+    private static Entry entry(ResultSet row) throws SQLException {
         try {
-            return JsonCasts.object(JsonValue.parse(contents), "contents");
+            return new Entry(row.getString(1), JsonCasts.object(JsonValue.parse(row.getString(2)), "contents"));
         } catch (ProtocolException e) {
             throw new SQLException("a row of account_secret is damaged", e);
         }

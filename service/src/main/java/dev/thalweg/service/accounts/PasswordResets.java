@@ -5,7 +5,6 @@ import static dev.thalweg.server.http.internal.route.Permission.ANYONE;
 import static dev.thalweg.service.accounts.AccountCall.now;
 
 import dev.thalweg.json.JsonObject;
-import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.server.http.HttpEndpoint.Request;
 import dev.thalweg.server.http.HttpEndpoint.Response;
@@ -21,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Routes with which an administrator issues a code, and a user sets a new password with it. A code is valid once, until
- * it expires, another one is issued, or the password is changed, and only while its issuer is an administrator.
+ * it expires, another one is issued, or the password is changed, and only while its issuer is an administrator and
+ * neither account is locked.
  */
 final class PasswordResets {
+    /** The member of a stored code that has the id of its administrator. */
+    static final String ISSUER = "issuer";
+
     private final AccountStore store;
     private final OneTimeSecrets secrets;
     private final AccountOptions options;
@@ -42,15 +45,24 @@ final class PasswordResets {
     }
 
     void addTo(RouteTable<AccountCall.Handler> table) {
-        table.addAudited("POST", "/users/{user}/password-reset", ADMINISTRATOR,
-                now(call -> issue(call.caller(), call.parameter("user"))))
+        table.addAudited("POST", "/users/{user}/password-reset", ADMINISTRATOR, now(this::issue))
+                .add("POST", "/password-reset/account", ANYONE, now(call -> account(call.request())))
                 .add("POST", "/password-reset", ANYONE, call -> use(call.request()));
     }
 
-    private Response issue(Caller issuer, String userId) throws AccountException, SQLException {
+    private Response issue(AccountCall call) throws AccountException, ProtocolException, SQLException {
+        Caller issuer = call.caller();
+        String userId = call.parameter("user");
         User user = store.user(userId);
         if (user == null) {
-            throw new AccountException(404, "There is no user '" + userId + "'");
+            throw UserRoutes.noUser(userId);
+        }
+        if (user.locked() && user.email() != null) {
+            if (call.request().body().isEmpty() || !call.request().json().optionalBool("unlock", false)) {
+                throw new AccountException(409, "This account is locked; send 'unlock' to delete its password and"
+                        + " unlock it");
+            }
+            store.unlock(userId, false);
         }
         Login login = login(user.email());
         if (login == null) {
@@ -71,15 +83,36 @@ final class PasswordResets {
     /* Differs after each change of the password, because its hash has a salt. */
     private static JsonObject describe(Login login, @Nullable String issuer) {
         return JsonObject.builder().putIfPresent("email", login.user().email())
-                .put("password", Secrets.hash(String.valueOf(login.password()))).putIfPresent("issuer", issuer).build();
+                .put("password", Secrets.hash(String.valueOf(login.password()))).putIfPresent(ISSUER, issuer).build();
     }
 
     /* Otherwise an administrator could keep a link to another's account for the time after their own removal. */
-    private boolean isCurrent(JsonObject issued, Login login) throws ProtocolException, SQLException {
-        String issuerId = issued.optionalString("issuer");
+    private Login current(OneTimeSecrets.@Nullable Entry issued)
+            throws AccountException, ProtocolException, SQLException {
+        if (issued == null) {
+            throw ended();
+        }
+        Login login = login(issued.contents().optionalString("email"));
+        String issuerId = issued.contents().optionalString(ISSUER);
         User issuer = issuerId == null ? null : store.user(issuerId);
-        return describe(login, issuerId).equals(issued)
-                && (issuerId == null || issuer != null && issuer.administrator());
+        if (login == null || login.user().locked() || !describe(login, issuerId).equals(issued.contents())
+                || issuerId != null && (issuer == null || !issuer.administrator() || issuer.locked())) {
+            throw ended();
+        }
+        return login;
+    }
+
+    private static AccountException ended() {
+        return new AccountException(401, "The link has expired or was used already; ask an administrator for another"
+                + " one");
+    }
+
+    private static Response json(Login login) {
+        return Responses.ok(JsonObject.builder().putIfPresent("email", login.user().email()));
+    }
+
+    private Response account(Request request) throws AccountException, ProtocolException, SQLException {
+        return json(current(secrets.read(Purpose.PASSWORD_RESET, request.json().string("code"))));
     }
 
     private CompletionStage<Response> use(Request request) throws AccountException, ProtocolException {
@@ -88,17 +121,14 @@ final class PasswordResets {
         String password = Passwords.checked(request.json().string("password"));
         LoginThrottle.Attempt attempt = throttle.start(null, callers.address(request));
         return passwords.hash(password).thenApply(hash -> Responses.attempt(() -> {
-            OneTimeSecrets.Entry issued = secrets.take(Purpose.PASSWORD_RESET, code);
-            Login login = issued == null ? null : login(issued.contents().optionalString("email"));
+            Login login = current(secrets.take(Purpose.PASSWORD_RESET, code));
             // All sessions end, because someone else may have known the old password.
-            if (issued == null || login == null || !isCurrent(issued.contents(), login)
-                    || !store.replacePassword(login, hash, "")) {
-                throw new AccountException(401, "The link has expired or was used already; ask an administrator for"
-                        + " another one");
+            if (!store.replacePassword(login, hash, "")) {
+                throw ended();
             }
             attempt.succeeded();
             Logs.audit(login.user().id(), "reset password", Map.of("address", callers.address(request)));
-            return Response.json(200, JsonObject.of("email", JsonValue.of(issued.contents().string("email"))));
+            return json(login);
         }));
     }
 }

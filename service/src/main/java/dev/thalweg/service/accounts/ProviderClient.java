@@ -317,7 +317,7 @@ final class ProviderClient {
         return URI.create(withoutSlash(base.toString()) + path);
     }
 
-    private static String withoutSlash(String url) {
+    static String withoutSlash(String url) {
         return url.endsWith("/") ? url.substring(0, url.length() - 1) : url;
     }
 }

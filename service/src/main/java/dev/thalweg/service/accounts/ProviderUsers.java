@@ -23,7 +23,7 @@ final class ProviderUsers {
      * Returns the user with a profile.
      *
      * @param hash of an invitation, or null
-     * @throws AccountException if a new user needs an invitation, or if the invitation is not valid
+     * @throws AccountException if a new user needs an invitation, the invitation is not valid, or the user is locked
      */
     User find(String provider, ProviderClient.Profile profile, @Nullable String hash)
             throws AccountException, SQLException {
@@ -38,7 +38,10 @@ final class ProviderUsers {
             if (store.addUser(user, null, identity, hash, clock.getAsLong()) != Added.OK) {
                 throw UserRoutes.notInvited();
             }
-        } else if (hash != null && store.accept(hash, user.id(), clock.getAsLong()) == null) {
+            return user;
+        }
+        Sessions.requireUnlocked(user);
+        if (hash != null && store.accept(hash, user.id(), clock.getAsLong()) == null) {
             throw UserRoutes.notInvited();
         }
         return user;

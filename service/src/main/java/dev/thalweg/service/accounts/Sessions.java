@@ -23,13 +23,20 @@ final class Sessions {
     /** A new session and its token, of which only the hash is stored. */
     record Started(Session session, String token) {}
 
+    static void requireUnlocked(User user) throws AccountException {
+        if (user.locked()) {
+            throw new AccountException(403, "This account is locked; ask an administrator");
+        }
+    }
+
     /** Starts a session for the program that sent a request. */
-    Started start(Request request, User user) throws SQLException {
+    Started start(Request request, User user) throws AccountException, SQLException {
         return start(request, user, options.sessionTime().toMillis());
     }
 
     /** Starts a session that ends after some time, at the latest after that of other sessions. */
-    Started start(Request request, User user, long millis) throws SQLException {
+    Started start(Request request, User user, long millis) throws AccountException, SQLException {
+        requireUnlocked(user);
         String token = Secrets.secret(Secrets.SESSION);
         long now = clock.getAsLong();
         String client = request.headers().getOrDefault("user-agent", "");

@@ -2,18 +2,24 @@ package dev.thalweg.service.accounts;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.service.accounts.Database.Transaction;
+import dev.thalweg.service.accounts.OneTimeSecrets.Purpose;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An {@link AccountStore} in SQLite or PostgreSQL. */
 final class SqlAccountStore implements AccountStore {
-    private static final String USER = "u.id, u.name, u.email, u.created, u.administrator";
-    private static final String MEMBERS = "SELECT m.tenant_id, t.name, m.user_id, u.name, m.role FROM account_member m"
-            + " JOIN account_tenant t ON t.id = m.tenant_id JOIN account_user u ON u.id = m.user_id";
+    /** The condition that the user {@code u} is not locked. */
+    static final String UNLOCKED = "NOT EXISTS (SELECT 1 FROM account_lock l WHERE l.user_id = u.id)";
+
+    private static final String USER = "u.id, u.name, u.email, u.created, u.administrator, " + UNLOCKED;
+    private static final String MEMBERS = "SELECT m.tenant_id, t.name, m.user_id, u.name, u.email, m.role"
+            + " FROM account_member m JOIN account_tenant t ON t.id = m.tenant_id"
+            + " JOIN account_user u ON u.id = m.user_id";
     private static final String TENANTS = "SELECT id, name, first_key, second_key, created FROM account_tenant"
             + " WHERE deleted IS NULL";
 
@@ -28,7 +34,8 @@ final class SqlAccountStore implements AccountStore {
     }
 
     private static User user(ResultSet row) throws SQLException {
-        return new User(row.getString(1), row.getString(2), row.getString(3), row.getLong(4), row.getInt(5) != 0);
+        return new User(row.getString(1), row.getString(2), row.getString(3), row.getLong(4), row.getInt(5) != 0,
+                !row.getBoolean(6));
     }
 
     private static Tenant tenant(ResultSet row) throws SQLException {
@@ -37,16 +44,12 @@ final class SqlAccountStore implements AccountStore {
     }
 
     private static Member member(ResultSet row) throws SQLException {
-        return new Member(row.getString(1), row.getString(2), row.getString(3), row.getString(4),
-                role(row.getString(5)));
+        return new Member(row.getString(1), row.getString(2), row.getString(3), row.getString(4), row.getString(5),
+                role(row.getString(6)));
     }
 
     private static Session session(ResultSet row) throws SQLException {
         return new Session(row.getString(1), row.getString(2), row.getString(3), row.getLong(4), row.getLong(5));
-    }
-
-    private static Invitation invitation(ResultSet row) throws SQLException {
-        return new Invitation(row.getString(1), row.getString(2), role(row.getString(3)), row.getLong(4));
     }
 
     static Role role(String label) throws SQLException {
@@ -115,7 +118,7 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public @Nullable Login login(String email) throws SQLException {
-        return database.run(work -> work.first(row -> new Login(user(row), row.getString(6)), "SELECT " + USER
+        return database.run(work -> work.first(row -> new Login(user(row), row.getString(7)), "SELECT " + USER
                 + ", u.password FROM account_user u WHERE u.email = ?", email));
     }
 
@@ -138,30 +141,107 @@ final class SqlAccountStore implements AccountStore {
         });
     }
 
+    /* Prevents other changes of a user until the transaction ends, and returns whether the user exists. */
+    private static boolean lockRow(Transaction work, String userId) throws SQLException {
+        return userId.indexOf(0) < 0 && work.update("UPDATE account_user SET name = name WHERE id = ?", userId) > 0;
+    }
+
+    /*
+     * Runs a statement that can take rights from a user, and ends what they have issued with those. Otherwise they could
+     * keep an invitation or a link for the time after their removal. Returns whether the statement has changed a row.
+     */
+    private static boolean changeRights(Transaction work, String userId, String sql, Object... values)
+            throws SQLException {
+        Set<String> ended = TenantInvitations.dependingOn(work, userId);
+        boolean changed = work.update(sql, values) > 0;
+        ended.removeAll(TenantInvitations.dependingOn(work, userId));
+        for (String hash : ended) {
+            TenantInvitations.remove(work, hash);
+        }
+        DocumentMemberStore.rightsChanged(work, userId);
+        return changed;
+    }
+
     @Override
     public boolean setAdministrator(String userId, boolean administrator) throws SQLException {
-        return userId.indexOf(0) < 0 && revocations.write(work -> {
-            // Administrators can request tokens for all documents.
-            if (!administrator && work.update("UPDATE account_user SET administrator = 0 WHERE id = ?"
-                    + " AND administrator = 1", userId) > 0) {
-                DocumentMemberStore.administratorRemoved(work, userId);
-                revocations.revokeUser(work, userId);
-                return true;
+        return revocations.write(work -> {
+            if (!lockRow(work, userId)) {
+                return false;
             }
-            return work.update("UPDATE account_user SET administrator = ? WHERE id = ?", administrator ? 1 : 0,
-                    userId) > 0;
+            if (administrator) {
+                work.update("UPDATE account_user SET administrator = 1 WHERE id = ?", userId);
+            } else if (changeRights(work, userId, "UPDATE account_user SET administrator = 0 WHERE id = ?"
+                    + " AND administrator = 1", userId)) {
+                OneTimeSecrets.removeIssuedBy(work, userId);
+                // Administrators can request tokens for all documents.
+                revocations.revokeUser(work, userId);
+            }
+            return true;
         });
     }
 
     @Override
-    public boolean removeUser(String id) throws SQLException {
+    public boolean lock(String userId) throws SQLException {
         return revocations.write(work -> {
-            boolean removed = work.update("DELETE FROM account_user WHERE id = ?", id) > 0;
-            if (removed) {
+            if (!lockRow(work, userId)) {
+                return false;
+            }
+            changeRights(work, userId, "INSERT INTO account_lock (user_id) VALUES (?) ON CONFLICT DO NOTHING", userId);
+            OneTimeSecrets.removeIssuedBy(work, userId);
+            endAccess(work, userId);
+            revocations.revokeUser(work, userId);
+            return true;
+        });
+    }
+
+    @Override
+    public boolean unlock(String userId, boolean keepPassword) throws SQLException {
+        return revocations.write(work -> {
+            boolean exists = lockRow(work, userId);
+            if (exists && unlock(work, userId) && !keepPassword) {
+                work.update("UPDATE account_user SET password = NULL WHERE id = ?", userId);
+            }
+            return exists;
+        });
+    }
+
+    /* Returns whether the user was locked. */
+    private boolean unlock(Transaction work, String userId) throws SQLException {
+        boolean locked = work.update("DELETE FROM account_lock WHERE user_id = ?", userId) > 0;
+        if (locked) {
+            // A login that began before the lock, or at a node of an earlier release, may have added a session since.
+            endAccess(work, userId);
+        }
+        return locked;
+    }
+
+    private void endAccess(Transaction work, String userId) throws SQLException {
+        OneTimeSecrets.remove(work, Purpose.PASSWORD_RESET, userId);
+        endSessions(work, userId);
+    }
+
+    @Override
+    public List<String> removeUser(String id) throws SQLException {
+        return revocations.write(work -> {
+            // So that the other owners of the user's tenants cannot leave meanwhile.
+            work.update("UPDATE account_tenant SET name = name WHERE id IN"
+                    + " (SELECT tenant_id FROM account_member WHERE user_id = ?)", id);
+            List<String> owned = work.list(row -> row.getString(1), "SELECT tenant_id FROM account_member m"
+                    + " WHERE user_id = ? AND role = 'owner' AND NOT EXISTS (SELECT 1 FROM account_member o"
+                    + " WHERE o.tenant_id = m.tenant_id AND o.role = 'owner' AND o.user_id <> m.user_id)"
+                    + " ORDER BY tenant_id", id);
+            if (owned.isEmpty() && changeRights(work, id, "DELETE FROM account_user WHERE id = ?", id)) {
+                OneTimeSecrets.removeIssuedBy(work, id);
+                work.requestCompaction();
                 revocations.revokeUser(work, id);
             }
-            return removed;
+            return owned;
         });
+    }
+
+    @Override
+    public void compact() {
+        database.compact();
     }
 
     // ---- administrators
@@ -169,7 +249,7 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public boolean hasAdministrator() throws SQLException {
         return database.run(work -> work.first(row -> row.getString(1), "SELECT u.id FROM account_user u"
-                + " WHERE u.administrator = 1 AND (u.password IS NOT NULL"
+                + " WHERE u.administrator = 1 AND " + UNLOCKED + " AND (u.password IS NOT NULL"
                 + " OR EXISTS (SELECT 1 FROM account_identity i WHERE i.user_id = u.id))")) != null;
     }
 
@@ -195,9 +275,10 @@ final class SqlAccountStore implements AccountStore {
             work.update("UPDATE account_user SET administrator = 1 WHERE id = ?", known.id());
             if (password != null) {
                 work.update("UPDATE account_user SET password = ? WHERE id = ?", password, known.id());
-                endSessions(work, known.id(), "<>", "");
+                endSessions(work, known.id());
             }
-            return new User(known.id(), known.name(), known.email(), known.created(), true);
+            unlock(work, known.id());
+            return new User(known.id(), known.name(), known.email(), known.created(), true, false);
         });
     }
 
@@ -215,10 +296,11 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public @Nullable SignedIn session(String hash, long now) throws SQLException {
         return database.run(work -> work.first(row -> new SignedIn(session(row),
-                new User(row.getString(2), row.getString(6), row.getString(7), row.getLong(8), row.getInt(9) != 0)),
+                new User(row.getString(2), row.getString(6), row.getString(7), row.getLong(8), row.getInt(9) != 0,
+                        false)),
                 "SELECT s.id, s.user_id, s.client, s.created, s.expires, u.name, u.email, u.created, u.administrator"
                         + " FROM account_session s JOIN account_user u ON u.id = s.user_id"
-                        + " WHERE s.hash = ? AND s.expires > ?",
+                        + " WHERE s.hash = ? AND s.expires > ? AND " + UNLOCKED,
                 hash, now));
     }
 
@@ -231,6 +313,16 @@ final class SqlAccountStore implements AccountStore {
     @Override
     public boolean removeSession(String userId, String id) throws SQLException {
         return revocations.write(work -> endSessions(work, userId, "=", id));
+    }
+
+    @Override
+    public void removeSessions(String userId) throws SQLException {
+        revocations.write(work -> endSessions(work, userId));
+    }
+
+    private boolean endSessions(Transaction work, String userId) throws SQLException {
+        OneTimeSecrets.remove(work, Purpose.LOGIN_CODE, userId);
+        return endSessions(work, userId, "<>", "");
     }
 
     /* Ends the sessions of a user whose ids compare in a way to an id, and returns whether there were any. */
@@ -383,12 +475,13 @@ final class SqlAccountStore implements AccountStore {
     private void setRole(Transaction work, String tenantId, String userId, Role before, @Nullable Role role)
             throws SQLException {
         if (role == null) {
-            work.update("DELETE FROM account_member WHERE tenant_id = ? AND user_id = ?", tenantId, userId);
+            changeRights(work, userId, "DELETE FROM account_member WHERE tenant_id = ? AND user_id = ?", tenantId,
+                    userId);
+            DocumentMemberStore.memberLeft(work, tenantId, userId);
         } else {
-            work.update("UPDATE account_member SET role = ? WHERE tenant_id = ? AND user_id = ?", role.label(),
-                    tenantId, userId);
+            changeRights(work, userId, "UPDATE account_member SET role = ? WHERE tenant_id = ? AND user_id = ?",
+                    role.label(), tenantId, userId);
         }
-        DocumentMemberStore.memberChanged(work, tenantId, userId, role);
         revocations.roleChanged(work, tenantId, "", userId, before, role);
     }
 
@@ -396,17 +489,14 @@ final class SqlAccountStore implements AccountStore {
 
     @Override
     public boolean addInvitation(Invitation invitation, String hash) throws SQLException {
-        return database.write(work -> lock(work, invitation.tenantId())
-                && work.update("INSERT INTO account_invitation (hash, id, tenant_id, role, expires)"
-                        + " VALUES (?, ?, ?, ?, ?)", hash, invitation.id(), invitation.tenantId(),
-                        invitation.role().label(), invitation.expires()) > 0);
+        return database.write(
+                work -> lock(work, invitation.tenantId()) && TenantInvitations.add(work, invitation, hash));
     }
 
     @Override
     public List<Invitation> invitations(String tenantId, long now) throws SQLException {
-        return database.run(work -> Stream.concat(work.list(SqlAccountStore::invitation, "SELECT id, tenant_id, role,"
-                + " expires FROM account_invitation WHERE tenant_id = ? AND expires > ? ORDER BY expires, id", tenantId,
-                now).stream(), DocumentMemberStore.invitations(work, tenantId, now).stream()).toList());
+        return database.run(work -> Stream.concat(TenantInvitations.of(work, tenantId, now).stream(),
+                DocumentMemberStore.invitations(work, tenantId, now).stream()).toList());
     }
 
     @Override
@@ -424,14 +514,12 @@ final class SqlAccountStore implements AccountStore {
 
     private @Nullable Invitation accept(Transaction work, String hash, String userId, long now) throws SQLException {
         work.update("DELETE FROM account_invitation WHERE expires <= ?", now);
-        Invitation invitation = work.first(SqlAccountStore::invitation, "SELECT id, tenant_id, role, expires"
-                + " FROM account_invitation WHERE hash = ?", hash);
+        Invitation invitation = TenantInvitations.find(work, hash, now);
         if (invitation == null) {
             return documents.accept(work, hash, userId, now);
         }
         // Of two users at the same time, only one can delete it.
-        if (!lock(work, invitation.tenantId())
-                || work.update("DELETE FROM account_invitation WHERE hash = ?", hash) == 0) {
+        if (!lock(work, invitation.tenantId()) || !TenantInvitations.remove(work, hash)) {
             return null;
         }
         if (!insertMember(work, invitation.tenantId(), userId, invitation.role())) {

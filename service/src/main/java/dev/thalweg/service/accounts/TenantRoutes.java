@@ -21,7 +21,7 @@ import dev.thalweg.server.http.internal.route.DeclaredRoutes;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
-import dev.thalweg.service.accounts.AccountStore.Member;
+import dev.thalweg.service.accounts.AccountStore.Issuer;
 import dev.thalweg.service.accounts.AccountStore.Tenant;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -76,7 +76,7 @@ final class TenantRoutes {
                 .add("GET", TENANT + "/keys", TENANT_OWNER, now(call -> keys(call.tenant().keys())))
                 .addAudited("POST", TENANT + "/keys", TENANT_OWNER, now(call -> addKey(call.tenant())))
                 .add("POST", TENANT + "/token", TENANT_GUEST, now(this::token))
-                .add("GET", TENANT + "/members", TENANT_VIEWER, now(call -> members(call.tenant())))
+                .add("GET", TENANT + "/members", TENANT_VIEWER, now(this::members))
                 .addAudited("POST", TENANT + "/members", ADMINISTRATOR, now(this::addMember))
                 .addAudited("PATCH", TENANT + "/members/{user}", ROLE_MANAGER, now(call -> change(call, role(call))))
                 .addAudited("DELETE", TENANT + "/members/{user}", ROLE_MANAGER_OR_SELF, now(call -> change(call, null)))
@@ -216,13 +216,12 @@ final class TenantRoutes {
 
     // ---- members
 
-    private static JsonObject json(Member member) {
-        return JsonObject.builder().put("id", member.userId()).put("name", member.userName())
-                .put("role", member.role().label()).build();
-    }
-
-    private Response members(Tenant tenant) throws SQLException {
-        return Responses.list("members", store.members(tenant.id()), TenantRoutes::json);
+    /* Names need not differ, so those who manage the members also see their addresses. */
+    private Response members(AccountCall call) throws SQLException {
+        boolean manages = call.role().includes(Role.ADMIN);
+        return Responses.list("members", store.members(call.tenant().id()), member -> JsonObject.builder()
+                .put("id", member.userId()).put("name", member.userName()).put("role", member.role().label())
+                .putIfPresent("email", manages ? member.email() : null).build());
     }
 
     private static Role role(AccountCall call) throws ProtocolException {
@@ -250,7 +249,12 @@ final class TenantRoutes {
 
     static JsonObject.Builder json(Invitation invitation) {
         return JsonObject.builder().put("id", invitation.id()).put("role", invitation.role().label()).put("expires",
-                invitation.expires()).putIfPresent("document", invitation.document());
+                invitation.expires()).putIfPresent("document", invitation.document())
+                .putIfPresent("issuer", invitation.issuer() == null ? null : json(invitation.issuer()));
+    }
+
+    private static JsonValue json(Issuer issuer) {
+        return JsonObject.builder().putIfPresent("id", issuer.userId()).put("name", issuer.name()).build();
     }
 
     private Response invitations(Tenant tenant) throws SQLException {
@@ -271,12 +275,15 @@ final class TenantRoutes {
         Role role = role(call);
         String document = call.request().json().optionalString("document");
         String secret = Secrets.secret(Secrets.INVITATION);
+        Issuer issuer = call.caller() instanceof Caller.LoggedIn caller
+                ? new Issuer(caller.user().id(), caller.user().name())
+                : Issuer.KEY;
         Invitation invitation = new Invitation(Secrets.id(), tenantId, role,
-                clock.getAsLong() + INVITATION_TIME.toMillis(), document);
+                clock.getAsLong() + INVITATION_TIME.toMillis(), document, issuer);
         if (document != null) {
             documents.invite(call, document, invitation, Secrets.hash(secret));
         } else if (!store.addInvitation(invitation, Secrets.hash(secret))) {
-            throw new AccountException(404, "There is no tenant '" + tenantId + "'");
+            throw new AccountException(409, "Your role was changed at the same time, or the tenant was deleted");
         }
         return Response.json(201, json(invitation).put("invitation", secret).build());
     }

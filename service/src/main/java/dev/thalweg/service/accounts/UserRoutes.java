@@ -17,6 +17,7 @@ import dev.thalweg.service.accounts.AccountStore.Invitation;
 import dev.thalweg.service.accounts.AccountStore.Login;
 import dev.thalweg.service.accounts.AccountStore.Member;
 import dev.thalweg.service.accounts.AccountStore.User;
+import dev.thalweg.service.accounts.DocumentMemberStore.Host;
 import dev.thalweg.service.operations.Logs;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -79,26 +80,64 @@ final class UserRoutes {
                 .add("GET", "/users", ADMINISTRATOR, now(call -> users()))
                 .addAudited("POST", "/users", ADMINISTRATOR, call -> add(call.request(), null, false))
                 .addAudited("PATCH", "/users/{user}", ADMINISTRATOR, now(this::changeRights))
+                .addAudited("DELETE", "/users/{user}/sessions", ADMINISTRATOR, now(this::endSessions))
+                .addAudited("PUT", "/users/{user}/lock", ADMINISTRATOR, now(this::lock))
+                .addAudited("DELETE", "/users/{user}/lock", ADMINISTRATOR, now(this::unlock))
                 .addAudited("DELETE", "/users/{user}", ADMINISTRATOR, now(this::remove));
     }
 
     // ---- users
+
+    static AccountException noUser(String id) {
+        return new AccountException(404, "There is no user '" + id + "'");
+    }
+
+    /* Returns the id of the user in the path. */
+    private String existing(AccountCall call) throws AccountException, SQLException {
+        String id = call.parameter("user");
+        if (store.user(id) == null) {
+            throw noUser(id);
+        }
+        return id;
+    }
+
+    private static Response done(AccountCall call, boolean userExists) throws AccountException {
+        if (!userExists) {
+            throw noUser(call.parameter("user"));
+        }
+        return Responses.done();
+    }
 
     private Response changeRights(AccountCall call) throws AccountException, ProtocolException, SQLException {
         String id = call.parameter("user");
         if (call.caller().actor().equals(id)) {
             throw new AccountException(409, "You cannot change your own rights");
         }
-        if (!store.setAdministrator(id, call.request().json().optionalBool("administrator", false))) {
-            throw new AccountException(404, "There is no user '" + id + "'");
-        }
+        return done(call, store.setAdministrator(id, call.request().json().optionalBool("administrator", false)));
+    }
+
+    private Response endSessions(AccountCall call) throws AccountException, SQLException {
+        store.removeSessions(existing(call));
         return Responses.done();
     }
 
-    private Response remove(AccountCall call) throws AccountException, SQLException {
+    private Response lock(AccountCall call) throws AccountException, SQLException {
         String id = call.parameter("user");
-        if (!store.removeUser(id)) {
-            throw new AccountException(404, "There is no user '" + id + "'");
+        if (call.caller().actor().equals(id)) {
+            throw new AccountException(409, "You cannot lock your own account");
+        }
+        return done(call, store.lock(id));
+    }
+
+    private Response unlock(AccountCall call) throws AccountException, SQLException {
+        return done(call, store.unlock(call.parameter("user"), true));
+    }
+
+    private Response remove(AccountCall call) throws AccountException, SQLException {
+        List<String> owned = store.removeUser(existing(call));
+        if (!owned.isEmpty()) {
+            throw new AccountException(409, "The user is the only owner of '" + String.join("', '", owned)
+                    + "'; appoint another first, or lock the account");
         }
         return Responses.done();
     }
@@ -178,14 +217,17 @@ final class UserRoutes {
         for (Member member : store.memberships()) {
             tenants.computeIfAbsent(member.userId(), id -> new ArrayList<>()).add(tenant(member));
         }
-        return Responses.list("users", store.users(), user -> json(user).with("tenants",
-                new JsonArray(tenants.getOrDefault(user.id(), List.of()))));
+        Map<String, List<JsonValue>> hosts = new HashMap<>();
+        for (Host host : documents.hosts(null)) {
+            hosts.computeIfAbsent(host.userId(), id -> new ArrayList<>()).add(tenant(host));
+        }
+        return Responses.list("users", store.users(), user -> json(user).with("locked", JsonValue.of(user.locked()))
+                .with("tenants", new JsonArray(tenants.getOrDefault(user.id(), List.of())))
+                .with("guestOf", new JsonArray(hosts.getOrDefault(user.id(), List.of()))));
     }
 
     private Response me(User user) throws SQLException {
-        List<JsonValue> hosts = documents.hosts(user.id()).stream().<JsonValue>map(
-                tenant -> JsonObject.builder().put("id", tenant.getKey()).put("name", tenant.getValue()).build())
-                .toList();
+        List<JsonValue> hosts = documents.hosts(user.id()).stream().map(UserRoutes::tenant).toList();
         return Responses.ok(JsonObject.builder().put("user", json(user))
                 .put("tenants", new JsonArray(store.memberships(user.id()).stream().map(UserRoutes::tenant).toList()))
                 .put("guestOf", new JsonArray(hosts)));
@@ -194,7 +236,11 @@ final class UserRoutes {
     private Response rename(Request request, User user) throws ProtocolException, SQLException {
         String name = name(request.json().string("name"));
         store.setName(user.id(), name);
-        return me(new User(user.id(), name, user.email(), user.created(), user.administrator()));
+        return me(new User(user.id(), name, user.email(), user.created(), user.administrator(), user.locked()));
+    }
+
+    private static JsonValue tenant(Host host) {
+        return JsonObject.builder().put("id", host.tenantId()).put("name", host.tenantName()).build();
     }
 
     private static JsonValue tenant(Member member) {
@@ -293,8 +339,10 @@ final class UserRoutes {
 
     private CompletionStage<Response> verify(Request request, String email, String password, Verified next)
             throws AccountException, SQLException {
-        LoginThrottle.Attempt attempt = throttle.start(email, callers.address(request));
         Login login = store.login(email);
+        // Guesses count against one password, so that a reset restores all attempts, on every node.
+        LoginThrottle.Attempt attempt = throttle.start(
+                Secrets.hash(email + " " + (login == null ? null : login.password())), callers.address(request));
         return passwords.matches(password, login == null ? null : login.password())
                 .thenCompose(matches -> Responses.attemptLater(() -> {
                     if (login == null || !matches) {
@@ -328,7 +376,8 @@ final class UserRoutes {
         }
     }
 
-    private Response start(Request request, User user, int status) throws ProtocolException, SQLException {
+    private Response start(Request request, User user, int status)
+            throws AccountException, ProtocolException, SQLException {
         return respond(request, user, opened.start(request, user), status);
     }
 

@@ -8,7 +8,6 @@ import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.storage.DocumentKey;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,25 +22,11 @@ public final class ConnectedClients implements ServerMonitor {
         }
     }
 
-    private static final int MAX_NAMES = 10_000;
-
     private final Map<DocumentKey, Map<String, Connection>> documents = new ConcurrentHashMap<>();
-    /* The users of the latest connections, also after these have ended. */
-    private final Map<String, String> names = new LinkedHashMap<>() {
-        private static final long serialVersionUID = 1L;
-
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<String, String> eldest) {
-            return size() > MAX_NAMES;
-        }
-    };
 
     @Override
     public void joined(DocumentKey document, String clientId, Client client) {
         Connection connection = new Connection(document, clientId, client, System.currentTimeMillis());
-        synchronized (names) {
-            names.put(clientId, userName(client.user()));
-        }
         documents.compute(document, (key, known) -> {
             Map<String, Connection> all = known == null ? new ConcurrentHashMap<>() : known;
             all.put(clientId, connection);
@@ -57,14 +42,8 @@ public final class ConnectedClients implements ServerMonitor {
         });
     }
 
-    /** Returns the name of the user of a connection, or an empty text if it is not known any more. */
-    String userName(String clientId) {
-        synchronized (names) {
-            return names.getOrDefault(clientId, "");
-        }
-    }
-
-    private static String userName(JsonObject user) {
+    /** Returns the name in the claim {@code user} of a token, or else its id. */
+    static String userName(JsonObject user) {
         return user.get("name") instanceof JsonString name ? name.value()
                 : user.get("id") instanceof JsonString id ? id.value() : "";
     }

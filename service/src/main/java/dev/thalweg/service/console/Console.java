@@ -54,7 +54,7 @@ public final class Console implements AutoCloseable {
     public Console(Accounts accounts, ManagedStore store, Set<String> configured) {
         this.accounts = accounts;
         documents = new OpenDocuments(store);
-        ofDocuments = new DocumentRoutes(accounts, store, documents, clients, connections);
+        ofDocuments = new DocumentRoutes(accounts, store, documents, connections);
         routes = new ConsoleRoutes(accounts, store, Set.copyOf(configured), activity, clients, connections,
                 ofDocuments, localFirst);
     }

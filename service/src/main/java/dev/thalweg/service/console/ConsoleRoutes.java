@@ -13,6 +13,7 @@ import dev.thalweg.server.http.internal.route.DeclaredRoutes;
 import dev.thalweg.server.http.internal.route.Match;
 import dev.thalweg.server.http.internal.route.Route;
 import dev.thalweg.server.http.internal.route.RouteTable;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.accounts.AccountException;
@@ -24,7 +25,6 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -91,8 +91,8 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
             Response response = match.handler().respond(new ConsoleCall(request, permissions, match));
             if (match.route().audited()) {
                 Map<String, String> details = new LinkedHashMap<>(match.parameters());
-                details.put("address", request.client());
-                Logs.audit(permissions.actor(), request.method().toLowerCase(Locale.ROOT), details);
+                details.put("address", permissions.address());
+                Logs.audit(permissions.actor(), details.containsKey("client") ? "close connection" : "delete", details);
             }
             return response;
         } catch (StoreException e) {
@@ -137,11 +137,18 @@ final class ConsoleRoutes implements ManagementRoutes, DeclaredRoutes {
                 connections.ofTenants(permissions.administrator() ? null : names(permissions).keySet()));
     }
 
-    private Response findLocalFirst(ConsoleCall call) throws SQLException, StoreException {
+    private Response findLocalFirst(ConsoleCall call) throws ProtocolException, SQLException, StoreException {
         Map<String, String> query = call.request().query();
         String tenant = query.getOrDefault("tenant", "");
-        return Response.json(200, localFirst.find(names(call.permissions()).keySet().stream()
-                .filter(id -> tenant.isEmpty() || id.equals(tenant)).toList(), query.getOrDefault("text", "").strip()));
+        List<String> tenants = names(call.permissions()).keySet().stream()
+                .filter(id -> tenant.isEmpty() || id.equals(tenant)).toList();
+        String after = query.get("after");
+        try {
+            return Response.json(200, localFirst.find(tenants, query.getOrDefault("text", "").strip(),
+                    after == null ? null : new DocumentKey(query.getOrDefault("in", ""), after)));
+        } catch (IllegalArgumentException e) {
+            throw new ProtocolException("in and after must be from the member 'next' of a page: " + e.getMessage());
+        }
     }
 
     private Response showLocalFirst(ConsoleCall call) throws AccountException, ProtocolException, StoreException {

@@ -7,9 +7,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
-import dev.thalweg.protocol.MessageBody;
 import dev.thalweg.protocol.Scopes;
-import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.server.ThalwegServer;
@@ -21,13 +19,11 @@ import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.http.internal.route.RouteTable;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
-import dev.thalweg.server.storage.LoggedMessage;
 import dev.thalweg.server.storage.ManagedStore;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.server.storage.Version;
 import dev.thalweg.service.accounts.AccountException;
 import dev.thalweg.service.accounts.Accounts;
-import dev.thalweg.service.copy.DocumentObject;
 import dev.thalweg.service.copy.StoredDocument;
 import dev.thalweg.storage.GitCommit;
 import java.sql.SQLException;
@@ -44,29 +40,20 @@ final class DocumentRoutes {
     private static final System.Logger LOG = SafeLog.of(DocumentRoutes.class);
     private static final int DISCONNECT_SECONDS = 10;
     private static final int HISTORY_SECONDS = 25;
-    private static final int OPERATIONS = 100;
-    private static final int PAGE_CHARACTERS = 4 * 1024 * 1024;
     private static final int SUMMARIES = 200;
-    /* Longer texts are cut, so that the page remains usable. */
     private static final int DELETE_SECONDS = 25;
-    private static final int MAX_OPERATION = 4_000;
-    private static final int MAX_VALUE = 300_000;
-    private static final int MAX_CONTENTS = 2_000_000;
 
     private final Accounts accounts;
     private final ManagedStore store;
     private final OpenDocuments opened;
-    private final ConnectedClients clients;
     private final Connections connections;
     private volatile @Nullable ThalwegServer server;
 
-    DocumentRoutes(Accounts accounts, ManagedStore store, OpenDocuments opened, ConnectedClients clients,
-            Connections connections) {
+    DocumentRoutes(Accounts accounts, ManagedStore store, OpenDocuments opened, Connections connections) {
         this.accounts = accounts;
         this.connections = connections;
         this.store = store;
         this.opened = opened;
-        this.clients = clients;
     }
 
     /** Called when the service has started. */
@@ -88,8 +75,7 @@ final class DocumentRoutes {
                 .add("GET", document + "/history/changes", TENANT_ADMIN,
                         call -> history(call, HistoryRequest.CHANGES, "from", "to"))
                 .add("GET", document + "/summaries", TENANT_ADMIN, call -> summaries(call.document()))
-                .add("GET", document + "/summaries/{summary}", TENANT_ADMIN,
-                        call -> summary(call.document(), call.match().parameter("summary")));
+                .add("GET", document + "/summaries/{summary}", TENANT_ADMIN, this::summary);
     }
 
     private DocumentStore.Header existing(DocumentKey document) throws AccountException, StoreException {
@@ -116,17 +102,22 @@ final class DocumentRoutes {
         DocumentStore.Header header = existing(call.document());
         return ConsoleRoutes.number(call.request(), "known", -1) == header.headSequenceNumber()
                 ? Response.json(200, JsonObject.of("sequenceNumber", JsonValue.of(header.headSequenceNumber())))
-                : Response.json(200, contents(call.document(), header));
+                : Response.json(200, contents(call.document(), header, whole(call)));
     }
 
-    private Response summary(DocumentKey document, String id)
-            throws AccountException, ProtocolException, StoreException {
+    private static boolean whole(ConsoleCall call) {
+        return "true".equals(call.request().query().get("whole"));
+    }
+
+    private Response summary(ConsoleCall call) throws AccountException, ProtocolException, StoreException {
+        DocumentKey document = call.document();
+        String id = call.match().parameter("summary");
         existing(document);
         if (!(store.object(document, id) instanceof GitCommit)) {
             throw new AccountException(404, "There is no summary '" + id + "'");
         }
         try (StoredDocument then = StoredDocument.summary(store, document, id)) {
-            return Response.json(200, contents(then));
+            return Response.json(200, Contents.of(then, whole(call)));
         }
     }
 
@@ -228,68 +219,25 @@ final class DocumentRoutes {
         }
     }
 
-    private JsonObject contents(DocumentKey document, DocumentStore.Header header)
+    private JsonObject contents(DocumentKey document, DocumentStore.Header header, boolean whole)
             throws AccountException, ProtocolException, StoreException {
         try {
-            return opened.read(document, DocumentRoutes::contents);
+            return opened.read(document, current -> Contents.of(current, whole));
         } catch (ProtocolException e) {
-            return json(header.headSequenceNumber(), List.of(StoredDocument.files(store, document)))
+            return Contents.of(header.headSequenceNumber(), List.of(StoredDocument.files(store, document)))
                     .with("problem", JsonValue.of(String.valueOf(e.getMessage())));
         } catch (IllegalArgumentException e) {
             throw new AccountException(404, "The document '" + document.documentId() + "' was deleted");
         }
     }
 
-    private static JsonObject contents(StoredDocument document) {
-        return json(document.container().sequenceNumber(), document.objects());
-    }
-
-    /** Returns the contents of a document. Long values are cut. */
-    static JsonObject json(int sequenceNumber, List<DocumentObject> all) {
-        List<JsonValue> objects = new ArrayList<>();
-        int left = MAX_CONTENTS;
-        for (DocumentObject object : all) {
-            JsonObject.Builder json = JsonObject.builder().put("name", object.name()).put("path", object.path())
-                    .put("type", object.type()).put("known", object.known());
-            String text = object.value().toJson();
-            int limit = Math.min(left, MAX_VALUE);
-            objects.add(text.length() <= limit ? json.put("value", object.value()).build()
-                    : json.put("start", text.substring(0, limit)).put("length", text.length()).build());
-            left -= Math.min(text.length(), limit);
-        }
-        return JsonObject.of("sequenceNumber", JsonValue.of(sequenceNumber), "objects",
-                new JsonArray(objects));
-    }
-
     /* Returns the operations after a sequence number, or the last ones. */
     private Response operations(Request request, DocumentKey document)
             throws AccountException, ProtocolException, StoreException {
         int head = existing(document).headSequenceNumber();
-        int after = (int) ConsoleRoutes.number(request, "after", Math.max(0, head - OPERATIONS));
-        List<JsonValue> operations = new ArrayList<>();
-        for (LoggedMessage message : store.page(document, Math.max(after, head - OPERATIONS), head + 1, OPERATIONS,
-                PAGE_CHARACTERS)) {
-            operations.add(json(message));
-        }
-        return Response.json(200, JsonObject.of("operations", new JsonArray(operations)));
-    }
-
-    private JsonObject json(LoggedMessage logged) throws ProtocolException {
-        SequencedMessage message = logged.read();
-        JsonObject.Builder json = JsonObject.builder().put("sequenceNumber", message.sequenceNumber())
-                .put("type", message.type().wireName()).put("time", message.timestamp())
-                .put("length", logged.json().length());
-        String clientId = message.clientId();
-        switch (message.body()) {
-            case MessageBody.Join join -> clientId = join.clientId();
-            case MessageBody.Leave leave -> clientId = leave.clientId();
-            case MessageBody.Op operation when logged.json().length() <= MAX_OPERATION ->
-                    json.put("contents", operation.contents());
-            default -> {
-            }
-        }
-        return clientId == null ? json.build()
-                : json.put("client", clientId).put("user", clients.userName(clientId)).build();
+        int after = (int) ConsoleRoutes.number(request, "after", Math.max(0, head - Operations.PAGE));
+        int before = (int) ConsoleRoutes.number(request, "before", head + 1);
+        return Response.json(200, Operations.read(store, document, after, before));
     }
 
     private Response summaries(DocumentKey document) throws AccountException, ProtocolException, StoreException {

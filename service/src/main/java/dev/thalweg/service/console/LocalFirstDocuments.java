@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the local-first documents of a service from its journal, with the same code as replicas. Blocks. */
 final class LocalFirstDocuments {
-    private static final int RESULTS = 200;
+    private static final int RESULTS = 50;
+    private static final int NAMES = 10_000;
     private static final int PAGE = 100;
     private static final int LIMIT_SECONDS = 30;
 
@@ -64,24 +65,41 @@ final class LocalFirstDocuments {
         }
     }
 
-    /** Returns the first documents whose ids contain a text. */
-    JsonObject find(List<String> tenants, String text) throws StoreException {
+    /**
+     * Returns a page of the documents whose ids contain a text, as {@link DocumentSearch} does.
+     *
+     * @param tenants sorted
+     * @param last the last document of the previous page, or null
+     */
+    JsonObject find(List<String> tenants, String text, @Nullable DocumentKey last) throws StoreException {
         Journal open = journal;
         List<JsonValue> found = new ArrayList<>();
-        if (open == null) {
-            return JsonObject.of("documents", new JsonArray(found));
-        }
         String wanted = text.toLowerCase(Locale.ROOT);
         for (String tenant : tenants) {
+            int order = last == null ? 1 : tenant.compareTo(last.tenantId());
             String prefix = tenant + "/";
-            for (String stream : this.<List<String>>ask(outcome -> open.streams(prefix, outcome))) {
-                String id = stream.substring(prefix.length());
-                if (found.size() < RESULTS && id.toLowerCase(Locale.ROOT).contains(wanted)) {
-                    found.add(JsonObject.of("tenant", JsonValue.of(tenant), "id", JsonValue.of(id)));
+            String after = last != null && order == 0 ? prefix + last.documentId() : "";
+            for (boolean more = order >= 0; open != null && more;) {
+                List<String> page = names(open, prefix, after);
+                for (String stream : page) {
+                    after = stream;
+                    String id = stream.substring(prefix.length());
+                    if (id.toLowerCase(Locale.ROOT).contains(wanted)) {
+                        found.add(JsonObject.of("tenant", JsonValue.of(tenant), "id", JsonValue.of(id)));
+                    }
+                    if (found.size() == RESULTS) {
+                        return JsonObject.of("documents", new JsonArray(found), "next",
+                                JsonObject.of("in", JsonValue.of(tenant), "after", JsonValue.of(id)));
+                    }
                 }
+                more = page.size() == NAMES;
             }
         }
         return JsonObject.of("documents", new JsonArray(found));
+    }
+
+    private List<String> names(Journal open, String prefix, String after) throws StoreException {
+        return ask(outcome -> open.streams(prefix, after, NAMES, outcome));
     }
 
     /**
@@ -114,7 +132,7 @@ final class LocalFirstDocuments {
                 last = entry.version();
             }
         } while (!page.isEmpty());
-        return DocumentRoutes.json(last, objects(records));
+        return Contents.of(last, objects(records));
     }
 
     private static void add(@Nullable JournalEntry entry, List<byte[]> records) {

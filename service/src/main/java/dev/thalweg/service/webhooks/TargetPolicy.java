@@ -18,6 +18,7 @@ import java.util.stream.Stream;
  */
 final class TargetPolicy {
     private static final int MAX_URL = 2000;
+    private static final String UNLESS = "; the operator can permit that with --webhook-internal";
     /* The IANA IPv4 Special-Purpose Address Registry, and multicast. */
     private static final List<IpSubnetFilterRule> SPECIAL_IPV4 = rules("0.0.0.0/8", "10.0.0.0/8", "100.64.0.0/10",
             "127.0.0.0/8", "169.254.0.0/16", "172.16.0.0/12", "192.0.0.0/24", "192.0.2.0/24", "192.31.196.0/24",
@@ -58,7 +59,8 @@ final class TargetPolicy {
         }
         boolean https = "https".equalsIgnoreCase(url.getScheme());
         if (!https && !(internal && "http".equalsIgnoreCase(url.getScheme()))) {
-            throw new ProtocolException("url must begin with https://, was '" + text + "'");
+            throw new ProtocolException("url must begin with https://, was '" + text + "'"
+                    + ("http".equalsIgnoreCase(url.getScheme()) ? UNLESS : ""));
         }
         if (url.getHost() == null || url.getRawUserInfo() != null || url.getRawFragment() != null
                 || text.length() > MAX_URL || url.getPort() == 0 || url.getPort() > 65_535) {
@@ -89,7 +91,7 @@ final class TargetPolicy {
         for (InetAddress address : all) {
             if (!internal && !isPublic(address)) {
                 // Without the address: it would tell tenants about the operator's network.
-                throw new UnknownHostException("The host '" + host + "' has an address that is not public");
+                throw new UnknownHostException("The host '" + host + "' has an address that is not public" + UNLESS);
             }
         }
         return List.of(all);

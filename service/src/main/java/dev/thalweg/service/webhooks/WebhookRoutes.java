@@ -19,7 +19,6 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -73,7 +72,8 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
     }
 
     private Response webhooks(Call call) throws SQLException {
-        return list("webhooks", store.webhooks(call.tenantId), WebhookRoutes::json);
+        return Response.json(200, JsonObject.of("webhooks",
+                new JsonArray(store.webhooks(call.tenantId).stream().<JsonValue>map(WebhookRoutes::json).toList())));
     }
 
     /* Returns the webhook in the path, if it belongs to the tenant. */
@@ -101,7 +101,7 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
 
     private Response repeat(Call call) throws AccountException, SQLException {
         String event = call.match.parameter("event");
-        if (!store.repeat(webhook(call).id(), event, clock.getAsLong())) {
+        if (!store.repeat(requireEnabled(webhook(call)).id(), event, clock.getAsLong())) {
             throw new AccountException(404, "There is no delivery '" + event + "'");
         }
         return done();
@@ -110,11 +110,6 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
     private Response done() {
         changed.run();
         return Response.json(200, JsonObject.EMPTY);
-    }
-
-    private static <T> Response list(String name, List<T> all, Function<T, JsonObject> json) {
-        return Response.json(200, JsonObject.of(name,
-                new JsonArray(all.stream().map(json).map(JsonValue.class::cast).toList())));
     }
 
     private static JsonObject json(Webhook webhook) {
@@ -171,10 +166,15 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
         return Response.json(200, json(after == null ? webhook : after));
     }
 
-    private Response test(Webhook webhook) throws AccountException, SQLException {
+    private static Webhook requireEnabled(Webhook webhook) throws AccountException {
         if (webhook.disabled() != null) {
             throw new AccountException(409, "The webhook is switched off: " + webhook.disabled());
         }
+        return webhook;
+    }
+
+    private Response test(Webhook webhook) throws AccountException, SQLException {
+        requireEnabled(webhook);
         long now = clock.getAsLong();
         String payload = Event.payload(EventType.TEST, now,
                 JsonObject.of("tenant", JsonValue.of(webhook.tenantId()), "webhook", JsonValue.of(webhook.id())));
@@ -192,7 +192,14 @@ final class WebhookRoutes implements TenantEndpoint, DeclaredRoutes {
             throw new ProtocolException("before must be a time in milliseconds and failed true or false, were '"
                     + before + "' and '" + state + "'");
         }
-        return list("deliveries", store.deliveries(webhook.id(), Long.parseLong(before), state.equals("true"),
-                MAX_DELIVERIES), WebhookRoutes::json);
+        List<Delivery> found = store.deliveries(webhook.id(), Long.parseLong(before), request.query().get("after"),
+                state.equals("true"), MAX_DELIVERIES + 1);
+        JsonObject.Builder body = JsonObject.builder().put("deliveries",
+                new JsonArray(found.stream().limit(MAX_DELIVERIES).<JsonValue>map(WebhookRoutes::json).toList()));
+        if (found.size() > MAX_DELIVERIES) {
+            Delivery last = found.get(MAX_DELIVERIES - 1);
+            body.put("next", JsonObject.builder().put("before", last.created()).put("after", last.eventId()).build());
+        }
+        return Response.json(200, body.build());
     }
 }

@@ -131,13 +131,15 @@ final class WebhookStore {
      * Returns deliveries of a webhook, the latest first.
      *
      * @param before returns only those created before
+     * @param after the id of an event, or null; also returns those created at that very time that follow it
      * @param failed returns only those whose last attempt failed
      */
-    List<Delivery> deliveries(String webhookId, long before, boolean failed, int limit) throws SQLException {
+    List<Delivery> deliveries(String webhookId, long before, @Nullable String after, boolean failed, int limit)
+            throws SQLException {
         return database.run(work -> work.list(WebhookStore::delivery, "SELECT " + DELIVERY
-                + " FROM account_webhook_delivery WHERE webhook_id = ? AND created < ?"
-                + (failed ? " AND error IS NOT NULL" : "") + " ORDER BY created DESC, event_id LIMIT ?", webhookId,
-                before, limit));
+                + " FROM account_webhook_delivery WHERE webhook_id = ? AND created <= ?"
+                + " AND (created < ? OR event_id > CAST(? AS TEXT))" + (failed ? " AND error IS NOT NULL" : "")
+                + " ORDER BY created DESC, event_id LIMIT ?", webhookId, before, before, after, limit));
     }
 
     /** Sends a delivery again, however often it was sent before. Returns false if it does not exist. */

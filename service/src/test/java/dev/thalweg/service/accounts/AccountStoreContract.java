@@ -8,6 +8,7 @@ import dev.thalweg.service.accounts.AccountStore.Added;
 import dev.thalweg.service.accounts.AccountStore.Changed;
 import dev.thalweg.service.accounts.AccountStore.Identity;
 import dev.thalweg.service.accounts.AccountStore.Invitation;
+import dev.thalweg.service.accounts.AccountStore.Issuer;
 import dev.thalweg.service.accounts.AccountStore.Login;
 import dev.thalweg.service.accounts.AccountStore.Member;
 import dev.thalweg.service.accounts.AccountStore.Session;
@@ -22,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import javax.sql.DataSource;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -89,9 +91,9 @@ abstract class AccountStoreContract {
         assertThat(store.user(new Identity("gitlab", "7"))).isNull();
         assertThat(store.replacePassword(new Login(ADA, "hash"), "other", "")).isTrue();
         assertThat(store.login("ada@example.org")).isEqualTo(new Login(ADA, "other"));
-        assertThat(store.removeUser("u2")).isTrue();
+        assertThat(store.removeUser("u2")).isEmpty();
         assertThat(store.user(new Identity("github", "7"))).isNull();
-        assertThat(store.removeUser("u2")).isFalse();
+        assertThat(store.users()).containsExactly(ADA);
     }
 
     @Test
@@ -128,7 +130,7 @@ abstract class AccountStoreContract {
         assertThat(store.hasAdministrator()).isFalse();
         User other = new User("u9", "Other", "ada@example.org", 15);
         assertThat(store.useCode("code", other, "new", 15))
-                .isEqualTo(new User("u1", "Ada", "ada@example.org", 5, true));
+                .isEqualTo(new User("u1", "Ada", "ada@example.org", 5, true, false));
         assertThat(store.useCode("code", BOB, "new", 15)).isNull();
         assertThat(store.hasAdministrator()).isTrue();
         assertThat(store.login("ada@example.org")).extracting(Login::password).isEqualTo("new");
@@ -204,7 +206,7 @@ abstract class AccountStoreContract {
         assertThat(store.changeMember("acme", "u2", Role.MEMBER, Role.OWNER)).isEqualTo(Changed.MISSING);
         assertThat(store.changeMember("acme", "u2", Role.VIEWER, Role.OWNER)).isEqualTo(Changed.OK);
         assertThat(store.changeMember("acme", "u1", Role.OWNER, null)).isEqualTo(Changed.OK);
-        assertThat(store.members("acme")).containsExactly(new Member("acme", "Acme", "u2", "Bob", Role.OWNER));
+        assertThat(store.members("acme")).containsExactly(new Member("acme", "Acme", "u2", "Bob", null, Role.OWNER));
     }
 
     @Test
@@ -223,14 +225,107 @@ abstract class AccountStoreContract {
         }
     }
 
+    private static Invitation invitation(String id, String tenantId, Role role, @Nullable Issuer issuer) {
+        return new Invitation(id, tenantId, role, 100, null, issuer);
+    }
+
+    /* Adds an invitation to acme whose id and hash are the same. */
+    private void invite(String id, Role role, @Nullable Issuer issuer) throws SQLException {
+        assertThat(store.addInvitation(invitation(id, "acme", role, issuer), id)).isTrue();
+    }
+
+    private List<String> invitations() throws SQLException {
+        return store.invitations("acme", 50).stream().map(Invitation::id).toList();
+    }
+
+    /* Makes Ada and Bob owners of acme. */
+    private void addOwners() throws SQLException {
+        addUsers();
+        store.addTenant(ACME);
+        store.addMember("acme", "u1", Role.OWNER);
+        store.addMember("acme", "u2", Role.OWNER);
+    }
+
+    @Test
+    void anInvitationEndsForGoodWithTheRightToIssueIt() throws SQLException {
+        addOwners();
+        Issuer bob = new Issuer("u2", "Bob");
+        invite("ada's", Role.ADMIN, new Issuer("u1", "Ada"));
+        invite("bob's admin", Role.ADMIN, bob);
+        invite("bob's member", Role.MEMBER, bob);
+        invite("key's", Role.OWNER, Issuer.KEY);
+        invite("old admin", Role.ADMIN, null);
+        invite("old viewer", Role.VIEWER, null);
+        assertThat(store.invitations("acme", 50)).extracting(Invitation::issuer)
+                .containsOnly(new Issuer("u1", "Ada"), bob, Issuer.KEY, null);
+
+        store.changeMember("acme", "u2", Role.OWNER, Role.ADMIN);
+        assertThat(invitations()).containsOnly("ada's", "bob's member", "key's", "old viewer");
+        store.changeMember("acme", "u2", Role.ADMIN, null);
+        assertThat(store.addInvitation(invitation("late", "acme", Role.MEMBER, bob), "late")).isFalse();
+        store.addMember("acme", "u2", Role.OWNER);
+
+        assertThat(invitations()).containsOnly("ada's", "key's");
+        assertThat(store.accept("bob's member", "u2", 50)).isNull();
+    }
+
+    @Test
+    void anAdministratorsInvitationsEndWithTheirRightsALockOrTheirAccount() throws SQLException {
+        addUsers();
+        store.addTenant(ACME);
+        for (String loss : List.of("rights", "lock", "account")) {
+            store.setAdministrator("u2", true);
+            invite("own", Role.OWNER, new Issuer("u2", "Bob"));
+            invite("old", Role.OWNER, null);
+            store.lock("u1");
+            assertThat(invitations()).as("after a user without rights was locked").hasSize(2);
+            switch (loss) {
+                case "rights" -> store.setAdministrator("u2", false);
+                case "lock" -> store.lock("u2");
+                default -> store.removeUser("u2");
+            }
+            store.unlock("u2", true);
+            store.setAdministrator("u2", true);
+            assertThat(invitations()).as(loss).isEmpty();
+        }
+    }
+
+    @Test
+    void refusesAnInvitationWhoseIssuerAnEarlierReleaseHasRemoved() throws SQLException {
+        addOwners();
+        invite("kept", Role.MEMBER, new Issuer("u2", "Bob"));
+        Database.open(source).run(work -> work.update("DELETE FROM account_member WHERE user_id = 'u2'"));
+        assertThat(invitations()).isEmpty();
+        assertThat(store.accept("kept", "u2", 50)).isNull();
+    }
+
+    @Test
+    void theOnlyOwnerOfATenantIsNotRemoved() throws SQLException {
+        addOwners();
+        assertThat(store.removeUser("u2")).isEmpty();
+        assertThat(store.removeUser("u1")).containsExactly("acme");
+        assertThat(store.role("acme", "u1")).isEqualTo(Role.OWNER);
+    }
+
+    @Test
+    void aSessionThatStartsDuringALockNeverCounts() throws SQLException {
+        addUsers();
+        store.lock("u1");
+        store.addSession(new Session("s1", "u1", "Firefox", 10, 100), "h1");
+        assertThat(store.session("h1", 50)).isNull();
+        store.unlock("u1", true);
+        assertThat(store.session("h1", 50)).isNull();
+        assertThat(store.login("ada@example.org")).isEqualTo(new Login(ADA, "hash"));
+    }
+
     @Test
     void anInvitationIsUsedOnce() throws SQLException {
         addUsers();
         store.addTenant(ACME);
-        Invitation invitation = new Invitation("i1", "acme", Role.MEMBER, 100);
+        Invitation invitation = invitation("i1", "acme", Role.MEMBER, Issuer.KEY);
         assertThat(store.addInvitation(invitation, "h1")).isTrue();
-        assertThat(store.addInvitation(new Invitation("i2", "acme", Role.ADMIN, 100), "h2")).isTrue();
-        assertThat(store.addInvitation(new Invitation("i3", "none", Role.ADMIN, 100), "h3")).isFalse();
+        assertThat(store.addInvitation(invitation("i2", "acme", Role.ADMIN, Issuer.KEY), "h2")).isTrue();
+        assertThat(store.addInvitation(invitation("i3", "none", Role.ADMIN, Issuer.KEY), "h3")).isFalse();
         assertThat(store.invitations("acme", 50)).hasSize(2).contains(invitation);
         assertThat(store.accept("h1", "u1", 50)).isEqualTo(invitation);
         assertThat(store.accept("h1", "u2", 50)).isNull();
@@ -249,7 +344,7 @@ abstract class AccountStoreContract {
         store.addTenant(ACME);
         store.addMember("acme", "u1", Role.ADMIN);
         for (int i = 1; i <= 3; i++) {
-            store.addInvitation(new Invitation("i" + i, "acme", Role.VIEWER, 100), "h" + i);
+            store.addInvitation(invitation("i" + i, "acme", Role.VIEWER, Issuer.KEY), "h" + i);
         }
         store.accept("h1", "u1", 50);
         assertThat(store.role("acme", "u1")).isEqualTo(Role.ADMIN);

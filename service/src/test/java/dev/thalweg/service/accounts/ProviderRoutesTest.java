@@ -158,6 +158,44 @@ class ProviderRoutesTest {
     }
 
     @Test
+    void aLockedUserCannotLogInWithAProvider() throws Exception {
+        String id = userName("oidc").substring("Ada Lovelace ".length());
+        Reply begun = begin("oidc");
+        String code = land(begun).get("login");
+        service.call("PUT", "/users/" + id + "/lock", TestService.ADMINISTRATOR, "").is(200);
+        complete(code, begun.text("ticket")).is(401);
+        assertThat(land(begin("oidc")).get("login-error")).startsWith("This account is locked");
+    }
+
+    /* Opens the accounts with one provider, and closes them. */
+    private void configure(LoginProvider only, Map<String, String> sameUsers) throws Exception {
+        Accounts.open(SqliteAccountStoreTest.sqlite(folder), AccountOptions.DEFAULT.withProxies(URI.create(PAGE), 0)
+                .withProviders(List.of(only), Set.of()).withSameUsers(sameUsers)).close();
+    }
+
+    private static LoginProvider openId(String name, String issuer) {
+        return new LoginProvider.OpenId(name, URI.create(issuer), TestProvider.CLIENT, TestProvider.SECRET);
+    }
+
+    @Test
+    void anotherIssuerNeedsAnotherNameOrAConfirmation() throws Exception {
+        String first = provider.address();
+        String second = first + "/second";
+        configure(openId("oidc", first + "/"), Map.of());
+        configure(openId("renamed", second), Map.of());
+        for (String name : List.of("oidc", "github")) {
+            assertThatThrownBy(() -> configure(openId(name, second), Map.of(name, first + "/third")))
+                    .hasMessageContainingAll("had the issuer " + first, "--login-same-users " + name + "=" + second);
+        }
+
+        configure(openId("oidc", second), Map.of("oidc", second + "/"));
+
+        configure(openId("oidc", second), Map.of());
+        assertThatThrownBy(() -> configure(openId("oidc", first), Map.of("oidc", second)))
+                .hasMessageContaining("had the issuer " + second);
+    }
+
+    @Test
     void newUsersNeedAnInvitationWhenRegistrationIsOff() throws Exception {
         service.close();
         open(false);

@@ -31,7 +31,8 @@ class TargetPolicyTest {
     void rejectsAddressesThatAreNotPublic(String address) {
         assertThatThrownBy(() -> policy(address).check("https://hooks.example.org/a"))
                 .isInstanceOf(ProtocolException.class)
-                .hasMessage("The host 'hooks.example.org' has an address that is not public");
+                .hasMessage("The host 'hooks.example.org' has an address that is not public; the operator can"
+                        + " permit that with --webhook-internal");
         assertThatThrownBy(() -> policy("192.0.1.1", address).check("https://hooks.example.org/a"))
                 .as("one of several").isInstanceOf(ProtocolException.class);
     }

@@ -220,6 +220,29 @@ class WebhooksTest {
 
     @Tag("slow")
     @Test
+    void listsDeliveriesOfOneMomentInPagesAndGivesThemUpInTime() throws Exception {
+        try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
+            service.stopClock();
+            receiver.status = 500;
+            String path = "/acme/webhooks/" + service.register(receiver.url("hooks.example.org")).string("id");
+            for (int i = 0; i < 103; i++) {
+                service.call("POST", path + "/test", "");
+            }
+            JsonObject next = service.call("GET", path + "/deliveries", "").object("next");
+            String rest = path + "/deliveries?before=" + next.get("before").toJson() + "&after=" + next.string("after");
+            assertThat(service.call("GET", rest, "").array("deliveries").values()).hasSize(3);
+            assertThat(service.call("GET", rest, "").has("next")).isFalse();
+
+            service.advance(WebhookService.OPTIONS.retryTime());
+
+            await().untilAsserted(() -> assertThat(service.call("GET", rest, "").array("deliveries").values())
+                    .allSatisfy(delivery -> assertThat(delivery.toJson())
+                            .contains("\"state\":\"failed\"", "\"attempts\":2").doesNotContain("nextAttempt")));
+        }
+    }
+
+    @Tag("slow")
+    @Test
     @Tag("deep")
     void switchesOffAWebhookThatFailsForDays() throws Exception {
         try (Receiver receiver = new Receiver(); WebhookService service = service(WebhookService.OPTIONS)) {
@@ -262,9 +285,9 @@ class WebhooksTest {
                     .contains("The host 'hooks.example.org' has an address that is not public");
             assertThat(receiver.calls()).isEmpty();
             assertThat(service.call("POST", "/acme/webhooks", "{'url':'https://hooks.example.org/'}").string("message"))
-                    .isEqualTo("The host 'hooks.example.org' has an address that is not public");
+                    .startsWith("The host 'hooks.example.org' has an address that is not public");
             assertThat(service.call("POST", "/acme/webhooks", "{'url':'http://hooks.example.org/'}").string("message"))
-                    .startsWith("url must begin with https://");
+                    .startsWith("url must begin with https://").endsWith("--webhook-internal");
         }
     }
 

@@ -20,7 +20,8 @@ public final class AccountTables {
             "account_tenant", "account_member", "account_invitation", "account_code", "account_webhook",
             "account_webhook_delivery", "account_webhook_service", "account_webhook_document", "account_secret",
             "account_document", "account_document_member", "account_document_invitation", "account_revision",
-            "account_revocation", "account_webhook_details", "account_webhook_local_first");
+            "account_revocation", "account_webhook_details", "account_webhook_local_first",
+            "account_invitation_issuer", "account_lock", "account_provider");
 
     private static final int BATCH = 1000;
 

@@ -31,6 +31,9 @@ final class AccountArguments {
             + SECRET + "NAME, in upper case.")
     private Map<String, String> providers = Map.of();
 
+    @Option(names = "--login-same-users", paramLabel = "NAME=ISSUER", description = "Confirms that every user of a login provider has the same subject at its new issuer, and keeps the account; may be repeated.")
+    private Map<String, String> sameUsers = Map.of();
+
     @Option(names = "--login-page", paramLabel = "URL", description = "A page to which users can return after that login, besides the console; may be repeated.")
     private List<URI> pages = List.of();
 
@@ -40,6 +43,11 @@ final class AccountArguments {
      */
     boolean configured(Map<String, String> environment) {
         return environment.get(KEY) != null || registration || !providers.isEmpty();
+    }
+
+    /** Returns whether the operator has said that other machines reach the service through a proxy. */
+    boolean isBehindProxy() {
+        return publicUrl != null || proxies > 0;
     }
 
     /**
@@ -55,7 +63,7 @@ final class AccountArguments {
             redirects.add(URI.create(ConsoleArguments.page(publicUrl.toString())));
         }
         return AccountOptions.DEFAULT.withRegistration(registration).withProxies(publicUrl, proxies)
-                .withAdministratorKey(environment.get(KEY)).withProviders(logins, redirects);
+                .withAdministratorKey(environment.get(KEY)).withProviders(logins, redirects).withSameUsers(sameUsers);
     }
 
     private static LoginProvider provider(String name, String client, Map<String, String> environment) {

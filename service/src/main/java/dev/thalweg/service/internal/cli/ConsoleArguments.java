@@ -79,16 +79,18 @@ final class ConsoleArguments {
     }
 
     /**
-     * Prints a link for the first administrator if there is none.
+     * Prints the address of the console, with a code for the first administrator if there is none.
      *
      * @param publicUrl the address of the service in browsers, or null if it is the other one
      */
     void printLink(@Nullable URI publicUrl, String address) throws SQLException {
-        if (accounts != null && !accounts.hasAdministrator()) {
-            System.out.println("Open this link within " + Accounts.CODE_TIME.toMinutes()
-                    + " minutes to administer the service: "
-                    + link(publicUrl == null ? address : publicUrl.toString(), accounts.newCode()));
+        if (accounts == null) {
+            return;
         }
+        String url = publicUrl == null ? address : publicUrl.toString();
+        System.out.println(accounts.hasAdministrator() ? "The console is at " + page(url)
+                : "Open this link within " + Accounts.CODE_TIME.toMinutes() + " minutes to administer the service: "
+                        + link(url, accounts.newCode()));
     }
 
     /** Returns the address of the console of a service. */

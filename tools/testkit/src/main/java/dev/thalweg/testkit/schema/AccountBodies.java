@@ -1,12 +1,12 @@
 package dev.thalweg.testkit.schema;
 
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Member;
@@ -27,6 +27,7 @@ final class AccountBodies {
     private static final Member ADMINISTRATOR = required("administrator", BOOLEAN,
             "Whether the user manages all tenants and users.");
     private static final JsonType OWN_TENANTS = object(ID, NAME, ROLE).list();
+    private static final Member EMAIL = optional("email", TEXT, "Only for admins and owners.");
 
     static final List<Definition> ALL = List.of(
             new Definition("Role", "What a user can do in a tenant. Each role includes the earlier ones.",
@@ -52,7 +53,9 @@ final class AccountBodies {
                     required("user", ref("Account"), ""))),
             new Definition("Account", "A user of the service.", object(ID, NAME,
                     optional("email", TEXT, "With which the user logs in."), CREATED, ADMINISTRATOR,
-                    optional("tenants", OWN_TENANTS, "Only in the list of all users."))),
+                    optional("tenants", OWN_TENANTS, "Only in the list of all users."),
+                    optional("guestOf", object(ID, NAME).list(), "Only in the list of all users."),
+                    optional("locked", BOOLEAN, "Only in the list of all users."))),
             new Definition("OwnAccount", "The user who sent the request.", object(required("user", ref("Account"), ""),
                     required("tenants", OWN_TENANTS, "With the user's role."),
                     optional("guestOf", object(ID, NAME).list(),
@@ -69,7 +72,8 @@ final class AccountBodies {
                     optional("link", TEXT, "A page of the console that uses it, if the service has a public URL."))),
             new Definition("PasswordReset", "A new password and the code that permits it.",
                     object(required("code", TEXT, ""), PASSWORD)),
-            new Definition("ResetAccount", "The account whose password was set.",
+            new Definition("CheckedCode", "A code that resets a password.", object(required("code", TEXT, ""))),
+            new Definition("ResetAccount", "The account whose password a code sets.",
                     object(required("email", TEXT, "With which the user logs in."))),
             new Definition("Sessions", "The sessions of a user.", object(required("sessions", object(ID,
                     required("client", TEXT, "The program that logged in."), CREATED, EXPIRES,
@@ -93,18 +97,23 @@ final class AccountBodies {
             new Definition("DocumentToken", "A document token.", object(required("token", TEXT, "A JWT."), EXPIRES,
                     ROLE, required("user", object(ID, NAME), ""))),
             new Definition("Members", "The members of a tenant.", object(
-                    required("members", object(ID, NAME, ROLE).list(), ""))),
+                    required("members", object(ID, NAME, ROLE, EMAIL).list(), ""))),
+            new Definition("Guests", "Roles in single documents, by user and document.", object(
+                    required("guests", object(ID, NAME, ROLE, EMAIL, required("document", TEXT, "")).list(), ""),
+                    required("complete", BOOLEAN, "False if there are more."))),
             new Definition("NewMember", "A user to add to a tenant.", object(
                     required("user", TEXT, "The id of the user."), ROLE)),
             new Definition("NewRole", "Another role.", object(ROLE)),
             new Definition("Invitation", "An invitation to a tenant or to one document.", object(ID, ROLE, EXPIRES,
                     optional("document", TEXT, "Missing for the whole tenant."),
+                    optional("issuer", object(optional("id", TEXT, "Missing for the administrator key."), NAME),
+                            "Missing if an earlier release has created the invitation."),
                     optional("invitation", TEXT, "The secret, only in the response to its creation."))),
             new Definition("NewInvitation", "An invitation to create.", object(ROLE,
                     optional("document", TEXT, "Invites a viewer or member to this document only."))),
             new Definition("DocumentMembers", "Who has access to a document, besides the members of its tenant.",
                     object(
-                            required("members", object(ID, NAME, ROLE).list(), ""),
+                            required("members", object(ID, NAME, ROLE, EMAIL).list(), ""),
                             required("invitations", ref("Invitation").list(), "Those that are still valid."),
                             optional("creator", object(ID, NAME),
                                     "Manages the members while they can edit in the tenant."))),

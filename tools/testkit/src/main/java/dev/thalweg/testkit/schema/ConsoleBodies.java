@@ -1,14 +1,14 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.object;
-import static dev.thalweg.testkit.schema.JsonType.optional;
-import static dev.thalweg.testkit.schema.JsonType.ref;
-import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
 import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
 import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.object;
+import static dev.thalweg.testkit.schema.JsonType.optional;
+import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.required;
 
 import dev.thalweg.testkit.schema.JsonType.Member;
 import java.util.List;
@@ -24,6 +24,8 @@ final class ConsoleBodies {
     private static final Member SILENT = optional("silentNodes", INTEGER,
             "The number of nodes whose connections are missing, because they did not respond.");
     private static final Member CLIENTS = required("clients", ref("ConnectedClient").list(), "");
+    private static final Member NEXT = optional("next", object(required("in", TEXT, ""), required("after", TEXT, "")),
+            "Parameters for the next results.");
 
     static final List<Definition> ALL = List.of(
             new Definition("Activity", "The load of the service.", object(required("samples", object(TIME, CONNECTED,
@@ -48,21 +50,20 @@ final class ConsoleBodies {
                     optional("localFirst", BOOLEAN, "True if the document is local-first."))),
             new Definition("ConnectedClients", "Connections.", object(CLIENTS, SILENT)),
             new Definition("FoundDocuments", "The results of a search.", object(required("documents",
-                    object(TENANT, ID, CREATED, SEQUENCE_NUMBER, CONNECTED).list(), ""),
-                    optional("next", object(required("in", TEXT, ""), required("after", TEXT, "")),
-                            "Parameters for the next results."))),
+                    object(TENANT, ID, CREATED, SEQUENCE_NUMBER, CONNECTED).list(), ""), NEXT)),
             new Definition("DocumentDetails", "A document and its clients.",
                     object(CREATED, SEQUENCE_NUMBER, CLIENTS, SILENT)),
             new Definition("Contents", "The objects of a document.", object(SEQUENCE_NUMBER, optional("objects",
                     object(required("name", TEXT, ""), required("path", TEXT, ""), required("type", TEXT, ""),
                             required("known", BOOLEAN, "Whether the service can read the type."),
-                            optional("value", ANY, "Absent if it is too long."),
+                            optional("value", ANY, "For a string, its text. Absent if it is too long."),
+                            optional("state", ANY, "The value with its formatting, intervals or types of nodes."),
                             optional("start", TEXT, "The beginning of a long value."),
                             optional("length", INTEGER, "The length of a long value.")).list(),
                     "Absent if the client knows them."),
                     optional("problem", TEXT, "Why the objects are the files of the last summary."))),
             new Definition("LocalFirstDocuments", "The results of a search.", object(required("documents",
-                    object(TENANT, ID).list(), ""))),
+                    object(TENANT, ID).list(), ""), NEXT)),
             new Definition("Operations", "Messages of a document.", object(required("operations", object(
                     SEQUENCE_NUMBER, required("type", ref("MessageType"), ""), TIME,
                     required("length", INTEGER, "Characters of the message."), optional("contents", ANY, ""),

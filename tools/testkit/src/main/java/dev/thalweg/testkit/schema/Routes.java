@@ -1,7 +1,7 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.ref;
 
 import dev.thalweg.testkit.schema.JsonType.Simple;
 import dev.thalweg.testkit.schema.Route.Access;
@@ -190,6 +190,8 @@ public final class Routes {
                 Map.of("state", "Identifies the login.", "code", "Identifies the user."), null, 303, null);
         post("/password-reset", "Sets a new password with a one-time code, and ends the user's sessions.",
                 "PasswordReset", 200, "ResetAccount");
+        post("/password-reset/account", "Returns whose password a code sets, without using it.", "CheckedCode", 200,
+                "ResetAccount");
         access = Access.USER;
         add("POST", "/logout", "Ends the session.", null, 200, EMPTY);
         get("/me", "Returns the user and their tenants.", "OwnAccount");
@@ -213,6 +215,7 @@ public final class Routes {
         get("/members", "Returns the members.", "Members");
         add("PATCH", "/members/{user}", "Changes the role of a member.", ref("NewRole"), 200, EMPTY);
         delete("/members/{user}", "Removes a member.");
+        get("/guests", "Returns the first 1000 roles that users have in single documents.", "Guests");
         get("/invitations", "Returns the invitations.", "Invitations");
         post("/invitations", "Creates an invitation.", "NewInvitation", 201, "Invitation");
         delete("/invitations/{invitation}", "Deletes an invitation.");
@@ -240,7 +243,8 @@ public final class Routes {
         add("POST", "/{webhook}/secret", "Replaces the secret.", null, 200, ref("WebhookSecret"));
         add("GET", "/{webhook}/deliveries", "Returns the latest 100 deliveries.",
                 Map.of("failed", "true to select those whose last attempt failed.", "before",
-                        "Selects those created before, in milliseconds since 1970."),
+                        "Selects those created before, in milliseconds since 1970.", "after",
+                        "From the member next of the previous page."),
                 null, 200, ref("Deliveries"));
         add("POST", "/{webhook}/deliveries/{event}", "Sends an event again.", null, 200, EMPTY);
     }
@@ -251,9 +255,15 @@ public final class Routes {
         post("/users", "Creates a user.", "Registration", 201, "Account");
         add("PATCH", "/users/{user}", "Appoints an administrator, or makes them a usual user.",
                 ref("AdministratorChange"), 200, EMPTY);
-        add("POST", "/users/{user}/password-reset", "Issues a code with which a user sets a new password.", null, 201,
-                ref("ResetCode"));
-        delete("/users/{user}", "Deletes a user.");
+        add("POST", "/users/{user}/password-reset", "Issues a code with which a user sets a new password. For a"
+                + " locked account, the body must be {\"unlock\":true}, which deletes its password and unlocks it.",
+                null,
+                201, ref("ResetCode"));
+        delete("/users/{user}/sessions", "Ends all sessions of a user.");
+        add("PUT", "/users/{user}/lock", "Locks an account, and ends its sessions, links and invitations.", null, 200,
+                EMPTY);
+        delete("/users/{user}/lock", "Unlocks an account.");
+        delete("/users/{user}", "Deletes a user who is not the only owner of a tenant.");
         get("/tenants", "Returns all tenants.", "Tenants");
         post("/tenants", "Creates a tenant.", "NewTenant", 201, "Tenant");
         add("POST", "/tenants/{tenant}/members", "Adds a user to a tenant.", ref("NewMember"), 201, EMPTY);
@@ -267,27 +277,30 @@ public final class Routes {
         get("/tenants", "Returns the tenants that the user manages.", "ManagedTenants");
         get("/tenants/{tenant}/usage", "Returns what a tenant has stored.", "Usage");
         get("/clients", "Returns at most 500 connections.", "ConnectedClients");
-        add("GET", "/documents", "Searches documents by their id.", Map.of("text", "A part of the id.", "tenant",
-                "Only documents of this tenant.", "in", "From the previous results.", "after",
-                "From the previous results."), null, 200, ref("FoundDocuments"));
+        Map<String, String> search = Map.of("text", "A part of the id.", "tenant", "Only documents of this tenant.",
+                "in", "From the previous results.", "after", "From the previous results.");
+        add("GET", "/documents", "Searches documents by their id.", search, null, 200, ref("FoundDocuments"));
         String document = "/documents/{tenant}/{document}";
         get(document, "Returns a document and its clients.", "DocumentDetails");
         delete(document, "Deletes a document.");
         delete(document + "/clients/{client}", "Closes a connection to a document of either kind.");
+        String whole = "true to receive long values without a cut.";
         add("GET", document + "/contents", "Returns the objects of a document.",
-                Map.of("known", "The sequence number of the contents that the client has."), null, 200,
+                Map.of("known", "The sequence number of the contents that the client has.", "whole", whole), null, 200,
                 ref("Contents"));
-        add("GET", document + "/operations", "Returns the last 100 messages of a document.",
-                Map.of("after", "Only those after this sequence number."), null, 200, ref("Operations"));
+        add("GET", document + "/operations", "Returns at most 100 messages of a document, by default the last ones.",
+                Map.of("after", "Selects the first ones after this sequence number.", "before",
+                        "Only those before this sequence number."),
+                null, 200, ref("Operations"));
         add("GET", document + "/history", "Returns editing periods of a document.",
                 Map.of("before", "The member next of the previous page."), null, 200, ref("HistoryPage"));
         add("GET", document + "/history/changes", "Returns the first edits between two points.",
                 Map.of("from", "Required: the earlier point.", "to", "Required: the later point."), null, 200,
                 ref("StoredEdits"));
         get(document + "/summaries", "Returns the summaries of a document.", "Summaries");
-        get(document + "/summaries/{summary}", "Returns the objects of a document in a summary.", "Contents");
-        add("GET", "/local-first", "Searches local-first documents by their id; returns at most 200.",
-                Map.of("text", "A part of the id.", "tenant", "Only documents of this tenant."), null, 200,
+        add("GET", document + "/summaries/{summary}", "Returns the objects of a document in a summary.",
+                Map.of("whole", whole), null, 200, ref("Contents"));
+        add("GET", "/local-first", "Searches local-first documents by their id.", search, null, 200,
                 ref("LocalFirstDocuments"));
         add("GET", "/local-first/{tenant}/{document}", "Returns the texts, lists or tables of a local-first document.",
                 Map.of("known", "The sequence number of the contents that the client has."), null, 200,

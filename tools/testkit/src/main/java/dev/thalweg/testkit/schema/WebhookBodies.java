@@ -1,13 +1,13 @@
 package dev.thalweg.testkit.schema;
 
+import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
+import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
+import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 import static dev.thalweg.testkit.schema.JsonType.constant;
 import static dev.thalweg.testkit.schema.JsonType.object;
 import static dev.thalweg.testkit.schema.JsonType.optional;
 import static dev.thalweg.testkit.schema.JsonType.ref;
 import static dev.thalweg.testkit.schema.JsonType.required;
-import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
-import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
-import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Either;
@@ -65,7 +65,9 @@ final class WebhookBodies {
                     optional("error", TEXT, "Why the last attempt failed."),
                     required("payload", TEXT, "The body of the request."))),
             new Definition("Deliveries", "The latest deliveries, the newest first.", object(
-                    required("deliveries", ref("Delivery").list(), ""))));
+                    required("deliveries", ref("Delivery").list(), ""),
+                    optional("next", object(required("before", INTEGER, ""), required("after", TEXT, "")),
+                            "Parameters for the next page. Missing on the last one."))));
 
     private WebhookBodies() {}
 
