@@ -232,7 +232,7 @@ export interface TextOptions extends SessionOptions, WaitOptions {
      * in Node.js. By default, it is only in memory.
      *
      * All tabs of a browser can use a database at the same time, but only one process can use a folder. A store keeps
-     * documents by tenant and name. It is not encrypted: use one for each user.
+     * documents by tenant, name and user. It is not encrypted. If the browser blocks site data, the document works only online.
      */
     readonly store?: string | undefined;
     /**
@@ -326,10 +326,12 @@ export class Session<Change = Edit | TableChange> {
     /**
      * Closes the session permanently. Pending edits are stored and sent before, for at most five seconds and not while
      * disconnected. All promises that are pending then reject. The document remains usable, but later edits are not stored.
-     * The promise rejects if there are edits that the server lacks and the store failed to write. Within the five seconds,
-     * it also waits until the session no longer uses its folder.
+     * The promise rejects if an edit is neither at the server nor in a store, unless {@link synced} has reported that. Within the
+     * five seconds, it also waits until the session no longer uses its folder.
+     *
+     * @param options with `discard`, it does not wait for the server, and gives up such edits without an error
      */
-    close(): Promise<void>;
+    close(options?: { readonly discard?: boolean | undefined }): Promise<void>;
     /**
      * Sets an ephemeral value, such as a cursor position, that all connected replicas receive. It is not persisted.
      *
@@ -450,7 +452,7 @@ export class Tables<Rows extends { [Name in keyof Rows]: object } = Record<strin
     names(): string[];
 }
 
-/** Rows by id. The latest value of each cell wins. Rows are copied when they are written and read. */
+/** Rows by id. Of concurrent writes of a cell, the one after the longer chain of edits wins. Rows are copied when they are written and read. */
 export class Table<R = Row> {
     private constructor();
     get(id: string): R | undefined;

@@ -153,7 +153,8 @@ export interface ClientOptions {
     readonly store?: string | undefined;
     /**
      * The id of the page's user. A token of another user then counts as an expired login, also after a reload. Without this
-     * option, a document keeps the user of its earlier tokens only while it has a store or unsent work.
+     * option, the first opening from a store waits for a token, and a document keeps the user of its earlier tokens only while it has
+     * a store or unsent work.
      */
     readonly userId?: string | undefined;
     /**
@@ -209,9 +210,9 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
      */
     readonly addMissing?: boolean;
     /**
-     * Makes {@link Container.undo} cover all data structures, also those that are created later or reached through handles,
-     * and makes the editors of its strings use the same steps. Outside of {@link Container.edit}, a text edit with an `origin`
-     * is recorded only if an `undoManager` of the text records that origin.
+     * Makes the editors of the document's strings use the steps of {@link Container.undo}, so that their keys also undo other
+     * edits. Outside of {@link Container.edit}, a text edit with an `origin` is then recorded only if an `undoManager` of the text
+     * records that origin.
      */
     readonly undoAll?: boolean | undefined;
     /**
@@ -224,8 +225,8 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
     /**
      * Keeps the document and its pending edits on this device: the name of a database in browsers, and a folder in Node.js. A
      * stored document opens without waiting for the service. The promise rejects with status 412 if the store has edits of
-     * this document for another service. A store is not encrypted: use one for each user. By default, it is
-     * {@link ClientOptions.store}.
+     * this document for another service. It opens only for its user, but it is not encrypted. By default, it is
+     * {@link ClientOptions.store}. Without a store, a browser's tab keeps the unsaved work across reloads.
      */
     readonly store?: string | undefined;
 }
@@ -364,12 +365,30 @@ export interface StoredChange {
     readonly after?: JsonValue;
 }
 
+/** What is restored. By default, that is all parts except comments. */
+export interface RestoreOptions extends WaitOptions {
+    /** The names of parts, or one field, row or text, such as the place of a {@link StoredChange}. */
+    readonly parts?: readonly string[] | readonly [Pick<StoredChange, "part" | "path" | "identifiers" | "structure">] | undefined;
+    /** The `digest` of a preview. The restore fails with the status 409 if it would now do anything else. */
+    readonly digest?: string | undefined;
+}
+
+/** What a restore would do. */
+export interface RestorePreview extends Pick<RestoreResult, "omitted" | "omissions"> {
+    /** In the order in which they would apply to the present state. */
+    readonly changes: readonly StoredChange[];
+    /** Stands for all this. */
+    readonly digest: string;
+}
+
 /** What a restore has done. */
 export interface RestoreResult {
     /** A point that includes its edit. */
     readonly sequenceNumber: number;
     /** Describes each thing that differs and was not restored. */
     readonly omitted: readonly string[];
+    /** The same as keys and arguments, one for each line. An earlier release of the service lacks it. */
+    readonly omissions?: readonly { readonly key: string; readonly arguments: readonly string[] }[];
     /** True if it has made no edit. An earlier release of the service does not tell. */
     readonly unchanged?: boolean;
 }
@@ -488,8 +507,10 @@ export class ThalwegClient {
      * The status 409 means that later edits change or repeat deleted content; the message names the first point that erases it.
      */
     eraseHistory(id: string, options?: WaitOptions & { readonly sequenceNumber?: number | undefined }): Promise<ErasureResult>;
-    /** Gives a document, or only some of its `parts`, the content that it had at a point. That is one edit by this user. */
-    restore(id: string, sequenceNumber: number, options?: WaitOptions & { readonly parts?: readonly string[] | undefined }): Promise<RestoreResult>;
+    /** Gives a document, some of its parts, or one field, row or text the content that it had at a point. That is one edit by this user. */
+    restore(id: string, sequenceNumber: number, options?: RestoreOptions): Promise<RestoreResult>;
+    /** Tells what {@link restore} would change and leave out. It needs the same rights, but runs no rule or hook. */
+    previewRestore(id: string, sequenceNumber: number, options?: RestoreOptions): Promise<RestorePreview>;
     /** Lists earlier versions of a document, latest first, at most 100: its summaries. */
     versions(id: string, options?: WaitOptions): Promise<DocumentVersion[]>;
     /**
@@ -622,7 +643,7 @@ export interface ReturnedWork<S extends ContainerSchema = ContainerSchema> {
     readonly edits: readonly UnsentEdit[];
     /** The reason for the first edit, such as the text of a rule. */
     readonly reason: string;
-    /** Deletes the work from the store. Does nothing without a store, or after the document was closed. */
+    /** Deletes the work from the store or the tab. Does nothing after the document was closed. */
     dismiss(): void;
 }
 
@@ -630,6 +651,9 @@ export interface ReturnedWork<S extends ContainerSchema = ContainerSchema> {
 export interface RejectedEdit {
     /** The text of the rule, for the author. */
     readonly reason: string;
+    /** If Thalweg has worded the reason, the name of the elements' text for it, and the values of that text. */
+    readonly key?: string;
+    readonly arguments?: readonly string[];
     /** The field that the rule has named. The check of the type names the part and path, like `header.amount`. */
     readonly field?: string;
     /** The code that the rule has named; `invalid-value` for a new value that the type cannot read, `unreadable-value` for an older one. */
@@ -744,10 +768,13 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     disconnect(): void;
     /**
      * Closes the document permanently. Pending edits are sent before, for at most five seconds and not while disconnected. All
-     * promises that are pending then reject. With a store, it rejects if neither the store nor the service has all edits.
-     * Without one, it resolves and logs a warning if edits are left; wait for {@link synced} to be sure of them.
+     * promises that are pending then reject. It rejects if an edit is neither at the service nor in a store, and neither a
+     * listener nor {@link synced} has reported that. The document is closed nevertheless, and the tab forgets its work. A draft
+     * and a detached document never reject.
+     *
+     * @param options with `discard`, it closes at once, and gives up such edits without an error
      */
-    close(): Promise<void>;
+    close(options?: { readonly discard?: boolean | undefined }): Promise<void>;
     readonly disposed: boolean;
     /** Whether edits throw, because the user may only read. Without a connection, the last known value. */
     readonly readOnly: boolean;
@@ -817,7 +844,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     /**
      * Resolves once the service has stored all local edits. Rejects if the document is closed or becomes read-only before, with
      * status 403 if the service rejects an edit, and while it refuses a blob that is in the store. A rejection that no listener
-     * and no waiting call has received makes the next call reject.
+     * and no waiting call has received makes the next call reject. So does an edit whose place another user has deleted, with
+     * status 409, unless a store or a listener for returned work has it.
      */
     synced(options?: WaitOptions): Promise<void>;
     /** Resolves once the {@link OpenOptions.store} has all local edits. Rejects if it fails, or if there is none. */
@@ -842,12 +870,12 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * Sets the listener for work that the service has rejected, or whose place another user has deleted. It is called once for
      * all edits that were pending together, when the service has decided on them, also for containers that replace this one.
      * With a store, each opening returns the work again until it is dismissed, and {@link onUnsentWork} receives it if this
-     * listener is not set. Without a store, set it before the edits are made.
+     * listener is not set. Without a store, the last 20 pieces of work wait for the first listener.
      */
     onReturnedWork(listener: (work: ReturnedWork<S>) => void): void;
     /**
      * Adds a listener for the same work, of which there can be any number. It receives all work that is not dismissed, oldest
-     * first: immediately, and whenever that changes. Without a store, work is collected from the first call on.
+     * first: immediately, and whenever that changes. Without a store, the tab keeps it across reloads until then.
      *
      * @returns a function that removes the listener
      */
@@ -887,8 +915,7 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
      * Undoes the latest edit of this client; a call of {@link edit} counts as one. What others have written since stays.
      *
      * Only for drafts and documents from {@link ThalwegClient.open} and {@link ThalwegClient.create}, which record the edits of
-     * maps, directories, cells, counters, OR-maps, strings, trees and matrices among the initial objects, or all of them
-     * with {@link OpenOptions.undoAll}.
+     * all maps, directories, cells, counters, OR-maps, strings, trees and matrices.
      *
      * @returns whether anything was undone
      */
@@ -897,6 +924,8 @@ export class Container<S extends ContainerSchema = ContainerSchema> implements E
     redo(): boolean;
     readonly canUndo: boolean;
     readonly canRedo: boolean;
+    /** What the latest {@link undo} or {@link redo} has done, and why it has skipped the rest. A step that cannot be undone at all leaves the stack. */
+    readonly undoOutcome: UndoOutcome;
     /** Writes a summary, or has the service write it if the document has rules. Only for clients in `summarizer` mode. */
     summarize(options?: WaitOptions): Promise<{ readonly handle: string; readonly sequenceNumber: number }>;
     /** Sends a message to all connected clients, or to one. Signals are neither ordered nor persisted. */
@@ -1400,6 +1429,8 @@ export class SharedCounterMap extends SharedOrMap {
     sequenced(key: string): number;
     /** @param amount a safe integer, negative to decrement */
     increment(key: string, amount: number): void;
+    /** Sets a count to 0. Concurrent increments are kept, and concurrent resets give 0. It neither adds nor removes the key. */
+    reset(key: string): void;
 }
 
 /** An OR-map of values. Concurrent writes of a key resolve by last writer wins (LWW). */
@@ -1605,7 +1636,8 @@ export class UndoRedoStackManager implements Emitter<{ changed: { canUndo: boole
     /** @param limit the maximum number of steps, by default 100 */
     constructor(container: Container<ContainerSchema>, limit?: number);
     /**
-     * Starts recording the edits that this client makes to a data structure.
+     * Starts recording the edits that this client makes to a data structure. The document's own undo, or another manager, then no
+     * longer records them.
      *
      * @returns a function that stops recording
      */

@@ -122,17 +122,14 @@ assert.throws(() => other.resume("Ada"), /client of this service/);
 assert.throws(() => other.client({ name: "Ada" }), /with an id/);
 console.log("refused");
 
-const { warn } = console;
-for (const offline of [false, true]) {
-    const warnings = [];
+for (const [offline, discard] of [[false, false], [true, false], [true, true]]) {
     const order = await ada.open("order", schema);
-    console.warn = (message) => warnings.push(message);
     if (offline) order.disconnect();
     order.initialObjects.votes.increment(1);
-    await order.close();
-    assert.match(warnings.join(), offline ? /last edits of document order may be lost/ : /^$/);
+    const outcome = await order.close({ discard }).then(() => "", (error) => error.message);
+    assert.match(outcome, offline && !discard ? /document order was closed with edits/ : /^$/);
+    assert.equal(order.disposed, true);
 }
-console.warn = warn;
 
 other.close();
 service.pause(bob);

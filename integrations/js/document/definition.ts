@@ -33,7 +33,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
     const parsed = whenParsed();
     let loaded: Modules["document/element.js"] | undefined;
     customElements.define("thalweg-document", class extends HTMLElement {
-        static readonly observedAttributes = ["name", "tenant"];
+        static readonly observedAttributes = ["name", "tenant", "store"];
 
         #bound: Bound | undefined;
         #visit: AbortController | undefined;
@@ -87,6 +87,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
 
         async #start(signal: AbortSignal, fail: (error: unknown) => void): Promise<void> {
             const [name, tenant] = [this.getAttribute("name"), this.getAttribute("tenant") || undefined];
+            const store = this.getAttribute("store") || undefined;
             const isStale = this.#forms.some((form) => this.contains(form));
             clearCopy(this);
             block(this, isStale);
@@ -110,7 +111,7 @@ export function defineDocument(load: Load, importSchema?: ImportSchema): void {
             Promise.all(early).catch(() => {});
             const { follow } = loaded = await element;
             if (!signal.aborted) {
-                await follow(this, { name, tenant, first, ask, load, signal, isStale, fail, show: (bound) => void (this.#bound = bound) });
+                await follow(this, { name, tenant, store, first, ask, load, signal, isStale, fail, show: (bound) => void (this.#bound = bound) });
             }
         }
     });

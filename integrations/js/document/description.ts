@@ -95,7 +95,7 @@ export function declare({ release, parts, types }: Description, module: object):
     const fieldOf = ({ kind, types: names, key }: FieldDescription): ImplicitFieldSchema =>
         (kind === "identifier" ? factory.identifier : factory[kind](allowed(names), { key }));
     const classOf = (name: string, node: NodeDescription) => (node.kind === "object"
-        ? withFormats(factory.object(name, Object.fromEntries(node.fields.map((field) => [field.name, fieldOf(field)])), { allowUnknownOptionalFields: release > 0 }), node.fields)
+        ? withFormats(factory.object(name, Object.fromEntries(node.fields.map((field) => [field.name, fieldOf(field)])), { allowUnknownOptionalFields: true }), node.fields)
         : node.kind === "array" ? factory.array(name, allowed(node.types)) : factory.map(name, allowed(node.types))) as NodeClass;
     const classes: Record<string, NodeClass> = Object.fromEntries(Object.entries(types).map(([name, node]) => [name, classOf(name, node)]));
 

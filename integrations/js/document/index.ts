@@ -27,7 +27,8 @@ if (globalThis.customElements && !customElements.get("thalweg-document")) {
 
 /**
  * The element `thalweg-document`, which opens the document of a linked row, and binds its descendants. Its attribute `name` is the id of
- * the document, and `tenant` that of the tenant. It asks the backend of `setBackend`, by default `/thalweg`.
+ * the document, and `tenant` that of the tenant. With `store`, the name of a store on the device, unsaved work outlasts the tab. It asks
+ * the backend of `setBackend`, by default `/thalweg`.
  */
 export interface DocumentElement extends HTMLElement {
     /** The document. It is set from the event `thalweg-open` until `thalweg-close`. */
@@ -60,6 +61,7 @@ declare module "react" {
             "thalweg-document": Omit<JsxProperties<object>, "ref"> & {
                 "name": string;
                 "tenant"?: string | undefined;
+                "store"?: string | undefined;
                 "children"?: unknown;
                 "ref"?: { current: HTMLElement | null } | ((element: DocumentElement | null) => void) | undefined;
                 "onthalweg-open"?: ((event: DocumentOpenEvent) => void) | undefined;

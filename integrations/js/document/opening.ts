@@ -18,6 +18,7 @@ import type { Responses, RowLink } from "./requests.js";
 export interface DocumentRequest {
     readonly name: string;
     readonly tenant: string | undefined;
+    readonly store: string | undefined;
     /** The responses to the requests that were made when the element was connected. */
     readonly first: Promise<Responses>;
     /** Makes these requests again. */
@@ -52,16 +53,18 @@ let cache = new Cache<Container>();
 export const detailsOf = (container: Container): Opened => opened.get(container)!;
 
 /* With Turbo and htmx, a page outlives a login. The status shows the work of a client's documents together, so each user has their own. */
-function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Responses): Connection {
-    const key = JSON.stringify([options.url, options.tenant, userIdOf(token), link.full]);
+function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Responses, store: string | undefined): Connection {
+    const key = JSON.stringify([options.url, options.tenant, userIdOf(token), link.full, store]);
     let connection = connections.get(key);
     if (!connection) {
         const tokens = new Map<string, string>();
         const tokenProvider: TokenProvider = { fetchToken(request) {
-            return (request.refresh ? undefined : tokens.get(request.documentId)) 
-                ?? connection!.backend.fetchToken({ ...request, linked: connection!.linked.get(request.documentId) } as LinkedRequest);
+            const { backend, linked } = connection!;
+            // A client with a store also sends the edits of documents that the page does not show.
+            return (request.refresh ? undefined : tokens.get(request.documentId))
+                ?? backend.fetchToken({ ...request, linked: linked.has(request.documentId) ? linked.get(request.documentId) : "own" } as LinkedRequest);
         } };
-        const client = new Client({ ...options, tokenProvider });
+        const client = new Client({ ...options, tokenProvider, store });
         // The cache calls `open`, but only the link may create a document.
         connections.set(key, connection = { client: Object.assign(client, { open: client.openExisting }), tokens, linked: new Map(),
             backend: options.tokenProvider });
@@ -71,11 +74,11 @@ function connectionOf(Client: typeof ThalwegClient, { options, link, token }: Re
     return connection;
 }
 
-async function open({ name, load }: DocumentRequest, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
+async function open({ name, store, load }: DocumentRequest, responses: Responses, replace: (next: Container) => void, wanted: boolean): Promise<Container> {
     const { link, token } = responses;
     const module = await load(link.full ? "thalweg-full.js" : "thalweg-app.js");
     const { schema, configurations } = typeof responses.schema === "function" ? responses.schema(module) : declare(responses.schema, module);
-    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses);
+    const { client, tokens, linked } = connectionOf(module.ThalwegClient, responses, store);
     const note = (container: Container) => {
         opened.set(container, { client, link, record: recordView(container, link.tree, configurations[link.tree]), user: userIdOf(token) });
         watchMisfits(container);
@@ -107,7 +110,7 @@ function mayTakeOver(container: Container, responses: Promise<Responses>): Promi
 
 /** Returns the store of a document. It takes over a container that is still open, unless that is another user's. */
 export async function openingOf(source: DocumentRequest): Promise<OpeningStore<Container>> {
-    const key = JSON.stringify([source.tenant, source.name]);
+    const key = JSON.stringify([source.tenant, source.name, source.store]);
     const state = cache.state(key);
     if (state && "value" in state && !await mayTakeOver(state.value, source.first)) {
         // Its documents stay open until their work is saved.

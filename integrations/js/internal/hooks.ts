@@ -2,7 +2,7 @@
 // files of different releases, so their keys and meanings stay. The comments name the Java classes that define them.
 
 import type { TextDocument } from "../thalweg-local.js";
-import type { ClientOptions, ReturnedWork } from "../thalweg.js";
+import type { ClientOptions, ReturnedWork, UnsentEdit } from "../thalweg.js";
 
 const PLACE = Symbol.for("thalweg.place");
 
@@ -36,10 +36,28 @@ export const nodeEventsOf = (source: object | undefined) => hookOf<(event: strin
 /** Sets whether the content of the next new node below this one goes to the node that another user has created concurrently. */
 export const setCreates = (node: object, next?: true): void => hookOf<(next?: true) => void>(node, "thalweg.creates")!(next);
 
-// Containers and clients: JsStore and WorkHooks.
+/** Marks the edits of a tree, a map or a directory as the writes of a form, which never replace a value that their user has not seen. */
+export function asFormWrite<T>(owner: object, write: () => T): T {
+    // FormWrites defines it for nodes, maps and directories. It returns the previous setting.
+    const mark = hookOf<(marked: boolean) => boolean>(owner, "thalweg.formWrite");
+    const before = mark?.(true);
+    try {
+        return write();
+    } finally {
+        mark?.(before!);
+    }
+}
+
+// Containers and clients: JsStore, WorkHooks, DocumentUser and PageEvents.
 
 /** Returns the option with which a client opens a reserved id, such as that of an internal document: JsClient. */
 export const reservedOpening = (): object => ({ [Symbol.for("thalweg.reserved")]: true });
+
+/** Returns the option with which a document is opened with the stored work of any user. */
+export const anyUsersOpening = (): object => ({ [Symbol.for("thalweg.anyUser")]: true });
+
+/** Sets whether `stores/work.ts` decides on the question before leaving for a container or a session. Otherwise its client does. */
+export const setTracked = (link: object, tracked: boolean): void => void Reflect.set(link, Symbol.for("thalweg.tracked"), tracked);
 
 export const tenantOf = (container: object) => hookOf<string>(container, "thalweg.tenant");
 
@@ -60,6 +78,16 @@ export interface WorkHooks {
     watchUnsendable(listener: (work: ReturnedWork | undefined) => void): void;
     /** Returns whether the person with a user id may have another one in the next token. */
     isChangingId?(userId: string): boolean;
+    /** Returns what a record on the device names as its owner, or undefined while the user is unknown. */
+    owner?(): object | undefined;
+    /** Returns whether the user may take over a record with an owner. */
+    owns?(owner: object): boolean;
+    /** Sets the edits that the document lacks and that only this page shows. After a reload, they are returned work. */
+    keepShown?(edits: readonly UnsentEdit[]): void;
+    /** Call it after an edit with a secret. The tab then keeps nothing until the present work is saved. */
+    keepNothing?(): void;
+    /** Returns whether the application has closed the container, or has received one that replaces it. */
+    isLeft?(): boolean;
 }
 
 export interface StoreHealth {
@@ -78,7 +106,7 @@ export const onConnected = (client: object, listener: (container: { readonly id:
 
 export const workHooksOf = (container: object) => hookOf<WorkHooks>(container, "thalweg.work");
 
-export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string) => Promise<string>,
+export type ClientStores = readonly [options: ClientOptions, tenant: string, listStreams: (store: string, onlyOwn: boolean) => Promise<string>,
     userIdOf?: (store: string) => string | undefined];
 
 /** Returns what lists the stores of a client, or undefined if it has no service. */

@@ -175,8 +175,8 @@ class Entry<T> implements Wanted {
         if ("error" in this.state && !this.#opening) {
             void this.#open();
         } else if (work?.closed && closingOf(work.link)?.reason !== CLEARED) {
-            // Closing waits until the store has passed on the edits.
-            this.state = { opening: this.#open(work.link.close()) };
+            // Closing waits until the store has passed on the edits. Without one, the page goes on showing them.
+            this.state = { opening: this.#open(work.link.close({ discard: true })) };
             this.#changed();
         }
     };
@@ -254,7 +254,10 @@ class Entry<T> implements Wanted {
         const { work } = this;
         clearTimeout(this.#timer);
         this.#owner.remove(work?.unsaved && work.hasStore && closingOf(work.link)?.status === UNAUTHORIZED ? work : undefined);
-        await work?.link.close().catch((error: unknown) => console.error(error));
+        // The tab keeps the work of a document that an error has closed, until the user has dismissed it.
+        if (work && (work.hasStore || !work.has("stranded"))) {
+            await work.link.close().catch((error: unknown) => console.error(error));
+        }
     }
 }
 

@@ -38,10 +38,11 @@ export function watchMisfits(container: Container): Set<Listener> {
         const edits = added.filter((edit) => !isUpgrade(edit));
         known += added.length;
         if (edits.length > 0) {
-            listeners.forEach((listener) => listener({ reason: MISFIT, edits }));
+            listeners.forEach((listener) => listener({ reason: MISFIT, key: "reasonMisfit", edits }));
             misfits.set(container, [...misfitsOf(container), ...edits.filter((edit) => !displaysOf(container).shown(edit)?.withWork)]);
             // Like the edits of a replaced container, they can only be copied.
-            workOf(container).set(misfits, misfitsOf(container).length > 0 ? { kind: "replaced" } : undefined);
+            const shown = misfitsOf(container).map((edit) => ({ ...edit, reason: MISFIT }));
+            workOf(container).set(misfits, shown.length > 0 ? { kind: "replaced", edits: shown } : undefined);
         }
     };
     if (!watched.has(container) && !workOf(container).hasStore) {

@@ -70,8 +70,9 @@ export function recordReplacement(container: Container, replaced: NonNullable<St
     replacements.delete(replaced.previous);
     replacements.set(container, { ...replaced, unsentEdits: [...earlier, ...replaced.unsentEdits] });
     const previous = workOf(replaced.previous);
-    if (replaced.unsentEdits.length + previous.items("replaced").length > 0) {
-        workOf(container).set(replaced, { kind: "replaced" });
+    const shown = previous.items("replaced");
+    if (replaced.unsentEdits.length + shown.length > 0) {
+        workOf(container).set(replaced, { kind: "replaced", edits: [...shown.flatMap(({ edits }) => edits), ...replaced.unsentEdits] });
     }
     previous.dismiss("replaced");
 }

@@ -1,6 +1,6 @@
 // Reads and sends the work in a store of a browser. docs/specifications/storage.md has the names that are read here.
 
-import { reservedOpening, storesOf, type ClientStores } from "../internal/hooks.js";
+import { anyUsersOpening, reservedOpening, storesOf, type ClientStores } from "../internal/hooks.js";
 import type { openText, TextOptions } from "../thalweg-local.js";
 import type { ClientOptions, Container, ThalwegClient, UnsentEdit } from "../thalweg.js";
 import { isSending, sendUntilShown } from "./senders.js";
@@ -68,6 +68,8 @@ export class StoredWork {
     readonly #userId: () => string | undefined;
     readonly #options: ClientOptions & { readonly store: string };
     readonly #tenant: string;
+    /* Another store than the client's is that of a guest who has signed in. */
+    readonly #opening: object;
     readonly #listStreams: ClientStores[2];
 
     constructor(client: ThalwegClient, given: string | undefined) {
@@ -85,6 +87,7 @@ export class StoredWork {
         this.#userId = () => userIdOf?.(store);
         this.#options = { ...options, store };
         this.#tenant = tenant;
+        this.#opening = store === (options.store ?? store) ? {} : anyUsersOpening();
         this.#listStreams = listStreams;
     }
 
@@ -98,12 +101,12 @@ export class StoredWork {
     }
 
     async list(): Promise<Listing> {
-        return listingOf([...await this.#names(), ...(await heldLocks(this.prefix)).filter((name) => name.startsWith("draft/"))]);
+        return listingOf([...await this.#names(false), ...(await heldLocks(this.prefix)).filter((name) => name.startsWith("draft/"))]);
     }
 
-    /** Lists the work of the client's tenant that no page has open, except to send it. */
+    /** Lists the work of the client's user and tenant that no page has open, except to send it. */
     async listUnclaimed(): Promise<Listing> {
-        const names = await this.#names();
+        const names = await this.#names(true);
         const held = await heldLocks(this.prefix);
         return listingOf(names.filter((name) => {
             const { tenant, id } = documentOf(name, false);
@@ -111,11 +114,11 @@ export class StoredWork {
         }));
     }
 
-    async #names(): Promise<string[]> {
+    async #names(onlyOwn: boolean): Promise<string[]> {
         const { store } = this.#options;
         const own = `text/${encodeURIComponent(this.#tenant)}/`;
         // The earliest format of texts has the streams text/NAME/REPLICA, whereas the key of an open text has its tenant.
-        const streams = (await this.#listStreams(store)).split("\n").filter(Boolean)
+        const streams = (await this.#listStreams(store, onlyOwn)).split("\n").filter(Boolean)
             .map((name) => (name.startsWith("text/") && !name.startsWith(own) ? own + name.slice("text/".length) : name));
         // Listing has moved the last edits of service documents from the local storage to their streams, unless the database is full.
         return [...streams, ...storageKeys(this.prefix)];
@@ -159,7 +162,7 @@ export class StoredWork {
     }
 
     #open(id: string, signal?: AbortSignal): Promise<Container> {
-        return this.client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, ...(signal && { signal }), ...reservedOpening() });
+        return this.client.openExisting(id, { initialObjects: {} }, { store: this.#options.store, ...(signal && { signal }), ...reservedOpening(), ...this.#opening });
     }
 
     async #send({ kind, tenant, id }: UnsentDocument, signal: AbortSignal): Promise<Attempt> {
@@ -173,7 +176,7 @@ export class StoredWork {
             throw new Error(`the document ${id} of the kind ${kind} can only be sent by opening it with its key`);
         }
         const open = (await import("../thalweg-local.js"))[OPENERS[kind as keyof typeof OPENERS]] as typeof openText;
-        const { session } = await open(id, { ...this.#options, userId: this.#userId(), signal } as TextOptions);
+        const { session } = await open(id, { ...this.#options, ...this.#opening, userId: this.#userId(), signal } as TextOptions);
         await session.synced({ signal }).finally(() => session.close());
         return {};
     }

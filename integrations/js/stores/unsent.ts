@@ -54,7 +54,8 @@ export async function unsentDocuments(client: ThalwegClient, options: UnsentOpti
  * work. It waits for the documents that this page has open. Other pages send their own edits, and signed
  * documents need to be opened.
  *
- * Only the documents of the client's tenant are sent. Those of other tenants are returned with an error.
+ * Only the work of the client's user and tenant is sent; the rest is returned, that of other tenants with an error. From another store
+ * than the client's, such as that of a guest, the work of any user is sent.
  *
  * From then on, the client repeats this whenever a document reconnects, and `thalweg-status` reports what closed pages have left.
  * That ends when the store is cleared, and does not apply if the client has another store. The event `online` also starts an attempt,

@@ -1,9 +1,9 @@
 // Knows all unsaved work of a page, in the documents that it shows and in those that it has left. The hooks, the status and the
 // question before leaving all ask here.
 
-import { storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
+import { setTracked, storagePrefixOf, storeHealthOf, storesOf, workHooksOf } from "../internal/hooks.js";
 import type { Session } from "../thalweg-local.js";
-import type { Container, ReturnedWork } from "../thalweg.js";
+import type { Container, ReturnedWork, UnsentEdit } from "../thalweg.js";
 import { addViewer, belongsTo, expectViewer, type Author } from "./authors.js";
 import type { Backlog } from "./backlog.js";
 import { piecesOf, type Piece } from "./pieces.js";
@@ -26,8 +26,8 @@ export type Item =
     | { readonly kind: "file"; readonly file: Blob }
     /** The values in the document's forms, which tell themselves whether there are any, and whether they would end with the page. */
     | { readonly kind: "values"; readonly exist: () => boolean; readonly atRisk: () => boolean }
-    /** Edits that only the container has that this one has replaced. */
-    | { readonly kind: "replaced" };
+    /** Edits that can only be copied: those of a container that this one has replaced, or that do not fit a changed form. */
+    | { readonly kind: "replaced"; readonly edits: readonly UnsentEdit[] };
 
 /** The reason with which `clearStore` closes containers. */
 export const CLEARED = "the store was cleared";
@@ -133,7 +133,7 @@ export class DocumentWork implements Author {
     /** Its work that the service lacks. */
     get pieces(): Piece[] {
         const status = closingOf(this.link)?.status ?? 0;
-        const isReplaced = status === GONE && this.container !== undefined;
+        const isReplaced = status === GONE && this.container !== undefined && (this.hasStore || workHooksOf(this.link)?.isLeft?.() !== false);
         return piecesOf({
             hasStatus: page.hasStatus,
             storeWorks: this.storeWorks,
@@ -190,7 +190,11 @@ export class DocumentWork implements Author {
 
     /** Adds or replaces an item, or removes it. It stays when its view ends, and when the document closes. */
     set(key: object, item: Item | undefined): void {
+        const { kind } = item ?? this.#items.get(key) ?? {};
         if (item ? this.#items.set(key, item) : this.#items.delete(key)) {
+            if (kind === "replaced") {
+                workHooksOf(this.link)?.keepShown?.(this.items(kind).flatMap(({ edits }) => edits));
+            }
             this.changed();
         }
     }
@@ -200,8 +204,9 @@ export class DocumentWork implements Author {
         this.#items.forEach((item, key) => item.kind === kind && this.set(key, undefined));
     }
 
-    /** Stops counting the edits of the closed document. */
+    /** Stops counting the edits of the closed document, and deletes them from the tab. */
     dismissEdits(): void {
+        void this.link.close({ discard: true });
         this.#dismissed = true;
         this.changed();
     }
@@ -232,7 +237,7 @@ export class DocumentWork implements Author {
         };
     }
 
-    /** Counts the returned work from now on. That is not done unasked, because a store keeps such work only if it has a listener. */
+    /** Counts the returned work. That is not done unasked, because the page must then dismiss it. */
     watchReturned(): void {
         if (!this.#returned && this.container && !this.closed) {
             this.#returned = [];
@@ -281,6 +286,7 @@ export class DocumentWork implements Author {
         takeOver(link);
         Object.assign(storeHealthOf(link) ?? {}, { changed });
         tracked.add(this);
+        setTracked(link, true);
         endWarning ??= warnBeforeLeaving();
         return all(
             recordClosing(link),
@@ -290,6 +296,7 @@ export class DocumentWork implements Author {
             container?.onUploadingChanged(changed),
             () => {
                 tracked.delete(this);
+                setTracked(link, false);
                 if (tracked.size === 0) {
                     endWarning?.();
                     endWarning = undefined;

@@ -27,6 +27,7 @@ import dev.thalweg.protocol.MessageType;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.Reading;
+import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,6 +50,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     private Container container;
     private boolean closingStore;
     private boolean hasReturnedWorkListener;
+    private boolean hasUnsentWorkListener;
     /* How many of the container's unsent edits were reported while it was open. */
     private int refusals;
     /* Whether the user has lost the right to write, and results may still be pending from before. */
@@ -76,6 +78,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
         this.container = container;
         undo = type.recordEdits(container);
         this.stored = stored;
+        container.collectReturnedWork();
         observe(container);
         if (stored != null) {
             stored.onFailure(this::reportStoreFailure);
@@ -204,6 +207,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
                 received.succeeded(true);
             });
         } else if (!hasReturnedWorkListener) {
+            hasUnsentWorkListener = true;
             container.onReturnedWork(work -> listener.accept(new UnsentWork<>(type.in(work.document()), work.edits())));
         }
     }
@@ -222,7 +226,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
             outcome.succeeded(true);
             return;
         } else if (stored == null) {
-            throw new IllegalStateException(name() + " was opened without a store; disconnect and close it instead");
+            throw new IllegalStateException(name() + " was opened without a store; use discardAndClose instead");
         }
         // The new container has nothing pending, which would count as success.
         List<Outcome<@Nullable Void>> answers = takeWaiting();
@@ -246,8 +250,26 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
 
     @Override
     @Nullable
-    Failure loss() {
+    Failure storeLoss() {
         return stored == null ? null : stored.loss();
+    }
+
+    @Override
+    @Nullable
+    Failure unstoredLoss() {
+        Failure loss = super.unstoredLoss();
+        return loss != null ? loss : container.takeUnreceivedWork();
+    }
+
+    /* A container that is closed already has reported them. */
+    @Override
+    boolean hasUnreportedEdits() {
+        return !container.disposed() && container.unsentEdits().size() > refusals;
+    }
+
+    @Override
+    boolean receivesReturnedWork() {
+        return hasReturnedWorkListener || hasUnsentWorkListener;
     }
 
     /* Returns why it is impossible, or null. What could be undone before cannot be undone any more. */
@@ -292,9 +314,9 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
                 }
             }
             case ContainerEvent.Saved saved -> {
-                for (Outcome<@Nullable Void> answer : takeWaiting()) {
-                    answer.succeeded(null);
-                }
+                List<Waiting> due = List.copyOf(waiting);
+                waiting.clear();
+                due.forEach(this::saved);
             }
             case ContainerEvent.ReconnectScheduled retry when retry.reason().code() == GONE ->
                     SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
@@ -323,6 +345,15 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
                     .log(System.Logger.Level.ERROR, "a listener of " + name() + " failed", failed.failure());
             default -> {
             }
+        }
+    }
+
+    private void saved(Waiting caller) {
+        Failure failure = caller.latest >= 0 && caller.caller.awaited() ? container.takeUnreceivedWork() : null;
+        if (failure == null) {
+            caller.answer.succeeded(null);
+        } else {
+            caller.answer.failed(failure);
         }
     }
 
@@ -369,7 +400,7 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
             waiting.add(new Waiting(asked, answer, container.batchOrder(), latest));
             container.flush();
         } else {
-            answer.succeeded(null);
+            saved(new Waiting(asked, answer, container.batchOrder(), latest));
         }
     }
 
@@ -429,8 +460,8 @@ sealed class ContainerDocument<T> extends SharedDocument<T> permits Draft {
     }
 
     @Override
-    boolean revert(boolean redo) {
-        return (redo ? undo.redoOperation() : undo.undoOperation()).done() > 0;
+    UndoOutcome revert(boolean redo) {
+        return redo ? undo.redoOperation() : undo.undoOperation();
     }
 
     @Override

@@ -101,6 +101,13 @@ public final class Draft<T> extends ContainerDocument<T> {
         }
     }
 
+    /* Closing a draft is its Cancel. */
+    @Override
+    @Nullable
+    Failure unstoredLoss() {
+        return null;
+    }
+
     @Override
     boolean rejectsEdits() {
         return copy.merging() || super.rejectsEdits();

@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -33,10 +34,12 @@ public abstract class Shared<T> implements AutoCloseable {
     private final CompletableFuture<@Nullable Void> closed;
     private boolean notifying;
     private boolean closing;
+    private boolean silent;
     private volatile boolean ended;
     /* The failure that has closed a value that remains readable. */
     private volatile @Nullable Failure readableAfter;
-
+    /* Why edits were lost at the end, until close() or a listener has told the application. */
+    private final AtomicReference<@Nullable Failure> untold = new AtomicReference<>();
     /**
      * @param name  for error messages, such as {@code document plan}
      * @param onEnd runs on the client's thread after it has been closed
@@ -58,7 +61,8 @@ public abstract class Shared<T> implements AutoCloseable {
         private final Shared<?> owner;
         private final CompletableFuture<R> future;
         private boolean asked;
-
+        /** Is run if the caller receives a failure. */
+        Runnable onFailure = () -> {};
         private Answer(Shared<?> owner, CompletableFuture<R> future) {
             this.owner = owner;
             this.future = future;
@@ -72,6 +76,9 @@ public abstract class Shared<T> implements AutoCloseable {
 
         @Override
         public void failed(Failure failure) {
+            if (awaited()) {
+                onFailure.run();
+            }
             fail(new ServiceException(failure));
         }
 
@@ -102,8 +109,8 @@ public abstract class Shared<T> implements AutoCloseable {
     /**
      * Edits the value. The edits are applied locally when this returns.
      *
-     * @param edits if it throws, so does this method; a service document then has none of its edits, while a
-     *              local-first document and a store keep those that were made before
+     * @param edits if it throws, so does this method. A document then has none of its edits, while a replicated store
+     *              keeps those that were made before
      */
     public final void edit(Consumer<? super T> edits) {
         this.<@Nullable Void>run(() -> {
@@ -138,7 +145,7 @@ public abstract class Shared<T> implements AutoCloseable {
 
     /**
      * Returns a future that completes after {@link #close}, and fails with a {@link ServiceException} when this was closed for
-     * another reason, such as a token that is not valid any more.
+     * another reason, such as a token that is not valid any more, or if closing has lost edits.
      */
     public final CompletableFuture<@Nullable Void> closed() {
         return closed.copy();
@@ -148,13 +155,31 @@ public abstract class Shared<T> implements AutoCloseable {
      * Sends the edits that are pending, for at most 5 seconds and not while disconnected, and closes this. Results that are still
      * pending fail with a {@link ServiceException}. On the client's own thread, returns before that is done. Clients of an
      * embedded service wait for up to 30 seconds.
+     *
+     * @throws ServiceException if an edit of a document is neither at the service nor in a store on the device, and neither a
+     *                          listener nor {@code synced} has reported that. The document is closed nevertheless. On the
+     *                          client's own thread, {@link #closed} fails instead
      */
     @Override
     public final void close() {
-        platform.execute(this::startClosing);
+        platform.execute(() -> startClosing(true));
         if (!platform.inside()) {
-            closed.exceptionally(failure -> null).join();
+            awaitClosed();
+            Failure loss = untold.getAndSet(null);
+            if (loss != null) {
+                throw new ServiceException(loss);
+            }
         }
+    }
+
+    /** Waits for the end, which must not happen on the client's thread. */
+    final void awaitClosed() {
+        closed.exceptionally(failure -> null).join();
+    }
+
+    /** Notes that the application knows which edits were lost at the end. */
+    final void lossTold() {
+        untold.set(null);
     }
 
     /** Makes edits. */
@@ -183,6 +208,10 @@ public abstract class Shared<T> implements AutoCloseable {
 
     final JvmPlatform platform() {
         return platform;
+    }
+
+    final boolean closedOnRequest() {
+        return closing;
     }
 
     final boolean ended() {
@@ -218,7 +247,7 @@ public abstract class Shared<T> implements AutoCloseable {
         }
     }
 
-    /** Returns why edits are lost if this is closed now, or null if there is no such failure. */
+    /** Returns why edits are lost without the application's knowledge if this ends now, or null. Called once. */
     @Nullable
     Failure loss() {
         return null;
@@ -266,10 +295,16 @@ public abstract class Shared<T> implements AutoCloseable {
         }
     }
 
+    /** Begins to close this with its client, which only logs a loss. */
     final void startClosing() {
+        startClosing(false);
+    }
+
+    private void startClosing(boolean throwsLoss) {
         if (!closing && !ended) {
             closing = true;
-            flush(() -> end(loss()));
+            silent = !throwsLoss;
+            flush(() -> end(null));
         }
     }
 
@@ -282,16 +317,18 @@ public abstract class Shared<T> implements AutoCloseable {
         if (ended) {
             return;
         }
+        Failure loss = loss();
+        untold.set(silent ? null : loss);
         ended = true;
         release();
-        Failure failure = reason == null ? wasClosed() : reason;
+        Failure failure = reason != null ? reason : loss != null ? loss : wasClosed();
         for (Answer<?> answer : List.copyOf(pending)) {
             answer.failed(failure);
         }
-        if (reason == null) {
+        if (reason == null && loss == null) {
             closed.complete(null);
         } else {
-            closed.completeExceptionally(new ServiceException(reason));
+            closed.completeExceptionally(new ServiceException(failure));
         }
         onEnd.run();
     }

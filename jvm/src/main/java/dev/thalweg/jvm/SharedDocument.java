@@ -18,6 +18,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.sync.internal.StoredDocument;
+import dev.thalweg.undo.UndoOutcome;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -44,6 +45,12 @@ public abstract class SharedDocument<T> extends Shared<T> {
     private final RejectedEdits rejections = new RejectedEdits();
     private final DeferredEdits deferrals = new DeferredEdits();
     private boolean disconnected;
+    /* Whether there are unsent edits of which neither a listener nor a caller of synced() has learned. */
+    private boolean unsentUntold;
+    /* Whether such a caller has learned that the pending edits cannot be sent. */
+    private boolean pendingTold;
+    private boolean discarding;
+    private UndoOutcome undoOutcome = UndoOutcome.NOTHING;
     /* For how long close() waits for acknowledgements. */
     private Duration closeTime = Duration.ofSeconds(5);
 
@@ -61,14 +68,40 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * Returns a future that completes when the service has stored all edits made so far. It waits while there is no connection.
      * It fails if one of them {@linkplain #onUnsentEdit cannot be sent}, with code 403 if the user may not write or the
      * service has {@linkplain #onRejectedEdit rejected} one, and with the service's code while that refuses an
-     * attachment in the store. A rejection that no listener and no waiting call has received fails the next call.
+     * attachment in the store. A rejection that no listener and no waiting call has received fails the next call. So does
+     * an edit whose place another user has deleted, with code 409, unless a store or {@link #onReturnedWork} has it.
      */
     public final CompletableFuture<@Nullable Void> synced() {
         return future(answer -> {
             if (!rejections.failIfUnreceived(answer)) {
+                answer.onFailure = this::syncFailed;
                 whenSynced(answer);
             }
         });
+    }
+
+    private void syncFailed() {
+        unsentUntold = false;
+        pendingTold = rejectsEdits() || state() == ConnectionState.CLOSED;
+        // A close() that has ended the wait must still fail.
+        if (!closedOnRequest()) {
+            lossTold();
+        }
+    }
+
+    /**
+     * Closes the document at once, and gives up the edits that neither the service nor a store on the device has. Edits that
+     * are on their way may still arrive. Unlike {@link #close}, it never fails.
+     */
+    public final void discardAndClose() {
+        platform().execute(() -> {
+            discarding = true;
+            startClosing();
+        });
+        if (!platform().inside()) {
+            awaitClosed();
+        }
+        lossTold();
     }
 
     /**
@@ -244,6 +277,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     /** Notifies the listeners of {@link #onReadOnlyChanged}. */
     final void readOnlyChanged(boolean readOnly) {
+        pendingTold &= readOnly;
         readOnlyListeners.tell(readOnly);
     }
 
@@ -315,9 +349,38 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     @Override
     @Nullable
-    Failure loss() {
-        StoredDocument<?> store = store();
-        return store == null ? null : store.loss();
+    final Failure loss() {
+        Failure loss = discarding ? null : hasStore() ? storeLoss() : unstoredLoss();
+        if (loss != null) {
+            // Nothing else tells of it if the document is closed with its client.
+            SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, loss.message());
+        }
+        return loss;
+    }
+
+    /** Returns why edits are lost that the store should have, or null. */
+    @Nullable
+    Failure storeLoss() {
+        return requireStore().loss();
+    }
+
+    /** Returns why edits of a document without a store are lost unnoticed, or null. */
+    @Nullable
+    Failure unstoredLoss() {
+        if (unsentUntold || hasUnreportedEdits() && !pendingTold) {
+            return Failure.permanent(0, name() + " was closed with edits that the service has not acknowledged");
+        }
+        return receivesReturnedWork() ? null : rejections.takeUnreceived();
+    }
+
+    /** Returns whether there are pending edits that {@link #reportUnsent} has not received. */
+    boolean hasUnreportedEdits() {
+        return hasEditsToSend();
+    }
+
+    /** Returns whether a listener receives rejected edits as returned work. */
+    boolean receivesReturnedWork() {
+        return false;
     }
 
     /** Connects and stays connected. A document is connected when it is opened. */
@@ -367,7 +430,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * @return whether anything was undone
      */
     public final boolean undo() {
-        return run(() -> revert(false));
+        return run(() -> reverted(revert(false)));
     }
 
     /**
@@ -376,7 +439,17 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * @return whether anything was redone
      */
     public final boolean redo() {
-        return run(() -> revert(true));
+        return run(() -> reverted(revert(true)));
+    }
+
+    private boolean reverted(UndoOutcome outcome) {
+        undoOutcome = outcome;
+        return outcome.done() > 0;
+    }
+
+    /** Returns what the latest {@link #undo} or {@link #redo} has done, and why it has skipped the rest. */
+    public final UndoOutcome undoOutcome() {
+        return run(() -> undoOutcome);
     }
 
     /**
@@ -432,7 +505,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
      * the work again until it is {@linkplain ReturnedWork#dismiss dismissed}. Without this listener, {@link #onUnsentWork}
      * receives the work. Local-first documents have no such work.
      *
-     * @param listener runs on the client's thread. Without a store, it must be set before the edits are made
+     * @param listener runs on the client's thread. It also receives the work that was returned before it was set: the last
+     *                 20 pieces without a store
      */
     public final void onReturnedWork(Consumer<? super ReturnedWork<T>> listener) {
         this.<@Nullable Void>inspect(() -> {
@@ -504,6 +578,8 @@ public abstract class SharedDocument<T> extends Shared<T> {
         unsent.addAll(edits);
         work.add(new UnsentWork<>(previous, edits));
         if (unsentListener == null && workListener == null) {
+            // The path / stands for edits that were saved.
+            unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/"));
             SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} edits of {1} could not be sent; call onUnsentEdit to receive them", edits.size(), name());
         } else {
@@ -512,6 +588,10 @@ public abstract class SharedDocument<T> extends Shared<T> {
     }
 
     private void deliverUnsent() {
+        if (unsentUntold) {
+            unsentUntold = false;
+            lossTold();
+        }
         List<UnsentWork<T>> values = List.copyOf(work);
         work.clear();
         if (workListener != null) {
@@ -560,7 +640,7 @@ public abstract class SharedDocument<T> extends Shared<T> {
 
     abstract boolean canRevert(boolean redo);
 
-    abstract boolean revert(boolean redo);
+    abstract UndoOutcome revert(boolean redo);
 
     abstract <V> PresenceValue<V> openPresence(String name, Codec<V> codec);
 
@@ -581,20 +661,13 @@ public abstract class SharedDocument<T> extends Shared<T> {
                 first.remove(0).run();
             }
         };
-        Subscription timeout = platform().platform().timers().schedule((double) closeTime.toMillis(), () -> {
-            if (!ended() && !hasStore() && hasEditsToSend()) {
-                SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, "The last edits of "
-                        + name() + " may be lost: it was closed, and the service did not acknowledge them within "
-                        + closeTime.toMillis() + " ms");
-            }
-            once.run();
-        });
+        Subscription timeout = platform().platform().timers().schedule((double) closeTime.toMillis(), once);
         Runnable finished = () -> {
             timeout.cancel();
             once.run();
         };
         whenStored(() -> {
-            if (ended() || disconnected || !hasEditsToSend()) {
+            if (ended() || disconnected || discarding || !hasEditsToSend()) {
                 finished.run();
             } else {
                 var unused = this.<@Nullable Void>future(this::whenDecided)

@@ -1,6 +1,7 @@
 package dev.thalweg.jvm;
 
 import dev.thalweg.container.ConnectionState;
+import dev.thalweg.container.ContainerOptions;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.driver.Tokens;
@@ -10,6 +11,7 @@ import dev.thalweg.ephemeral.EphemeralStore;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.jvm.internal.LocalFirstService;
+import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
@@ -19,6 +21,7 @@ import dev.thalweg.sync.internal.Link;
 import dev.thalweg.sync.internal.OpenDocument;
 import dev.thalweg.sync.internal.ServiceLink;
 import dev.thalweg.sync.internal.StoredDocument;
+import dev.thalweg.undo.UndoOutcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -43,7 +46,8 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     private @Nullable Outcome<SharedDocument<T>> opening;
     /* Whether a call of edit is running, whose edits are stored and sent together. */
     private boolean applying;
-
+    /* The attempts to reach the service that have failed during the opening. */
+    private int failures;
     /** Remembers the latest token, which names the user. */
     private static final class Tickets implements TokenProvider {
         private final TokenProvider provider;
@@ -163,8 +167,12 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
         public void failed(Failure failure) {
             if (!failure.retryable()) {
                 fail(failure);
-            } else if (stored != null) {
+            } else if (opening != null && stored != null) {
+                SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
+                        "{0} is opened without its service: {1}", name(), failure.message());
                 opened(null);
+            } else if (opening != null && ++failures >= ContainerOptions.DEFAULT.loadAttempts()) {
+                fail(failure);
             }
         }
     }
@@ -257,8 +265,12 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
     }
 
     @Override
-    boolean revert(boolean redo) {
-        return step(() -> contents.revert(redo));
+    UndoOutcome revert(boolean redo) {
+        if (!contents.canRevert(redo)) {
+            return UndoOutcome.NOTHING;
+        }
+        return step(() -> contents.revert(redo)) ? new UndoOutcome(1, List.of())
+                : new UndoOutcome(0, List.of(new UndoOutcome.Skipped(id(), "content", UndoOutcome.Reason.OVERWRITTEN)));
     }
 
     @Override

@@ -80,7 +80,7 @@ class SyncedAfterRejectionTest {
             marina.connect();
             marina.close();
         });
-        marina.closed().join();
+        assertRejected(marina.closed());
         assertThat(storedBerths()).containsExactly("14");
     }
 

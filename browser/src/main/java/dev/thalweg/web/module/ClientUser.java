@@ -2,31 +2,37 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonBoolean;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
-import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSObject;
 import org.teavm.jso.browser.TimerHandler;
 
 /** Refuses the tokens of another user while a document has a store or unsent work, as if the login had expired. */
-/*
- * The tabs of a browser share their cookies, so a login in one tab changes the tokens of all. Only this object's own tokens
- * are compared: an id from the store can differ for the same person, for example after `replaceUser`.
- */
+/* The tabs of a browser share their cookies, so a login in one tab changes the tokens of all. */
 final class ClientUser {
-    private static final int UNAUTHORIZED = 401;
-    private static final String CHANGING = "changingUserIds";
-    private static final String HINT = "if it is the same person, use continueAs or " + CHANGING + ": ";
+    static final String CHANGING = "changingUserIds";
 
-    private final TokenProvider provider;
-    private final GuestIds guests;
+    /* Stands for the predecessor of a user if the client has had no token before. No id is empty. */
+    private static final String ANYBODY = "";
+
+    final TokenProvider provider;
+    final GuestIds guests;
+    /** The arguments of {@link #continueAs}. */
+    final List<String> successors = new ArrayList<>();
+    /** The option {@code userId}, or null. */
+    @Nullable
+    String required;
+    /** The latest token with a user that was accepted, or an empty string. */
+    String lastToken = "";
+
     /* The option changingUserIds: whether it is missing, and whether it is true. */
     private final boolean detects;
     private final boolean changing;
@@ -34,9 +40,6 @@ final class ClientUser {
     private final Map<Object, String> working = new HashMap<>();
     /* The ids of the users by the keys of stores. */
     private final Map<String, String> storeUsers = new HashMap<>();
-    private @Nullable String required;
-    /* The arguments of continueAs. */
-    private final List<String> successors = new ArrayList<>();
 
     /** @param options with the optional {@code userId} and {@code changingUserIds} */
     ClientUser(TokenProvider provider, JSObject options) {
@@ -51,11 +54,6 @@ final class ClientUser {
             throw new IllegalArgumentException(CHANGING + " must be a boolean, was " + value.toJson());
         }
         changing = flag.value();
-    }
-
-    /** Returns the tokens for one opening of a document, with a store or without. */
-    TokenProvider tokens(@Nullable String store) {
-        return new Opening(store);
     }
 
     /** Returns the id of the only user whose tokens are accepted for a store, or null if there is none. */
@@ -85,76 +83,70 @@ final class ClientUser {
     /** Gives the stores and the unsent work to a user. */
     void continueAs(JSObject userId) {
         String id = checked(userId);
+        String previous = required != null ? required : GuestIds.userIdOf(lastToken);
+        follows(id, previous == null ? ANYBODY : previous, true);
         required = required == null ? null : id;
         guests.exclude(id);
         successors.add(id);
         replaceAll(storeUsers, id);
     }
 
-    private static void replaceAll(Map<String, String> users, String id) {
+    static void replaceAll(Map<String, String> users, String id) {
         for (String key : new ArrayList<>(users.keySet())) {
             users.put(key, id);
         }
     }
 
-    private final class Opening implements TokenProvider {
-        private final @Nullable String store;
-        /* The users of its last tokens by document. Creating or copying one needs the tokens of two ids. */
-        private final Map<String, String> users = new HashMap<>();
-        private int knownSuccessors;
-
-        Opening(@Nullable String store) {
-            this.store = store;
-        }
-
-        @Override
-        public void token(Request request, Outcome<String> outcome) {
-            // A response that arrives after a logout must not bind the cleared store.
-            String key = key(request.tenantId(), store);
-            provider.token(request, Outcome.then(outcome, token -> {
-                if (accepts(request, key, token)) {
-                    outcome.succeeded(token);
-                    return;
-                }
-                guests.beforeRefusing(token, Outcome.then(outcome, checked -> {
-                    if (accepts(request, key, token)) {
-                        outcome.succeeded(token);
-                    } else {
-                        // Pages recognize the reason at the end. The option has no effect on userId.
-                        String hint = required == null ? HINT : "";
-                        outcome.failed(Failure.permanent(UNAUTHORIZED, hint + Reasons.otherUser()));
-                    }
-                }));
-            }));
-        }
-
-        private boolean accepts(Request request, @Nullable String storeKey, String token) {
-            String id = GuestIds.userIdOf(token);
-            if (id == null) {
-                return true;
-            }
-            while (knownSuccessors < successors.size()) {
-                replaceAll(users, successors.get(knownSuccessors++));
-            }
-            String document = request.documentId();
-            String worker = working.containsValue(document) ? users.get(document) : null;
-            String stored = storeKey == null ? null : storeUsers.get(storeKey);
-            String owner = owner(stored == null ? worker : stored);
-            if (owner != null && !owner.equals(id)) {
-                return false;
-            }
-            users.put(document, id);
-            if (storeKey != null) {
-                storeUsers.put(storeKey, id);
-            }
-            if (detects && required == null) {
-                guests.accepted(request, token);
-            }
+    /**
+     * Returns whether a token may be used, and notes its user if so.
+     *
+     * @param users those of the opening's last tokens, by document
+     */
+    boolean accepts(TokenProvider.Request request, @Nullable String storeKey, Map<String, String> users, String token) {
+        String id = GuestIds.userIdOf(token);
+        if (id == null) {
             return true;
         }
+        String document = request.documentId();
+        String worker = working.containsValue(document) ? users.get(document) : null;
+        String stored = storeUser(storeKey);
+        String owner = owner(stored == null ? worker : stored);
+        if (owner != null && !owner.equals(id)) {
+            return false;
+        }
+        users.put(document, id);
+        if (storeKey != null) {
+            storeUsers.put(storeKey, id);
+        }
+        lastToken = token;
+        if (detects && required == null) {
+            guests.accepted(request, token);
+        }
+        return true;
     }
 
-    private static @Nullable String key(String tenant, @Nullable String store) {
+    /** Returns the user of the last token for a store, or null. */
+    @Nullable
+    String storeUser(@Nullable String storeKey) {
+        return storeKey == null ? null : storeUsers.get(storeKey);
+    }
+
+    /** Returns whether a user may continue with what a device has kept for an owner. */
+    boolean mayContinue(String id, JsonObject owner, String ownerId) {
+        boolean sameName = GuestIds.claim(lastToken, JsInsecureTokens.RANDOM_ID) != null
+                && Objects.equals(GuestIds.userOf(lastToken).get("name"), owner.get("name"));
+        // An earlier page may not have found out that its user was a guest.
+        boolean bothGuests = guests.contains(id) && !owner.has(DocumentUser.FIXED) && guests.resemble(owner);
+        return id.equals(ownerId) || sameName || bothGuests || follows(id, ownerId, false)
+                || follows(id, ANYBODY, false);
+    }
+
+    /** Returns whether the work of any user may be continued. */
+    boolean ignoresUsers() {
+        return changing && required == null;
+    }
+
+    static @Nullable String key(String tenant, @Nullable String store) {
         return store == null ? null : tenant + "\n" + clearings(store, 0) + "\n" + store;
     }
 
@@ -173,6 +165,13 @@ final class ClientUser {
             outcome.succeeded(done);
         });
     }
+
+    /* Tests or notes that a user continues another one's work. It is global, because texts are opened without a client. */
+    @JSBody(params = {"id", "previous", "add"}, script = """
+            var name = Symbol.for('thalweg.successions'), all = globalThis[name] = globalThis[name] || new Set();
+            var pair = JSON.stringify([id, previous]);
+            return (add ? all.add(pair) : all).has(pair);""")
+    private static native boolean follows(String id, String previous, boolean add);
 
     /* Node.js must not keep a finished program running for this timer. */
     @JSBody(params = "task", script = "var timer = setTimeout(task, 2000); if (timer.unref) timer.unref();")

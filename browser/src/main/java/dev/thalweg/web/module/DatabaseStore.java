@@ -131,8 +131,10 @@ final class DatabaseStore extends DeviceStore {
     }
 
     private void recover(StoredDocument<?> into) {
-        for (String key : keys(prefix + into.key() + "/")) {
-            String record = BrowserStorage.getLasting(key);
+        String start = prefix + into.key() + "/";
+        for (String key : keys(start)) {
+            // The keys of other users' copies continue with a further name.
+            String record = key.indexOf('/', start.length()) < 0 ? BrowserStorage.getLasting(key) : null;
             if (record != null) {
                 into.recover(BrowserBytes.of(record));
                 into.whenStored(Outcome.then(Outcome.ignored(), done -> {
@@ -218,6 +220,25 @@ final class DatabaseStore extends DeviceStore {
         } else {
             new DatabaseLock(prefix + stream, patience, noting).request();
         }
+    }
+
+    /** Finds out whether no page holds a lock, or it is released within some milliseconds. */
+    static void isFree(String name, int patience, Consumer<Boolean> result) {
+        if (!hasWebLocks()) {
+            result.accept(true);
+            return;
+        }
+        lock(name, patience, release -> {
+            if (!Js.missing(release)) {
+                unlock(release);
+                result.accept(true);
+            } else if (patience > 0) {
+                // In a busy page, the timeout can overtake the lock.
+                isFree(name, 0, result);
+            } else {
+                result.accept(false);
+            }
+        });
     }
 
     @JSBody(script = "return !!(globalThis.navigator && navigator.locks);")

@@ -36,7 +36,8 @@ final class GuestIds {
     private String lastToken = "";
     private boolean asking;
     private boolean detected;
-
+    /* The tokens of the last check. */
+    private List<String> samples = List.of();
     /** @param later runs a task when a new token would have another time of issue */
     GuestIds(TokenProvider provider, Consumer<Runnable> later) {
         this.provider = provider;
@@ -48,11 +49,11 @@ final class GuestIds {
         return userOf(token).get("id") instanceof JsonString id ? id.value() : null;
     }
 
-    private static JsonObject userOf(String token) {
+    static JsonObject userOf(String token) {
         return claim(token, "user") instanceof JsonObject user ? user : JsonObject.EMPTY;
     }
 
-    private static @Nullable JsonValue claim(String token, String name) {
+    static @Nullable JsonValue claim(String token, String name) {
         JsonObject claims = Tokens.claims(token);
         return claims == null ? null : claims.get(name);
     }
@@ -60,6 +61,16 @@ final class GuestIds {
     /** Returns whether an id is known to last for only one token. */
     boolean contains(String id) {
         return detected && !fixed.contains(id);
+    }
+
+    /** Returns whether an id is known to outlast a token. */
+    boolean isFixed(String id) {
+        return fixed.contains(id);
+    }
+
+    /** Returns whether a user claim differs from those of the detected guests only as these differ from each other. */
+    boolean resemble(JsonObject user) {
+        return detected && hasCommonMembers(user, samples);
     }
 
     /** Notes that an id is that of a user who has signed in. */
@@ -164,6 +175,7 @@ final class GuestIds {
 
             private void end(@Nullable Failure failure) {
                 asking = false;
+                samples = tokens;
                 done.accept(failure);
                 while (!asking && !waiting.isEmpty()) {
                     waiting.remove(0).run();

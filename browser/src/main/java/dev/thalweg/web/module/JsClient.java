@@ -14,6 +14,7 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.ServiceFactory;
 import dev.thalweg.driver.SocketIoServiceFactory;
 import dev.thalweg.driver.SummaryVersion;
+import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
@@ -23,6 +24,7 @@ import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.protocol.internal.HistoryRequest;
 import dev.thalweg.protocol.internal.ReservedIds;
+import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.web.platform.BrowserPlatform;
 import dev.thalweg.web.platform.BrowserSockets;
 import java.util.ArrayList;
@@ -42,6 +44,8 @@ public final class JsClient {
     private static final String POINT = "sequenceNumber";
 
     final ClientUser user;
+    /** Null unless the client has a database. */
+    final @Nullable StoredSenders senders;
     private final Platform platform;
     private final JSObject webSocket;
     private final @Nullable ServiceEndpoint endpoint;
@@ -66,6 +70,8 @@ public final class JsClient {
         client = client(Js.optionalText(Js.member(options, "mode"), "mode"));
         summaries = Js.member(options, "summaries");
         defaultStore = Js.optionalText(Js.member(options, "store"), "store");
+        senders = defaultStore == null || !TextStore.hasDatabases() ? null
+                : new StoredSenders(this, defaultStore, ServiceOptions.tenant(options));
         memory = null;
         opened = container -> {};
         JsStore.offerListing(this, options, ServiceOptions.tenant(options));
@@ -75,6 +81,7 @@ public final class JsClient {
     JsClient(ServiceFactory memory, Consumer<JsContainer> opened, Platform platform, JsonObject user,
             JSObject options) {
         this.memory = memory;
+        senders = null;
         this.opened = opened;
         this.platform = platform;
         webSocket = Js.undefined();
@@ -120,15 +127,21 @@ public final class JsClient {
                     : DocumentUrl.of(name, endpoint);
             Opening opening = new Opening(schema, options);
             ContainerSchema structures = opening.schema.structures();
-            ContainerServices services = services(url.endpoint(), true, opening.store);
-            opening.open(url, services, loaded -> {
+            DocumentUser owner = userOf(url.endpoint(), url.documentId(), opening.store, options);
+            ContainerServices services = services(url.endpoint(), true, owner);
+            Consumer<Outcome<JsContainer>> open = result -> opening.open(url, services, owner, loaded -> {
                 if (creates) {
                     NamedDocuments.open(services, url.documentId(), structures,
                             container -> opening.initialize(container, thrown), loaded);
                 } else {
                     Container.load(services, url.documentId(), structures, loaded);
                 }
-            }, outcome);
+            }, result);
+            if (senders == null || StoredSenders.isOwn(options)) {
+                open.accept(outcome);
+            } else {
+                senders.open(url.documentId(), outcome, open);
+            }
         }, container -> container, JsContainer::end));
     }
 
@@ -146,11 +159,12 @@ public final class JsClient {
     public JSPromise<Object> create(JSObject schema, JSObject options) {
         return JsPromises.<JsContainer>start(options, outcome -> {
             Opening opening = new Opening(schema, options);
-            ContainerServices services = services(endpoint(), true, opening.store);
+            DocumentUser owner = userOf(endpoint(), "", opening.store, options);
+            ContainerServices services = services(endpoint(), true, owner);
             Container container = Container.create(services, opening.schema.structures());
             opening.initialize(container);
             container.attach(Outcome.then(outcome, id -> opening.open(new DocumentUrl(endpoint(), id), services,
-                    loaded -> loaded.succeeded(container),
+                    owner, loaded -> loaded.succeeded(container),
                     Outcome.then(TextStore.releasing(container::dispose, outcome),
                             outcome::succeeded))));
         }, container -> container, JsContainer::end);
@@ -198,13 +212,24 @@ public final class JsClient {
         }
 
         /** @param online loads or creates the document at the service */
-        void open(DocumentUrl url, ContainerServices services, Consumer<Outcome<Container>> online,
+        void open(DocumentUrl url, ContainerServices services, DocumentUser owner, Consumer<Outcome<Container>> online,
                 Outcome<JsContainer> outcome) {
-            if (store == null) {
-                online.accept(Outcome.then(outcome, container -> outcome.succeeded(end(url, container, null))));
+            Outcome<JsContainer> opened = Outcome.then(outcome, result -> {
+                result.user = owner;
+                outcome.succeeded(result);
+            });
+            if (store != null) {
+                JsStore.open(store, owner, url, services, schema.structures(), online,
+                        Outcome.then(outcome, stored -> opened.succeeded(end(url, stored.container(), stored))));
+            } else if (memory == null && PageEvents.isPage()) {
+                TabRecord.Place place = new TabRecord.Place(platform, url.endpoint().tenant(), url.documentId(), owner);
+                online.accept(Outcome.then(outcome, loaded -> place.open(loaded, Outcome.then(outcome, record -> {
+                    JsContainer result = end(url, record.container(), null);
+                    result.tab = record;
+                    opened.succeeded(result);
+                }))));
             } else {
-                JsStore.open(store, url, services, schema.structures(), online,
-                        Outcome.then(outcome, opened -> outcome.succeeded(end(url, opened.container(), opened))));
+                online.accept(Outcome.then(outcome, container -> opened.succeeded(end(url, container, null))));
             }
         }
 
@@ -227,7 +252,7 @@ public final class JsClient {
             if (most < 1 && !Js.missing(limit)) {
                 throw new IllegalArgumentException("limit must be at least 1, was " + most);
             }
-            new SocketIoServiceFactory(platform, endpoint(), user.tokens(defaultStore))
+            new SocketIoServiceFactory(platform, endpoint(), userOf(endpoint(), "", defaultStore, options))
                     .documents(after == null ? "" : after, most, outcome);
         }, page -> Js.out(page));
     }
@@ -474,14 +499,28 @@ public final class JsClient {
     }
 
     private ContainerServices services(ServiceEndpoint at) {
-        return services(at, false, defaultStore);
+        return services(at, false, userOf(at, "", defaultStore, Js.undefined()));
     }
 
-    /**
-     * @param summarizes whether documents are summarized unless the client's options say otherwise
-     * @param store      the one whose user the tokens must have
-     */
-    private ContainerServices services(ServiceEndpoint at, boolean summarizes, @Nullable String store) {
+    /** @param store the one whose user the tokens must have */
+    private DocumentUser userOf(ServiceEndpoint at, String documentId, @Nullable String store, JSObject options) {
+        return new DocumentUser(user, store, new TokenProvider.Request(at.tenant(), documentId, false), options);
+    }
+
+    /** Returns the user of a store, or {@link StoreUser#ANY} if that is not known yet. */
+    StoreUser knownUser(String tenant, String store) {
+        DocumentUser known = new DocumentUser(user, store, new TokenProvider.Request(tenant, "", false),
+                Js.undefined());
+        return known.id() == null ? StoreUser.ANY : known;
+    }
+
+    /** Returns whether its documents exist only in this program. */
+    boolean isInMemory() {
+        return memory != null;
+    }
+
+    /** @param summarizes whether documents are summarized unless the client's options say otherwise */
+    private ContainerServices services(ServiceEndpoint at, boolean summarizes, TokenProvider tokens) {
         if (memory != null && !at.ordererUrl().isEmpty()) {
             throw new IllegalArgumentException("a client of an in-memory service opens documents by id, not by URL");
         }
@@ -489,7 +528,7 @@ public final class JsClient {
             BrowserSockets.required(webSocket);
         }
         ContainerServices plain = new ContainerServices(
-                memory == null ? new SocketIoServiceFactory(platform, at, user.tokens(store)) : memory,
+                memory == null ? new SocketIoServiceFactory(platform, at, tokens) : memory,
                 platform.timers(), platform.ids(), Structures.types(), ContainerOptions.DEFAULT, client);
         if (!Js.missing(summaries)) {
             return truthy(summaries) ? plain.withSummaries(AutomaticSummaries.DEFAULT) : plain;

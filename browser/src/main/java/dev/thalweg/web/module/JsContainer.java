@@ -15,6 +15,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Presence;
+import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.HashMap;
 import java.util.List;
@@ -48,6 +49,14 @@ public class JsContainer {
     /** Null if the container only shows returned work. */
     @Nullable
     JsClient client;
+    /** Null unless the client has opened it with {@code open} or its relatives. */
+    @Nullable
+    DocumentUser user;
+    /** Null unless the tab keeps its work. */
+    @Nullable
+    TabRecord tab;
+    /** Ends the question before leaving. */
+    Subscription question = () -> {};
     private final Container container;
     private final Platform platform;
     /* Each data structure has one JavaScript object, so that references can be compared. */
@@ -60,7 +69,9 @@ public class JsContainer {
     private @Nullable UndoRedoStackManager undo;
     private JsUnsentEdits unsent = new JsUnsentEdits();
     /* Whether the application has closed the container, or has received one that replaces it. */
-    private boolean left;
+    boolean left;
+    /* Whether a caller has learned that the pending edits cannot be sent. */
+    private boolean pendingTold;
     /* How many of the container's unsent edits were reported while it was open. */
     private int refusals;
     private boolean undoAll;
@@ -75,6 +86,7 @@ public class JsContainer {
         this.container = container;
         this.platform = platform;
         this.typed = typed;
+        container.collectReturnedWork();
         writes = new PendingWrites(container);
         changes = new DocumentChanges(platform.timers());
         Subscription unused = container.subscribe(event -> {
@@ -82,8 +94,11 @@ public class JsContainer {
                 pending.fail(closed.failure());
                 changes.end(Errors.of(closed.failure()));
                 if (store == null && !left) {
-                    unsent.add(container.unsentEdits(), refusals);
+                    boolean returned = closed.failure().code() == GONE && unsent.returned.isFollowed();
+                    unsent.add(container.unsentEdits(), refusals, returned);
                 }
+            } else if (event instanceof ContainerEvent.Saved) {
+                pendingTold = false;
             } else if (event instanceof ContainerEvent.ReconnectScheduled retry && retry.reason().code() == GONE) {
                 JsStore.warn("document " + container.documentId()
                         + " cannot be loaded again; it keeps its edits and goes on trying: "
@@ -98,33 +113,33 @@ public class JsContainer {
         Subscription unusedRefusals = container.onEditRefused(edit -> {
             if (store == null) {
                 refusals++;
-                unsent.add(List.of(edit), 0);
+                unsent.add(List.of(edit), 0, false);
             }
         });
     }
 
     /**
-     * Starts to record edits for {@link #undo}.
+     * Starts to record the edits of all data structures for {@link #undo}.
      *
-     * @param all whether those of all data structures, or only those of the initial objects
+     * @param withEditors whether the editors of strings use the same steps
      */
-    JsContainer recordingEdits(boolean all) {
-        UndoRedoStackManager manager = new UndoRedoStackManager(container);
-        if (all) {
-            // The others cannot be edited before they have a JavaScript object.
-            channels.values().forEach(channel -> channel.trackInDocument(manager));
-            Subscription unused = container.subscribe(event -> {
-                // A restore can change each of them, and must be undone as a whole.
-                if (event instanceof ContainerEvent.QuorumChanged member && RestoreClient.is(member.client())) {
-                    container.observeObjects(this::channel).cancel();
-                }
-            });
-        } else {
-            container.initialObjects().values().forEach(object -> Structures.track(manager, object));
-        }
-        undo = manager;
-        undoAll = all;
+    JsContainer recordingEdits(boolean withEditors) {
+        undo = new UndoRedoStackManager(container);
+        undoAll = withEditors;
+        // The others cannot be edited before they have a JavaScript object.
+        channels.values().forEach(this::track);
+        Subscription unused = container.subscribe(event -> {
+            // A restore can change each of them, and must be undone as a whole.
+            if (event instanceof ContainerEvent.QuorumChanged member && RestoreClient.is(member.client())) {
+                container.observeObjects(this::channel).cancel();
+            }
+        });
         return this;
+    }
+
+    private void track(JsChannel<?> channel) {
+        Subscription unused = undoAll ? channel.trackInDocument(recorded())
+                : Structures.track(recorded(), channel.object());
     }
 
     void setTypingInterval(int millis) {
@@ -250,39 +265,73 @@ public class JsContainer {
         offline = true;
     }
 
-    /** Sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the document. */
+    /** Sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the document. Rejects if edits are lost. */
     @JSExport
-    public JSPromise<Object> close() {
-        return JsPromises.<Boolean>start(Js.undefined(), outcome -> endWhenSynced(store == null ? outcome
-                : Outcome.then(outcome, ended -> JsStore.require(store).whenClosed(container, outcome))),
-                done -> Js.undefined());
+    public JSPromise<Object> close(JSObject options) {
+        return JsPromises.<Boolean>start(Js.undefined(), outcome -> {
+            if (TextStore.isSet(options, "discard")) {
+                finish(DeviceStore.always(() -> outcome.succeeded(true)));
+            } else {
+                awaitEdits(() -> finish(outcome));
+            }
+        }, done -> Js.undefined());
     }
 
-    private void endWhenSynced(Outcome<Boolean> outcome) {
-        awaitEdits(() -> {
-            end();
+    private void finish(Outcome<Boolean> outcome) {
+        Failure loss = left || store != null ? null : loss();
+        if (tab != null) {
+            tab.end(true);
+        }
+        end();
+        left = true;
+        if (store != null) {
+            store.whenClosed(container, outcome);
+        } else if (loss != null) {
+            outcome.failed(loss);
+        } else {
             outcome.succeeded(true);
-        });
+        }
+    }
+
+    /** Returns why closing a document without a store loses edits of which the application has not learned, or null. */
+    @Nullable
+    Failure loss() {
+        if (container.attachState() != AttachState.ATTACHED) {
+            return null;
+        }
+        // Those of a container that an error has closed are among the unsent edits.
+        if (!pendingTold && (unsent.isUntold() || !container.disposed() && hasPendingEdits())) {
+            return Failure.permanent(0, "document " + container.documentId()
+                    + " was closed with edits that the service has not acknowledged");
+        }
+        Failure rejection = unsent.returned.isFollowed() ? null : unsent.rejections.takeUnreceived();
+        return rejection != null ? rejection : container.takeUnreceivedWork();
+    }
+
+    private boolean hasPendingEdits() {
+        return container.dirty() && container.unsentEdits().size() > refusals;
+    }
+
+    /** Returns whether there are edits or uploads that would end with the page. */
+    boolean isAtRisk() {
+        return uploads.any() || (store == null || store.isFailing()) && hasPendingEdits();
     }
 
     /** Runs a task when closing need not wait for pending edits any longer. */
     void awaitEdits(Runnable finish) {
-        Runnable warnAndFinish = () -> {
-            if (store == null && !container.disposed() && container.pendingCount() > 0) {
-                JsStore.warn("The last edits of document " + container.documentId()
-                        + " may be lost: it was closed before the service had acknowledged them");
-            }
-            finish.run();
-        };
         if (offline) {
-            warnAndFinish.run();
+            finish.run();
         } else {
-            writes.awaitEdits(platform.timers(), CLOSE_MILLIS, warnAndFinish);
+            writes.awaitEdits(platform.timers(), CLOSE_MILLIS, finish);
         }
     }
 
     /** Closes the document immediately. */
     void end() {
+        question.cancel();
+        if (tab != null) {
+            tab.end(false);
+        }
         if (!container.disposed()) {
             left = true;
             pending.fail(Failure.permanent(0, "document " + container.documentId() + " was closed"));
@@ -374,9 +423,11 @@ public class JsContainer {
 
     @JSExport
     public JSPromise<Object> synced(JSObject options) {
-        return this.<Boolean>start(options,
-                outcome -> writes.whenSynced(options, unsent.rejections,
-                        store == null ? outcome : store.unlessBlobRefused(outcome)),
+        return JsPromises.<Boolean>start(options, outcome -> pending.<Boolean>untilClosed(
+                synced -> writes.whenSynced(options, unsent.rejections,
+                        store == null ? synced : store.unlessBlobRefused(synced)))
+                .accept(Outcome.then(TextStore.releasing(() -> pendingTold |= !AbortOption.aborted(options)
+                        && (container.disposed() || container.readOnly()), outcome), outcome::succeeded)),
                 done -> Js.undefined());
     }
 
@@ -497,6 +548,9 @@ public class JsContainer {
             }
             next.unsent = unsent;
             next.setTypingInterval(typingInterval);
+            next.user = user;
+            next.tab = tab == null ? null : tab.continueIn(replacement.container());
+            question.cancel();
             left = true;
             next.offline = offline && replacement.container().connectionState() == ConnectionState.DISCONNECTED;
             JSObject event = Js.object();
@@ -507,7 +561,7 @@ public class JsContainer {
                 JsStore.call(function, event);
             } finally {
                 if (store == null) {
-                    unsent.add(replacement.unsent(), 0);
+                    unsent.add(replacement.unsent(), 0, true);
                 }
             }
         });
@@ -635,8 +689,8 @@ public class JsContainer {
         if (existing == null) {
             existing = Structures.wrap(this, object);
             channels.put(object, existing);
-            if (undoAll) {
-                Subscription unused = existing.trackInDocument(recorded());
+            if (undo != null) {
+                track(existing);
             }
             if (followed) {
                 changes.follow(object);

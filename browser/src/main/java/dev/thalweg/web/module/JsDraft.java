@@ -11,6 +11,7 @@ import dev.thalweg.replication.internal.DeviceStore;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
@@ -101,6 +102,13 @@ public final class JsDraft extends JsContainer {
         while (!closing.isEmpty()) {
             closing.remove(0).run();
         }
+    }
+
+    /* Closing a draft is its Cancel. */
+    @Override
+    @Nullable
+    Failure loss() {
+        return null;
     }
 
     @Override

@@ -78,7 +78,10 @@ final class JsPeers {
         List<PeerLink> links = new ArrayList<>();
         return JsPromises.<LocalOpening.Opened>start(options, outcome -> {
             DocumentUrl url = DocumentUrl.of(Js.text(name, "name"), ServiceOptions.endpoint(options));
-            PeerLink.Settings settings = settings(url, options, channels);
+            TokenProvider.Request document = new TokenProvider.Request(url.endpoint().tenant(), url.documentId(),
+                    false);
+            TokenProvider tokens = JsTokens.ofLocalFirst(options, document);
+            PeerLink.Settings settings = settings(url, tokens, document, options, channels);
             new LocalOpening(url, new Link.Transport() {
                 @Override
                 public <C> Link link(Replica<C> replica, EphemeralStore presence, SyncSession.Listener<C> listener) {
@@ -86,7 +89,7 @@ final class JsPeers {
                     links.add(link);
                     return link;
                 }
-            }, options, openFile, outcome).open(Js.text(kind, "kind"));
+            }, tokens, options, openFile, outcome).open(Js.text(kind, "kind"));
         }, opened -> {
             defineNetwork(opened.members(), () -> Js.out(links.get(0).describe()));
             return opened.members();
@@ -96,12 +99,11 @@ final class JsPeers {
     @JSBody(params = {"members", "network"}, script = "members.network = network;")
     private static native void defineNetwork(JSObject members, Getter network);
 
-    private static PeerLink.Settings settings(DocumentUrl url, JSObject options, Channels channels) {
+    private static PeerLink.Settings settings(DocumentUrl url, TokenProvider tokens, TokenProvider.Request document,
+            JSObject options, Channels channels) {
         String topology = Js.optionalText(Js.member(options, "topology"), "topology");
         return new PeerLink.Settings(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
-                url.endpoint().ordererUrl(), JsTokens.ofLocalFirst(options, url.endpoint().tenant()),
-                new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false),
-                (calls, listener) -> open(channels, calls, listener),
+                url.endpoint().ordererUrl(), tokens, document, (calls, listener) -> open(channels, calls, listener),
                 topology == null ? null : PeerTopology.read(topology));
     }
 

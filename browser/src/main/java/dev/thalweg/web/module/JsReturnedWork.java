@@ -17,10 +17,14 @@ final class JsReturnedWork {
      */
     void follow(Container container, Function<Container, JsContainer> wrap) {
         if (!listening) {
+            listening = true;
             container.onReturnedWork(work -> add(state, wrap.apply(work.document()), JsStore.edits(work.edits()),
                     work.reason(), JsListeners.function(work::dismiss)));
-            listening = true;
         }
+    }
+
+    boolean isFollowed() {
+        return listening;
     }
 
     /** @param stored whether a store keeps the work, so that the listener also receives earlier work */
@@ -56,7 +60,7 @@ final class JsReturnedWork {
               dismiss();
               state.set(state.list.filter(function(other) { return other !== work; }));
             }};
-            if (state.keeps) state.set(state.list.concat(work));
+            if (state.keeps) state.set(state.list.concat(work)); else dismiss();
             if (state.listener) (0, state.listener)(work);""")
     private static native void add(JSObject state, Object seen, JSObject edits, String reason, JSObject dismiss);
 

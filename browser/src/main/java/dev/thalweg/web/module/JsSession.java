@@ -40,7 +40,8 @@ import org.teavm.jso.core.JSPromise;
 @JSClass(name = "Session")
 public final class JsSession {
     private static final double CLOSE_MILLIS = 5_000;
-
+    /* As many as for a service document. */
+    private static final int OPENING_ATTEMPTS = 4;
     private final Timers timers = new BrowserTimers();
     private final EphemeralStore presence;
     private final List<JsListener> targets = new ArrayList<>();
@@ -62,7 +63,9 @@ public final class JsSession {
     private @Nullable Failure endedBy;
     private @Nullable Outcome<Boolean> opening;
     private int failures;
-
+    private final Subscription question;
+    /* Whether the application has learned that the pending edits cannot be sent. */
+    private boolean told;
     /**
      * Creates a session, which must be started.
      *
@@ -83,6 +86,7 @@ public final class JsSession {
             reportStore(store.damage);
         }
         document.attachStore();
+        question = PageEvents.askBeforeLeaving(this, () -> loss() != null);
     }
 
     private final class Events<C> implements OpenDocument.Listener<C> {
@@ -119,9 +123,12 @@ public final class JsSession {
         @Override
         public void failed(Failure failure) {
             report(failure);
-            if (opensOffline && ++failures > 1) {
-                // The first attempt also fails if the token must be renewed, or is invalid.
+            // The first attempt also fails if the token must be renewed, or is invalid.
+            if (++failures > 1 && opensOffline && opening != null) {
+                warn("document " + name + " is opened without its service: " + failure.message());
                 opened(null);
+            } else if (failures >= OPENING_ATTEMPTS) {
+                opened(failure);
             }
         }
 
@@ -139,6 +146,7 @@ public final class JsSession {
 
         @Override
         public void readOnlyChanged(boolean readOnly) {
+            told &= readOnly;
             readOnlyListeners.tell(readOnly);
         }
 
@@ -165,11 +173,11 @@ public final class JsSession {
     /**
      * Returns the transport to a document of a service.
      *
-     * @param options with the {@code tokenProvider} and an optional {@code webSocket}
+     * @param options with an optional {@code webSocket}
      */
-    static Link.Transport service(String url, TokenProvider.Request document, JSObject options) {
+    static Link.Transport service(String url, TokenProvider tokens, TokenProvider.Request document, JSObject options) {
         return ServiceLink.transport(BrowserPlatform.create(BrowserSockets.required(Js.member(options, "webSocket"))),
-                url, JsTokens.ofLocalFirst(options, document.tenantId()), document);
+                url, tokens, document);
     }
 
     private static String label(SyncSession.State state) {
@@ -195,9 +203,10 @@ public final class JsSession {
             JSObject url, JSObject name, JSObject options) {
         String address = Js.text(url, "url");
         String document = Js.text(name, "name");
+        TokenProvider.Request request = new TokenProvider.Request(ServiceOptions.tenant(options), document, false);
         JsSession made = new JsSession(replica, null, presence,
-                service(address, new TokenProvider.Request(ServiceOptions.tenant(options), document, false), options),
-                document, toJson, change -> {});
+                service(address, JsTokens.ofLocalFirst(options, request), request, options), document, toJson,
+                change -> {});
         made.session.start();
         return made;
     }
@@ -349,7 +358,9 @@ public final class JsSession {
     public JSPromise<Object> synced(JSObject options) {
         return JsPromises.<SyncClient.SyncReport>start(options, pending.untilClosed(outcome -> {
             requireOpen();
-            document.whenSynced(outcome);
+            document.whenSynced(Outcome.then(TextStore.releasing(() -> told |= !AbortOption.aborted(options)
+                    && endedBy == null && (isReadOnly() || session.state() == SyncSession.State.CLOSED), outcome),
+                    outcome::succeeded));
         }), report -> Js.undefined());
     }
 
@@ -420,15 +431,29 @@ public final class JsSession {
         session.start();
     }
 
-    /** Stores and sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the session. */
+    /** Stores and sends pending edits, for at most {@value #CLOSE_MILLIS} ms, and closes the session. Rejects if edits are lost. */
     @JSExport
-    public JSPromise<Object> close() {
-        return JsPromises.<Boolean>start(Js.undefined(), this::endWhenSynced, done -> Js.undefined());
+    public JSPromise<Object> close(JSObject options) {
+        return JsPromises.<Boolean>start(Js.undefined(),
+                outcome -> endWhenSynced(TextStore.isSet(options, "discard"), outcome), done -> Js.undefined());
     }
 
-    private void endWhenSynced(Outcome<Boolean> outcome) {
+    /* Returns why edits would be lost now, or null. */
+    private @Nullable Failure loss() {
+        if (store != null) {
+            return released ? null : store.text.loss();
+        }
+        return document.isDirty()
+                ? Failure.permanent(0,
+                        "document " + name + " was closed with edits that the service has not acknowledged")
+                : null;
+    }
+
+    private void endWhenSynced(boolean discard, Outcome<Boolean> outcome) {
         Closing closing = new Closing(outcome);
-        if (session.state() == SyncSession.State.CONNECTING || session.state() == SyncSession.State.ONLINE) {
+        told |= discard;
+        if (!discard
+                && (session.state() == SyncSession.State.CONNECTING || session.state() == SyncSession.State.ONLINE)) {
             document.whenSynced(DeviceStore.always(closing::finish));
         } else if (store == null) {
             closing.finish();
@@ -458,7 +483,8 @@ public final class JsSession {
                 return;
             }
             finished = true;
-            loss = store == null || released ? null : store.text.loss();
+            loss = told ? null : loss();
+            told = true;
             end();
             if (store == null) {
                 answer();
@@ -483,6 +509,7 @@ public final class JsSession {
 
     /** Closes the session immediately. */
     void end() {
+        question.cancel();
         end(Failure.permanent(0, "the session of document " + name + " was closed"));
     }
 

@@ -11,6 +11,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -52,6 +53,11 @@ final class JsStore {
     }
 
     @JSFunctor
+    private interface Listing extends JSObject {
+        JSObject get(String name, boolean onlyOwn);
+    }
+
+    @JSFunctor
     private interface Refusals extends JSObject {
         JSObject get();
     }
@@ -62,12 +68,12 @@ final class JsStore {
     }
 
     /** Opens a document; see {@link StoredContainer#open}. */
-    static void open(String name, DocumentUrl url, ContainerServices services, ContainerSchema schema,
+    static void open(String name, StoreUser user, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<JsStore> outcome) {
         // The second argument releases the store, and then runs a task.
-        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, url,
-                services,
-                schema, online, Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
+        BiConsumer<DeviceStore, Consumer<Runnable>> open = (store, release) -> StoredContainer.open(store, user, url,
+                services, schema, online,
+                Outcome.then(TextStore.releasing(() -> release.accept(() -> {}), outcome), stored -> {
                     JsStore opened = new JsStore(stored, store instanceof FolderStore file ? file.takeDamage() : null);
                     if (store instanceof DatabaseStore database) {
                         String key = DeviceStore.key("doc", url.endpoint().tenant(), url.documentId());
@@ -128,18 +134,23 @@ final class JsStore {
 
     /** Lets {@code stores/unsent.ts} read the options of a client, the unsent streams of a database, and its user. */
     static void offerListing(JsClient client, JSObject options, String tenant) {
-        offerListing(client, options, tenant, name -> JsPromises.<List<String>>start(Js.undefined(),
-                outcome -> DatabaseStore.open(name, Outcome.then(outcome, store -> store.listUnsent(
-                        Outcome.then(TextStore.releasing(store::close, outcome), streams -> {
-                            store.close();
-                            outcome.succeeded(streams);
-                        })))),
+        offerListing(client, options, tenant, (name, onlyOwn) -> JsPromises.<List<String>>start(Js.undefined(),
+                outcome -> listUnsent(name, onlyOwn ? client.knownUser(tenant, name) : StoreUser.ANY, outcome),
                 streams -> Js.out(String.join("\n", streams))), name -> Js.out(client.user.owner(tenant, name)));
+    }
+
+    /** See {@link DeviceStore#listUnsent}. */
+    static void listUnsent(String database, StoreUser user, Outcome<List<String>> outcome) {
+        DatabaseStore.open(database, Outcome.then(outcome, store -> store.listUnsent(user,
+                Outcome.then(TextStore.releasing(store::close, outcome), streams -> {
+                    store.close();
+                    outcome.succeeded(streams);
+                }))));
     }
 
     @JSBody(params = {"client", "options", "tenant", "list", "owner"}, script = """
             client[Symbol.for('thalweg.stores')] = function() { return [options, tenant, list, owner]; };""")
-    private static native void offerListing(Object client, JSObject options, String tenant, ByStore list,
+    private static native void offerListing(Object client, JSObject options, String tenant, Listing list,
             ByStore owner);
 
     /** Returns the store of a document, or throws an {@link IllegalStateException} if it has none. */
@@ -222,6 +233,11 @@ final class JsStore {
 
     Outcome<Boolean> unlessBlobRefused(Outcome<Boolean> outcome) {
         return stored.unlessBlobRefused(outcome);
+    }
+
+    /** Returns whether the last write has failed while there are edits. */
+    boolean isFailing() {
+        return stored.loss() != null;
     }
 
     /** Reports when a closed container no longer uses the store. Fails if edits are lost. */

@@ -4,12 +4,17 @@ import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.driver.TokenProvider;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
+import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
 import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** Requests tokens from a JavaScript object with a method {@code fetchToken}. */
 final class JsTokens implements TokenProvider {
+    /** The user that the latest refusal has named, or null. */
+    @Nullable
+    String refusedUser;
+
     private final JSObject provider;
     private final boolean anyTenant;
 
@@ -24,12 +29,13 @@ final class JsTokens implements TokenProvider {
     }
 
     /** Returns the tokens for a local-first document, whose tenant the service takes from its token. */
-    static TokenProvider ofLocalFirst(JSObject options, String tenant) {
-        boolean unnamed = Js.missing(Js.member(options, "tenant")) && tenant.equals(ServiceEndpoint.DEVELOPMENT_TENANT);
+    static TokenProvider ofLocalFirst(JSObject options, Request document) {
+        boolean unnamed = Js.missing(Js.member(options, "tenant"))
+                && document.tenantId().equals(ServiceEndpoint.DEVELOPMENT_TENANT);
         JsTokens tokens = new JsTokens(Js.member(options, "tokenProvider"), unnamed);
         String store = Js.optionalText(Js.member(options, "store"), "store");
         return store == null && Js.missing(Js.member(options, "userId")) ? tokens
-                : new ClientUser(tokens, options).tokens(store);
+                : new DocumentUser(new ClientUser(tokens, options), store, document, options);
     }
 
     @JSFunctor
@@ -39,7 +45,7 @@ final class JsTokens implements TokenProvider {
 
     @JSFunctor
     private interface Rejected extends JSObject {
-        void accept(int status, String message, boolean retryable, double afterMillis);
+        void accept(int status, String message, boolean retryable, double afterMillis, @Nullable String userId);
     }
 
     @Override
@@ -59,8 +65,10 @@ final class JsTokens implements TokenProvider {
             if (text != null) {
                 outcome.succeeded(text);
             }
-        }, (status, message, retryable, after) -> outcome.failed(
-                new Failure(status, "tokenProvider: " + message, retryable, after)));
+        }, (status, message, retryable, after, userId) -> {
+            refusedUser = userId;
+            outcome.failed(new Failure(status, "tokenProvider: " + message, retryable, after));
+        });
     }
 
     /*
@@ -71,15 +79,16 @@ final class JsTokens implements TokenProvider {
             new Promise(function(resolve) { resolve(provider.fetchToken(request)); }).then(
               function(token) { setTimeout(function() { resolved(token); }, 0); },
               function(thrown) {
-                var e = Object(thrown), retryable = true, status = 0, after = 0, message = typeof thrown;
+                var e = Object(thrown), retryable = true, status = 0, after = 0, message = typeof thrown, user = null;
                 try {
                   retryable = e.canRetry !== false && e.retryable !== false;
                   status = (e.statusCode | 0) || (e.status | 0);
                   after = e.retryAfterSeconds * 1000 || +e.retryAfterMillis;
                   message = String(e.message || thrown);
+                  if (typeof e.userId === 'string') user = e.userId;
                 } catch (unreadable) {}
                 setTimeout(function() {
-                  rejected(status || (retryable ? 0 : 403), message, retryable, after > 0 && isFinite(after) ? after : 0);
+                  rejected(status || (retryable ? 0 : 403), message, retryable, after > 0 && isFinite(after) ? after : 0, user);
                 }, 0);
               });""")
     private static native void fetch(JSObject provider, JSObject request, Resolved resolved, Rejected rejected);

@@ -21,17 +21,17 @@ final class JsUnsentEdits {
     private final DeferredEdits deferrals = new DeferredEdits();
     private List<UnsentEdit> waiting = new ArrayList<>();
     private @Nullable JSObject listener;
-
+    private boolean untold;
     void listen(JSObject function) {
         listener = Js.function(function, "listener");
-        add(List.of(), 0);
+        add(List.of(), 0, true);
     }
 
     /** Adds a listener for rejected edits, and returns a function that removes it. */
     JSObject onRejected(JSObject function) {
         JSObject checked = Js.function(function, "listener");
         return JsListeners.unsubscribe(
-                rejections.add(edit -> tell(checked, edit.reason(), edit.field(), edit.code(),
+                rejections.add(edit -> tell(checked, edit.reason(), Js.out(edit.rejection().labels()),
                         JsStore.edits(edit.edits()))));
     }
 
@@ -41,13 +41,9 @@ final class JsUnsentEdits {
         }
     }
 
-    @JSBody(params = {"listener", "reason", "field", "code", "edits"}, script = """
-            var rejected = {reason: reason, edits: edits};
-            if (field !== null) rejected.field = field;
-            if (code !== null) rejected.code = code;
-            listener(rejected);""")
-    private static native void tell(JSObject listener, String reason, @Nullable String field, @Nullable String code,
-            JSObject edits);
+    @JSBody(params = {"listener", "reason", "labels", "edits"}, script = """
+            listener(Object.assign({reason: reason, edits: edits}, labels));""")
+    private static native void tell(JSObject listener, String reason, JSObject labels, JSObject edits);
 
     /** Adds a listener for deferred edits, and returns a function that removes it. */
     JSObject onDeferred(JSObject function) {
@@ -78,8 +74,18 @@ final class JsUnsentEdits {
     private static native void tellDeferred(JSObject listener, String reason, int attempts, JSObject edits,
             JSObject discard);
 
-    /** Adds the edits from an index on. */
-    void add(List<UnsentEdit> edits, int from) {
+    /** Returns whether edits wait for the listener, and the application has not received them in another way. */
+    boolean isUntold() {
+        return untold && listener == null;
+    }
+
+    /**
+     * Adds the edits from an index on.
+     *
+     * @param told whether the application receives them in another way, too
+     */
+    void add(List<UnsentEdit> edits, int from, boolean told) {
+        untold |= !told && from < edits.size();
         for (int i = from; i < edits.size(); i++) {
             waiting.add(edits.get(i));
         }

@@ -8,6 +8,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.JournalLimits;
+import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.sync.internal.Link;
 import dev.thalweg.sync.internal.ListEditor;
 import dev.thalweg.sync.internal.ListReplica;
@@ -29,6 +30,7 @@ final class LocalOpening {
     private final DocumentUrl url;
     private final Link.Transport transport;
     private final JSObject options;
+    private final StoreUser user;
     private final @Nullable String storeName;
     private final JSObject openFile;
     private final Outcome<Opened> outcome;
@@ -44,13 +46,15 @@ final class LocalOpening {
      * Creates an opening.
      *
      * @param url      names the document in its store, and the service that it belongs to
+     * @param tokens   those of the transport
      * @param options  with the optional {@code store}, {@code adopt}, {@code key} and {@code signal}
      * @param openFile see {@link TextStore#read}
      */
-    LocalOpening(DocumentUrl url, Link.Transport transport, JSObject options, JSObject openFile,
-            Outcome<Opened> outcome) {
+    LocalOpening(DocumentUrl url, Link.Transport transport, TokenProvider tokens, JSObject options,
+            JSObject openFile, Outcome<Opened> outcome) {
         JournalLimits.name(url.documentId());
         storeName = Js.optionalText(Js.member(options, "store"), "store");
+        user = tokens instanceof DocumentUser known ? known : StoreUser.ANY;
         this.url = url;
         this.transport = transport;
         this.options = options;
@@ -61,9 +65,10 @@ final class LocalOpening {
     /** Returns an opening of a document of a service. */
     static LocalOpening atService(JSObject nameOrUrl, JSObject options, JSObject openFile, Outcome<Opened> outcome) {
         DocumentUrl url = DocumentUrl.of(Js.text(nameOrUrl, "name"), ServiceOptions.endpoint(options));
-        return new LocalOpening(url, JsSession.service(url.endpoint().ordererUrl(),
-                new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false), options), options,
-                openFile, outcome);
+        TokenProvider.Request document = new TokenProvider.Request(url.endpoint().tenant(), url.documentId(), false);
+        TokenProvider tokens = JsTokens.ofLocalFirst(options, document);
+        return new LocalOpening(url, JsSession.service(url.endpoint().ordererUrl(), tokens, document, options), tokens,
+                options, openFile, outcome);
     }
 
     /** Opens the document as {@code text}, {@code tables}, {@code list}, {@code signed-text} or {@code signed-tables}. */
@@ -139,7 +144,7 @@ final class LocalOpening {
         if (storeName == null) {
             start.accept(null);
         } else {
-            TextStore.read(openFile, storeName, url, TextStore.isSet(options, "adopt"), replica,
+            TextStore.read(openFile, storeName, user, url, TextStore.isSet(options, "adopt"), replica,
                     Outcome.<TextStore<C>>then(outcome, start));
         }
     }

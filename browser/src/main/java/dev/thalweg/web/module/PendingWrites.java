@@ -44,7 +44,7 @@ final class PendingWrites {
 
     /**
      * Reports when no edit is pending. Fails if one of those that are pending now is rejected, or if nobody has received an
-     * earlier rejection.
+     * earlier rejection or an edit that has lost its place.
      *
      * @param options those of the promise, whose signal tells whether the caller still waits
      */
@@ -64,7 +64,12 @@ final class PendingWrites {
             });
             until(() -> !container.dirty(), Outcome.then(done, synced -> {
                 rejections.cancel();
-                done.succeeded(true);
+                Failure unplaced = failed[0] || AbortOption.aborted(options) ? null : container.takeUnreceivedWork();
+                if (unplaced == null) {
+                    done.succeeded(true);
+                } else {
+                    done.failed(unplaced);
+                }
             }));
         }, late -> {}).accept(outcome);
     }

@@ -4,8 +4,10 @@ import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.StoredDocument;
+import dev.thalweg.web.platform.BrowserIds;
 import dev.thalweg.web.platform.BrowserTimers;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,11 +42,23 @@ final class TextStore<C> {
      * @param openFile the function of {@code thalweg-local.js} that opens the file of a text in a folder
      * @param name     the name of the database, or the folder
      */
-    static <C> void read(JSObject openFile, String name, DocumentUrl url, boolean adopt, Replica<C> replica,
-            Outcome<TextStore<C>> outcome) {
+    static <C> void read(JSObject openFile, String name, StoreUser user, DocumentUrl url, boolean adopt,
+            Replica<C> replica, Outcome<TextStore<C>> outcome) {
         if (hasDatabases()) {
-            DatabaseStore.open(name, Outcome.then(outcome, store -> StoredDocument.open(store, url, adopt, replica,
-                    new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
+            // A browser that blocks site data must not keep its user from working online.
+            Outcome<DatabaseStore> blocked = new Outcome<>() {
+                @Override
+                public void succeeded(DatabaseStore never) {}
+
+                @Override
+                public void failed(Failure failure) {
+                    StoredDocument.open(DeviceStore.unusable(name, new BrowserIds(), failure), url, adopt, replica,
+                            new BrowserTimers(), Outcome.then(outcome,
+                                    text -> outcome.succeeded(new TextStore<>(text, null, () -> {}, Runnable::run))));
+                }
+            };
+            DatabaseStore.open(name, Outcome.then(blocked, store -> StoredDocument.open(store, user, url, adopt,
+                    replica, new BrowserTimers(), Outcome.then(releasing(store::close, outcome), text -> {
                         store.watch(text);
                         outcome.succeeded(new TextStore<>(text, null, store::edited, then -> {
                             store.close();
@@ -57,7 +71,7 @@ final class TextStore<C> {
             Consumer<Runnable> release = then -> FolderStore.call(Js.member(file, "close"), file, file,
                     DeviceStore.always(then));
             Outcome<Boolean> failed = releasing(() -> release.accept(() -> {}), outcome);
-            FolderStore.of(file, Outcome.then(failed, store -> StoredDocument.open(store, url, adopt, replica,
+            FolderStore.of(file, Outcome.then(failed, store -> StoredDocument.open(store, user, url, adopt, replica,
                     new BrowserTimers(), Outcome.then(failed, text -> outcome
                             .succeeded(new TextStore<>(text, store.takeDamage(), () -> {}, release))))));
         }));

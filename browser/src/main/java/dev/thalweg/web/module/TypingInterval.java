@@ -3,19 +3,12 @@ package dev.thalweg.web.module;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.platform.Subscription;
-import org.teavm.jso.JSBody;
-import org.teavm.jso.JSFunctor;
 import org.teavm.jso.JSObject;
 
 /** The option {@code typingInterval}. It pauses while the page is hidden, which may be its last chance to send. */
 final class TypingInterval {
     private static final String NAME = "typingInterval";
     private static final int MAX_MILLIS = 10_000;
-
-    @JSFunctor
-    private interface Visibility extends JSObject {
-        void changed(boolean hidden);
-    }
 
     private TypingInterval() {}
 
@@ -34,26 +27,12 @@ final class TypingInterval {
             return;
         }
         container.batchOrder().setTypingInterval(millis);
-        JSObject listeners = listen(hidden -> container.batchOrder().setTypingInterval(hidden ? 0 : millis));
+        Subscription page = PageEvents
+                .onVisibility((hidden, ending) -> container.batchOrder().setTypingInterval(hidden ? 0 : millis));
         Subscription unused = container.subscribe(event -> {
             if (event instanceof ContainerEvent.Closed) {
-                stop(listeners);
+                page.cancel();
             }
         });
     }
-
-    @JSBody(params = "listener", script = """
-            var control = new AbortController();
-            ['pagehide', 'pageshow', 'visibilitychange'].forEach(function(type) {
-              if (globalThis.document && globalThis.addEventListener) {
-                addEventListener(type, function() {
-                  listener(type === 'pagehide' || document.visibilityState === 'hidden');
-                }, { signal: control.signal, capture: true });
-              }
-            });
-            return control;""")
-    private static native JSObject listen(Visibility listener);
-
-    @JSBody(params = "control", script = "control.abort();")
-    private static native void stop(JSObject control);
 }

@@ -4,6 +4,8 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ReturnedWork;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Subscription;
 import org.jspecify.annotations.Nullable;
 import org.teavm.jso.JSBody;
@@ -34,6 +36,21 @@ final class WorkHooks {
         boolean test(String userId);
     }
 
+    @JSFunctor
+    private interface Owner extends JSObject {
+        JSObject get();
+    }
+
+    @JSFunctor
+    private interface OwnerTest extends JSObject {
+        boolean test(JSObject owner);
+    }
+
+    @JSFunctor
+    private interface Condition extends JSObject {
+        boolean holds();
+    }
+
     private WorkHooks(JsClient client, JsContainer document) {
         this.client = client;
         this.document = document;
@@ -52,7 +69,9 @@ final class WorkHooks {
                 hooks.reconnects = true;
             } else if (event instanceof ContainerEvent.ConnectionChanged change
                     && change.state() == ConnectionState.CONNECTED) {
-                tellConnected(client, document, hooks.reconnects);
+                if (!tellConnected(client, document, hooks.reconnects) && client.senders != null) {
+                    client.senders.connected(hooks.reconnects);
+                }
                 hooks.reconnects = true;
             }
         });
@@ -61,6 +80,15 @@ final class WorkHooks {
             hooks.unsaved = value;
             hooks.report();
         }, hooks::watchUnsendable, id -> client.user.owner(id) == null);
+        defineKeeping(document, () -> {
+            JsonObject owner = document.user == null ? null : document.user.owner();
+            return owner == null ? Js.undefined() : Js.out(owner);
+        }, owner -> document.user == null
+                || Js.value(owner, "owner") instanceof JsonObject claim && document.user.owns(claim),
+                hooks::keepShown, () -> document.left);
+        if (!client.isInMemory()) {
+            document.question = PageEvents.askBeforeLeaving(document, document::isAtRisk);
+        }
         hooks.report();
     }
 
@@ -68,6 +96,15 @@ final class WorkHooks {
         Container container = document.container();
         client.user.setWorking(this, container.documentId(),
                 !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
+    }
+
+    private void keepShown(JSObject edits) {
+        TabRecord tab = document.tab;
+        if (tab != null && Js.missing(edits)) {
+            tab.withhold();
+        } else if (tab != null && Js.value(edits, "edits") instanceof JsonArray shown) {
+            tab.setShown(shown);
+        }
     }
 
     private void watchUnsendable(JSObject listener) {
@@ -90,13 +127,20 @@ final class WorkHooks {
     @JSBody(params = {"listener", "work"}, script = "queueMicrotask(function() { listener(work); });")
     private static native void tell(JSObject listener, JSObject work);
 
+    /* Returns whether stores/backlog.ts listens. */
     @JSBody(params = {"client", "container", "again"}, script = """
             var listener = client[Symbol.for('thalweg.connected')];
-            if (listener) listener(container, again);""")
-    private static native void tellConnected(Object client, Object container, boolean again);
+            if (listener) listener(container, again);
+            return !!listener;""")
+    private static native boolean tellConnected(Object client, Object container, boolean again);
 
     @JSBody(params = {"container", "client", "flag", "watch", "changes"}, script = """
             container[Symbol.for('thalweg.work')] =
               {client: client, setUnsaved: flag, watchUnsendable: watch, isChangingId: changes};""")
     private static native void define(Object container, Object client, Flag flag, Watch watch, IdTest changes);
+
+    @JSBody(params = {"container", "owner", "owns", "keep", "left"}, script = """
+            Object.assign(container[Symbol.for('thalweg.work')],
+              {owner: owner, owns: owns, keepShown: keep, keepNothing: function() { keep(); }, isLeft: left});""")
+    private static native void defineKeeping(Object container, Owner owner, OwnerTest owns, Watch keep, Condition left);
 }

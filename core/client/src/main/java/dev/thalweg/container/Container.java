@@ -56,7 +56,7 @@ public final class Container {
     Replacement.@Nullable Cause cause;
     /** The initial objects that the program uses. */
     ContainerSchema schema;
-    /** Null unless the container is kept in a store on the device. */
+    /** Null unless the container is kept in a store on the device, or its pending edits in a tab. */
     @Nullable
     StoreHooks store;
     /** Whether it is a draft, and whether that is being merged. See {@link OpenDraft}. */
@@ -257,7 +257,7 @@ public final class Container {
         }
         DocumentService document = service();
         Runnable upload = () -> parts.blobs.upload(document, bytes, outcome);
-        if (store != null) {
+        if (store != null && isStored()) {
             store.uploadBlob(bytes, outcome);
         } else if (deltas.checking()) {
             history.ifSameDocument(document, outcome, upload);
@@ -323,14 +323,14 @@ public final class Container {
 
     /**
      * Continues in a new container if this one cannot continue for a {@link Replacement.Cause}: the service has deleted
-     * messages that it needs, or has another history of the document. Without this call, it is closed then with code
-     * 410. Meanwhile it accepts edits.
+     * messages that it needs, or has another history of the document. Meanwhile it accepts edits. Without this call, it is
+     * closed then with code 410, and its pending edits become {@linkplain #onReturnedWork returned work}.
      *
      * @param listener receives the new container, which contains the edits of this one, and those edits that could not
      *                 be added to it. This container is closed afterwards, and can still be read
      */
     public void replaceWhenOutdated(Listener<? super Replacement> listener) {
-        if (store == null) {
+        if (store == null || !isStored()) {
             replaceWith(listener);
         } else {
             store.onReplacement(listener);
@@ -348,6 +348,8 @@ public final class Container {
         replace = null;
         if (start != null) {
             start.run();
+        } else if (!draft) {
+            submissions.returns.returnPending("The document had to be loaded again before this edit was saved");
         }
         return start != null;
     }
@@ -358,11 +360,7 @@ public final class Container {
      */
     public List<UnsentEdit> unsentEdits() {
         List<UnsentEdit> edits = new ArrayList<>(submissions.refused);
-        submissions.forEach(edit -> {
-            if (!edit.automatic()) {
-                edits.add(UnsentEdit.of(edit, "not acknowledged"));
-            }
-        });
+        edits.addAll(submissions.returns.pendingEdits("not acknowledged"));
         return edits;
     }
 
@@ -390,11 +388,35 @@ public final class Container {
      * replace this one. With a store on the device, it also receives the earlier work that was not dismissed.
      */
     public void onReturnedWork(Listener<? super ReturnedWork<Container>> listener) {
-        if (store == null) {
-            submissions.returns.keeper = new UnstoredReturns(this, listener);
+        if (store == null || !isStored()) {
+            UnstoredReturns.of(this).returned.listen(listener);
         } else {
             store.onReturnedWork(listener);
         }
+    }
+
+    /** Lets the work for {@link #onReturnedWork} wait for its listener, unless this is a draft. Internal. */
+    public void collectReturnedWork() {
+        if (!isStored() && !draft) {
+            var unused = UnstoredReturns.of(this);
+        }
+    }
+
+    /** Returns a failure, once, if an edit has lost its place and there is neither a listener nor a store. Internal. */
+    public @Nullable Failure takeUnreceivedWork() {
+        if (!(submissions.returns.keeper instanceof UnstoredReturns keeper) || keeper.returned.hasListener()) {
+            return null;
+        }
+        if (!dirty()) {
+            // The event Saved precedes the end of the run.
+            submissions.returns.end();
+        }
+        return keeper.returned.takeUnreceived();
+    }
+
+    /** Returns whether a store on the device keeps the container. */
+    boolean isStored() {
+        return store != null && store.hasStore();
     }
 
     /** Returns the order of this container's batches. Internal. */

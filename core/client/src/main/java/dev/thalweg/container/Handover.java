@@ -185,12 +185,7 @@ final class Handover {
         if (copy.batches.isEmpty()) {
             return;
         }
-        List<UnsentEdit> edits = new ArrayList<>();
-        owner.container().submissions.forEach(edit -> {
-            if (!edit.automatic()) {
-                edits.add(UnsentEdit.of(edit, reason));
-            }
-        });
+        List<UnsentEdit> edits = owner.container().submissions.returns.pendingEdits(reason);
         copy.keep(copy.upTo(copy.end()));
         copy.addUnsent(edits);
         copy.replaceBatches(new ArrayList<>());

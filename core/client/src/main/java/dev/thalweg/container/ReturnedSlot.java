@@ -69,6 +69,7 @@ final class ReturnedSlot {
             work.addReturnedOf(owner.copy);
         }
         into.state.address = owner.opening.address;
+        into.state.assign(owner.opening.user);
         return !into.hasReturnedWorkOf(work);
     }
 

@@ -47,7 +47,7 @@ public final class ReturnedWork<T> {
 
     /**
      * Deletes the work from the store on the device. Until then, each opening of the document returns it again. Does
-     * nothing without a store, or after the document was closed.
+     * nothing in Java without a store, or after the document was closed.
      */
     public void dismiss() {
         dismiss.run();

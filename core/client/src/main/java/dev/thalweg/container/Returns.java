@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * run in endIfDecided while such a batch is pending.
  */
 final class Returns {
-    /** Copies states and takes care of them. A container has one if it has a store or a listener. */
+    /** Copies states and takes care of them. A container has one if it has a store, or collects its returned work. */
     interface Keeper {
         /** Returns whether the edits that the current message makes ineffective are to be returned. */
         boolean watches();
@@ -49,7 +49,7 @@ final class Returns {
         void continueIn(Container next);
     }
 
-    /** The edits of a withdrawn batch. There is at least one, and all have the same reason. */
+    /** The edits of a withdrawn batch. There is at least one. */
     static final class Withdrawn {
         final @Nullable String id;
         final List<UnsentEdit> edits;
@@ -165,8 +165,10 @@ final class Returns {
                 List<UnsentEdit> typed = present.typed.get(batch.id);
                 // A resubmission can drop operations, and the merge of a draft joins batches.
                 List<UnsentEdit> edits = typed != null && typed.size() == batch.edits.size() ? typed : batch.edits;
-                String reason = batch.edits.get(0).reason();
-                edits.forEach(edit -> present.add(new UnsentEdit(edit.path(), edit.operation(), reason), () -> true));
+                for (int i = 0; i < edits.size(); i++) {
+                    UnsentEdit edit = edits.get(i);
+                    present.add(new UnsentEdit(edit.path(), edit.operation(), batch.edits.get(i).reason()), () -> true);
+                }
             }
             if (first) {
                 keeper.began(present.state);
@@ -187,6 +189,27 @@ final class Returns {
         if (keeper != null) {
             keeper.continueIn(replacement);
         }
+    }
+
+    /** Returns all pending edits to the application, because the container is about to close and nothing replaces it. */
+    void returnPending(String reason) {
+        end();
+        StoredCopy state = StoredCopy.of(pendingEdits(reason));
+        if (keeper != null && !state.unsent.isEmpty()) {
+            keeper.began(state);
+            keeper.ended(state);
+        }
+    }
+
+    /** Lists the pending edits of the application. */
+    List<UnsentEdit> pendingEdits(String reason) {
+        List<UnsentEdit> edits = new ArrayList<>();
+        container.submissions.forEach(edit -> {
+            if (!edit.automatic()) {
+                edits.add(UnsentEdit.of(edit, reason));
+            }
+        });
+        return edits;
     }
 
     /** Returns whether the edits that the current message makes ineffective are to be returned. */
@@ -272,7 +295,7 @@ final class Returns {
     @SuppressWarnings("NullAway") // It takes null for the present state.
     private Map<Channel, EarlierView> present(@Nullable Channel channel) {
         Map<Channel, EarlierView> views = new HashMap<>();
-        if (container.store == null) {
+        if (keeper instanceof UnstoredReturns) {
             views.put(channel, null);
         }
         return views;

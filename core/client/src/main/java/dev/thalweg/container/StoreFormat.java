@@ -143,7 +143,7 @@ final class StoreFormat {
         copy.user = json.get("user") instanceof JsonObject user ? user : JsonObject.EMPTY;
     }
 
-    private static List<UnsentEdit> edits(JsonValue array) throws ProtocolException {
+    static List<UnsentEdit> edits(JsonValue array) throws ProtocolException {
         List<UnsentEdit> edits = new ArrayList<>();
         for (JsonValue value : JsonCasts.array(array, "unsent").values()) {
             JsonObject edit = JsonCasts.object(value, "unsent");
@@ -277,7 +277,7 @@ final class StoreFormat {
         return writer.endObject().toString() + texts;
     }
 
-    private static void write(List<UnsentEdit> edits, int from, JsonWriter writer) {
+    static void write(List<UnsentEdit> edits, int from, JsonWriter writer) {
         writer.beginArray();
         for (UnsentEdit edit : Outbox.part(edits, from, edits.size())) {
             writer.beginObject().name("path").string(edit.path()).name("operation").value(edit.operation())
@@ -297,9 +297,7 @@ final class StoreFormat {
                 writer.beginArray().number(summary.length()).number(changes.length()).endArray();
                 texts.append(summary).append(changes);
             } else if (returned) {
-                StoredCopy edits = new StoredCopy();
-                edits.unsent = state.unsent;
-                changes = changesText(1, edits, 0, -1, List.of(), 0, null);
+                changes = changesText(1, StoredCopy.of(state.unsent), 0, -1, List.of(), 0, null);
                 writer.beginArray().number(changes.length()).endArray();
                 texts.append(changes);
             }

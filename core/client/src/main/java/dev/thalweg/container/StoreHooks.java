@@ -8,9 +8,12 @@ import dev.thalweg.protocol.SequencedMessage;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What a container delegates if it is kept in a store on the device. */
+/** What a container delegates if it is kept in a store on the device, or its pending edits in a tab. */
 /* This is an interface so that TeaVM can omit the implementation from programs without a store. */
 interface StoreHooks {
+    /** Returns whether there is a store. A tab keeps only batches, see {@link TabWork}. */
+    boolean hasStore();
+
     /** Returns the id of a new batch. */
     String nextBatchId();
 

@@ -233,6 +233,7 @@ final class StoreWriter {
         copy.user = connection.user;
         copy.scopes = copy.readOnly || Scopes.contain(connection.scopes, Scopes.WRITE) ? List.of() : connection.scopes;
         slot.state.address = opening.address;
+        slot.state.assign(opening.user);
     }
 
     private void written(List<Outcome<Boolean>> answers, @Nullable Failure cause) {

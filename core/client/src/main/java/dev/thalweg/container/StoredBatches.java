@@ -52,6 +52,9 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     StoredCopy copy = new StoredCopy();
     @Nullable
     Owner owner;
+    /** Null unless only a tab keeps the batches. It is run when the copy has changed. */
+    @Nullable
+    Runnable inTab;
     /** The sequence number of the message at which the container has stopped, or 0. */
     int conflictAt;
     /** The batches and operations in that message. */
@@ -84,6 +87,11 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
         origin = container.services.ids().uuid();
         origins.add(StoredBatch.origin(RecentBatches.id(origin, 0)));
         container.store = this;
+    }
+
+    @Override
+    public boolean hasStore() {
+        return inTab == null;
     }
 
     @Override
@@ -182,6 +190,8 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     void changed(boolean urgent) {
         if (owner != null) {
             owner.changed(urgent);
+        } else if (inTab != null) {
+            inTab.run();
         }
     }
 
@@ -271,6 +281,7 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
     /* Unless `rejected` is null, the copy may get these ids instead of batches that would have to be encoded for it. */
     private void rebase(int at, int reference, @Nullable List<String> rejected) {
         List<UnsentEdit> dropped = new ArrayList<>();
+        int refused = submissions.refused.size();
         submissions.referTo(reference);
         // Restored edits of a tree get ids of this client, which a later batch may have allocated.
         List<PendingOp> allocations = new ArrayList<>();
@@ -299,9 +310,11 @@ final class StoredBatches implements StoreHooks, PendingOp.Owner {
             submissions.pending.add(batch);
         }
         submissions.referTo(container.sequenceNumber());
-        dropped.addAll(submissions.refused);
-        submissions.refused.clear();
-        if (!dropped.isEmpty()) {
+        if (hasStore()) {
+            dropped.addAll(submissions.refused);
+            submissions.refused.clear();
+        }
+        if (!dropped.isEmpty() || submissions.refused.size() > refused) {
             copy.keep(copy.atLastEdit());
         } else if (rejected != null && hasLateEdits()) {
             copy.rejected.addAll(rejected);

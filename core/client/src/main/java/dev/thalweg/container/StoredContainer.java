@@ -9,6 +9,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -97,7 +98,13 @@ public final class StoredContainer {
      */
     public static void open(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema,
             Consumer<Outcome<Container>> online, Outcome<StoredContainer> outcome) {
-        new StoredOpening(store, url, services, schema).open(online, outcome);
+        open(store, StoreUser.ANY, url, services, schema, online, outcome);
+    }
+
+    /** Does the same with only the streams of one user. */
+    public static void open(DeviceStore store, StoreUser user, DocumentUrl url, ContainerServices services,
+            ContainerSchema schema, Consumer<Outcome<Container>> online, Outcome<StoredContainer> outcome) {
+        new StoredOpening(store, user, url, services, schema).open(online, outcome);
     }
 
     /** Returns the current container. */

@@ -68,6 +68,17 @@ final class StoredCopy {
     /** The user claim of the latest token, or an empty object. */
     JsonObject user = JsonObject.EMPTY;
 
+    /** For a returned state in a tab: the batches that lead to it in the service's history, if they are known. Not stored. */
+    @Nullable
+    StoredCopy history;
+
+    /** Returns a state that has nothing but some edits. */
+    static StoredCopy of(List<UnsentEdit> edits) {
+        StoredCopy state = new StoredCopy();
+        state.unsent = edits;
+        return state;
+    }
+
     /** Returns the sequence number of the last message. */
     int end() {
         return start + messages.size();
@@ -242,6 +253,7 @@ final class StoredCopy {
         state.messages = Outbox.part(messages, 0, Math.min(messages.size(), sequenceNumber - start));
         state.batches = new ArrayList<>(batches);
         state.rejected.addAll(rejected);
+        state.history = history;
         return state;
     }
 

@@ -2,11 +2,13 @@ package dev.thalweg.container;
 
 import dev.thalweg.driver.DocumentService.StoredSummary;
 import dev.thalweg.driver.DocumentUrl;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.protocol.ConnectionMode;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.replication.internal.StoreUser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -15,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 /** Opens a document from the slots of a store, or from the service if there is no usable one. */
 final class StoredOpening {
     final DeviceStore store;
+    final StoreUser user;
     /** The start of the names of the document's streams. */
     final String prefix;
     /** The same for the streams with its returned work. */
@@ -31,7 +34,9 @@ final class StoredOpening {
     /* How often that state may be found again, because the write of its replacement has failed. */
     private int retries = 2;
 
-    StoredOpening(DeviceStore store, DocumentUrl url, ContainerServices services, ContainerSchema schema) {
+    StoredOpening(DeviceStore store, StoreUser user, DocumentUrl url, ContainerServices services,
+            ContainerSchema schema) {
+        this.user = user;
         this.store = store;
         this.services = services;
         this.schema = schema;
@@ -55,7 +60,7 @@ final class StoredOpening {
     }
 
     /**
-     * Reads slots, and claims the free ones.
+     * Reads the user's slots, and claims the free ones.
      *
      * @param all whether slots that are in use are read as well
      */
@@ -64,19 +69,40 @@ final class StoredOpening {
         Outcome<Boolean> done = new Outcome<>() {
             @Override
             public void succeeded(Boolean complete) {
-                then.accept(slots);
+                select(slots, then);
             }
 
             @Override
             public void failed(Failure failure) {
                 failures.add(failure);
-                then.accept(slots);
+                select(slots, then);
             }
         };
         DeviceStore.inTurn(List.of(prefix, returnedPrefix), (start, listed) -> store.journal.streams(start,
                 Outcome.then(listed, streams -> DeviceStore.inTurn(streams,
                         (stream, next) -> read(stream, all, false, slots, next), listed))),
                 done);
+    }
+
+    /* Releases the slots of other users, and passes on the rest. */
+    private void select(List<StoreSlot> slots, Consumer<List<StoreSlot>> then) {
+        List<JsonObject> owners = new ArrayList<>();
+        for (StoreSlot slot : slots) {
+            // Earlier releases have recorded the user only with the document, whose slots come first.
+            owners.add(slot.state.user != null ? slot.state.user
+                    : slot.forReturnedWork && !owners.isEmpty() ? owners.get(0) : slot.copy.user);
+        }
+        user.identify(owners, store, () -> {
+            List<StoreSlot> own = new ArrayList<>();
+            for (int i = 0; i < slots.size(); i++) {
+                if (user.owns(owners.get(i))) {
+                    own.add(slots.get(i));
+                } else {
+                    slots.get(i).release();
+                }
+            }
+            then.accept(own);
+        });
     }
 
     private void read(String stream, boolean all, boolean patient, List<StoreSlot> slots, Outcome<Boolean> next) {

@@ -1,10 +1,8 @@
 package dev.thalweg.container;
 
 import dev.thalweg.dds.ChannelDriver;
-import dev.thalweg.dds.Listener;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.driver.DocumentService.StoredSummary;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -12,16 +10,27 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Returns the work of a container without a store. It has no earlier messages, so it summarizes its present state. */
 final class UnstoredReturns implements Returns.Keeper {
-    private final Container container;
-    private final Listener<? super ReturnedWork<Container>> listener;
+    final ReturnedStates returned;
+    /** Returns the {@link StoredCopy#history} of the state at a sequence number. */
+    IntFunction<@Nullable StoredCopy> history = sequenceNumber -> null;
 
-    UnstoredReturns(Container container, Listener<? super ReturnedWork<Container>> listener) {
+    private final Container container;
+
+    private UnstoredReturns(Container container, ReturnedStates returned) {
         this.container = container;
-        this.listener = listener;
+        this.returned = returned;
+        container.submissions.returns.keeper = this;
+    }
+
+    /** Returns the keeper of a container, which collects its returned work from the first call on. */
+    static UnstoredReturns of(Container container) {
+        return container.submissions.returns.keeper instanceof UnstoredReturns keeper ? keeper
+                : new UnstoredReturns(container, new ReturnedStates());
     }
 
     @Override
@@ -32,6 +41,8 @@ final class UnstoredReturns implements Returns.Keeper {
     @Override
     public StoredCopy capture(Map<Channel, EarlierView> before) {
         StoredCopy state = new StoredCopy();
+        boolean present = before.isEmpty() || new ArrayList<>(before.values()).contains(null);
+        state.history = history.apply(container.sequenceNumber() - (present ? 0 : 1));
         SummaryBase loaded = container.history.base();
         // An outdated container keeps its state, and is the document itself.
         if (loaded == null || container.connection.outdated || !StoredSummaries.summarize(container, state, loaded)) {
@@ -89,37 +100,17 @@ final class UnstoredReturns implements Returns.Keeper {
     }
 
     @Override
-    public void began(StoredCopy state) {}
+    public void began(StoredCopy state) {
+        returned.began(state);
+    }
 
     @Override
     public void ended(StoredCopy state) {
-        if (!state.unsent.isEmpty()) {
-            // A run can end in the middle of a withdrawal, when the listener must not edit.
-            container.services.timers().schedule(0, () -> tell(state));
-        }
-    }
-
-    private void tell(StoredCopy state) {
-        try {
-            listener.on(new ReturnedWork<>(Returns.document(replay(state), container, List.of()), state.unsent,
-                    () -> {}));
-        } catch (Throwable e) {
-            container.events.failed(e);
-        }
-    }
-
-    private @Nullable Replay replay(StoredCopy state) {
-        try {
-            return new Replay(container.services.withTypes(container.types), container.documentId(), container.schema,
-                    state.upTo(state.end()));
-        } catch (ProtocolException e) {
-            // It has no summary.
-            return null;
-        }
+        returned.ended(container, state);
     }
 
     @Override
     public void continueIn(Container next) {
-        next.onReturnedWork(listener);
+        var unused = new UnstoredReturns(next, returned);
     }
 }

@@ -52,8 +52,16 @@ public final class InsecureTokens {
      * @param nowMillis  the current time in milliseconds since 1970
      */
     public String sign(String tenantId, String documentId, double nowMillis) {
+        return sign(tenantId, documentId, nowMillis, JsonObject.EMPTY);
+    }
+
+    /** Does the same with further claims. */
+    public String sign(String tenantId, String documentId, double nowMillis, JsonObject further) {
         double now = Math.floor(nowMillis / 1000.0);
-        TokenClaims claims = new TokenClaims(documentId, tenantId, scopes, user, now, now + LIFETIME_SECONDS);
-        return CompactToken.sign(claims.toJson(), key);
+        JsonObject claims = new TokenClaims(documentId, tenantId, scopes, user, now, now + LIFETIME_SECONDS).toJson();
+        for (int i = 0; i < further.size(); i++) {
+            claims = claims.with(further.name(i), further.value(i));
+        }
+        return CompactToken.sign(claims, key);
     }
 }

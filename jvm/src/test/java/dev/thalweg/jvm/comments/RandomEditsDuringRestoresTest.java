@@ -77,6 +77,7 @@ class RandomEditsDuringRestoresTest {
         random.setSeed(31L * seed * seed + seed);
         for (String user : USERS) {
             editors.add(get(service.client(user).open("plan", Plan.TYPE, this::initialize)));
+            editors.getLast().onReturnedWork(work -> {});
         }
         List<Integer> points = new ArrayList<>(List.of(0));
         for (int round = 0; round < 8; round++) {

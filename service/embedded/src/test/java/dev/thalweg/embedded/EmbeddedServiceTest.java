@@ -104,7 +104,7 @@ class EmbeddedServiceTest {
 
     @Test
     @Tag("slow")
-    void warnsIfADocumentClosesBeforeItsEditsAreStored() throws Exception {
+    void failsIfADocumentClosesBeforeItsEditsAreStored() throws Exception {
         CompletableFuture<Void> released = new CompletableFuture<>();
         ServerMonitor slowDisk = new ServerMonitor() {
             @Override
@@ -112,19 +112,17 @@ class EmbeddedServiceTest {
                 get(released);
             }
         };
-        List<String> warnings = new CopyOnWriteArrayList<>();
-        Logger log = Logger.getLogger(SharedDocument.class.getName());
-        log.setFilter(record -> !warnings.add(record.getMessage()));
         try (EmbeddedService service = builder().inMemory().closeTime(Duration.ofMillis(20))
                 .settings(all -> all.withMonitor(slowDisk)).start()) {
-            try (SharedDocument<RichText> notes = get(service.client("backend").openText("notes"))) {
-                notes.edit(text -> text.insert(0, "tide"));
+            SharedDocument<RichText> notes = get(service.client("backend").openText("notes"));
+            notes.edit(text -> text.insert(0, "tide"));
+            try {
+                assertThatThrownBy(notes::close).isInstanceOf(ServiceException.class)
+                        .hasMessageContaining("document notes was closed with edits");
+            } finally {
+                released.complete(null);
             }
-            released.complete(null);
-        } finally {
-            log.setFilter(null);
         }
-        assertThat(warnings).singleElement().asString().contains("document notes may be lost", "20 ms");
     }
 
     @Test

@@ -56,12 +56,18 @@ public final class RejectedEdits {
 
     /** Fails an outcome if there was a rejection that nobody has received, and returns whether it did. */
     public boolean failIfUnreceived(Outcome<?> outcome) {
-        Failure failure = unreceived;
-        unreceived = null;
+        Failure failure = takeUnreceived();
         if (failure != null) {
             outcome.failed(failure);
         }
         return failure != null;
+    }
+
+    /** Returns the failure of a rejection that nobody has received, once. */
+    public @Nullable Failure takeUnreceived() {
+        Failure failure = unreceived;
+        unreceived = null;
+        return failure;
     }
 
     /** Adds a listener, and passes the waiting rejections to it. */

@@ -1,7 +1,10 @@
 package dev.thalweg.sync.internal;
 
+import dev.thalweg.bytes.Percent;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.eventgraph.DocumentKind;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonString;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
@@ -9,11 +12,14 @@ import dev.thalweg.platform.Timers;
 import dev.thalweg.replication.internal.DeviceStore;
 import dev.thalweg.replication.internal.DocumentLog;
 import dev.thalweg.replication.internal.LogRecord;
+import dev.thalweg.replication.internal.StoreUser;
 import dev.thalweg.replication.internal.StoredState;
 import dev.thalweg.sync.SyncClient;
 import dev.thalweg.sync.SyncSession;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +44,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
     private static final byte[] NOTHING = {};
 
     private final DeviceStore store;
+    private final StoreUser user;
     private final String name;
     private final String address;
     private final String key;
@@ -89,20 +96,23 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         void ended(Failure failure);
     }
 
-    private StoredDocument(DeviceStore store, DocumentUrl url, boolean adopt, Replica<C> document, Timers timers) {
+    /** @param suffix follows the names of the streams. It is empty for the first user of the document on this device */
+    private StoredDocument(DeviceStore store, StoreUser user, DocumentUrl url, String suffix, boolean adopt,
+            Replica<C> document, Timers timers) {
         this.store = store;
+        this.user = user;
         this.adopt = adopt;
         this.document = document;
         this.timers = timers;
         name = (document.kind() == DocumentKind.TEXT ? "text " : "document ") + url.documentId();
         address = url.endpoint().ordererUrl();
-        key = key(document.storedKind(), url);
+        key = key(document.storedKind(), url) + suffix;
         reports = new StoreReports<>(store.place, timers);
         rounds = new StoreRounds(timers, new Round());
         log = new DocumentLog(store.journal, DeviceStore.LOG + key, store.ids, reports::damaged);
         unassigned = new UnassignedText(store, url, reports::damaged);
         // All kinds share this stream: a document that was rejected for its kind cannot be opened with that kind again.
-        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key("text", url), reports::damaged);
+        unsent = new UnsentTexts(store.journal, DeviceStore.UNSENT + key("text", url) + suffix, reports::damaged);
     }
 
     private static String key(String kind, DocumentUrl url) {
@@ -117,15 +127,62 @@ public final class StoredDocument<C> implements DeviceStore.Open {
      */
     public static <C> void open(DeviceStore store, DocumentUrl url, boolean adopt, Replica<C> empty, Timers timers,
             Outcome<StoredDocument<C>> outcome) {
-        StoredDocument<C> opened = new StoredDocument<>(store, url, adopt, empty, timers);
-        store.whenIdle(() -> opened.readUnassigned(Outcome.then(outcome,
-                inherited -> opened.unsent.read(Outcome.then(outcome,
-                        read -> opened.log.read(Outcome.then(outcome, records -> {
-                            opened.stored = opened.size();
-                            opened.take(records);
-                            store.open.add(opened);
-                            outcome.succeeded(opened);
-                        })))))));
+        open(store, StoreUser.ANY, url, adopt, empty, timers, outcome);
+    }
+
+    /** Does the same with the copy of one user. */
+    public static <C> void open(DeviceStore store, StoreUser user, DocumentUrl url, boolean adopt, Replica<C> empty,
+            Timers timers, Outcome<StoredDocument<C>> outcome) {
+        String first = DeviceStore.LOG + key(empty.storedKind(), url);
+        List<StoredDocument<C>> copies = new ArrayList<>();
+        List<List<LogRecord>> logs = new ArrayList<>();
+        List<JsonObject> owners = new ArrayList<>();
+        Runnable choose = () -> {
+            // A user can have several copies, such as one from the time as a guest. Each gets its turn to be sent.
+            int own = -1;
+            for (int i = 0; i < owners.size(); i++) {
+                if (user.owns(owners.get(i)) && (own < 0 || lastState(logs.get(i)).unsent)) {
+                    own = i;
+                }
+            }
+            if (own >= 0) {
+                copies.get(own).load(logs.get(own), outcome);
+            } else {
+                // Tabs of one user that begin a copy at the same time choose the same name.
+                JsonObject owner = user.owner();
+                String suffix = "/" + Percent.encode(
+                        owner != null && owner.get("id") instanceof JsonString id ? id.value() : store.ids.uuid());
+                new StoredDocument<>(store, user, url, suffix, adopt, empty, timers).load(List.of(), outcome);
+            }
+        };
+        store.whenIdle(() -> store.journal.streams(first + "/", Outcome.then(outcome, others -> {
+            List<String> streams = new ArrayList<>(others);
+            streams.add(first);
+            DeviceStore.inTurn(streams, (stream, next) -> {
+                StoredDocument<C> copy = new StoredDocument<>(store, user, url, stream.substring(first.length()), adopt,
+                        empty, timers);
+                copy.log.read(Outcome.then(next, records -> {
+                    JsonObject owner = lastState(records).user;
+                    copies.add(copy);
+                    logs.add(records);
+                    owners.add(owner == null ? JsonObject.EMPTY : owner);
+                    next.succeeded(true);
+                }));
+            }, Outcome.then(outcome, read -> user.identify(owners, store, choose)));
+        })));
+    }
+
+    private static StoredState lastState(List<LogRecord> records) {
+        return records.isEmpty() ? new StoredState() : records.get(records.size() - 1).state;
+    }
+
+    private void load(List<LogRecord> records, Outcome<StoredDocument<C>> outcome) {
+        readUnassigned(Outcome.then(outcome, inherited -> unsent.read(Outcome.then(outcome, read -> {
+            stored = size();
+            take(records);
+            store.open.add(this);
+            outcome.succeeded(this);
+        }))));
     }
 
     private void readUnassigned(Outcome<Boolean> outcome) {
@@ -356,8 +413,11 @@ public final class StoredDocument<C> implements DeviceStore.Open {
     private final class Round implements StoreRounds.Work {
         @Override
         public void run(Outcome<Boolean> done) {
+            Failure unusable = store.failure();
             if (closed) {
                 done.succeeded(true);
+            } else if (unusable != null) {
+                done.failed(unusable);
             } else if (end != null) {
                 unsent.write(done);
             } else {
@@ -454,6 +514,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         state.generation = read.generation;
         state.status = read.status;
         state.unsent = read.unsent;
+        state.user = read.user;
         state.readOnly = link == null ? read.readOnly : state.readOnly;
         state.reported = Math.max(state.reported, read.reported);
         return true;
@@ -498,6 +559,9 @@ public final class StoredDocument<C> implements DeviceStore.Open {
     }
 
     private void append(Outcome<Boolean> done) {
+        JsonObject owner = state.user;
+        state.assign(user);
+        stateChanged |= !Objects.equals(owner, state.user);
         int size = size();
         boolean pending = isDirty() || document.waiting() > state.reported;
         boolean due = stored < size || stateChanged || (state.unsent && !pending);
@@ -540,6 +604,7 @@ public final class StoredDocument<C> implements DeviceStore.Open {
         StoredState next = new StoredState();
         next.generation = state.generation + 1;
         next.status = rejected.code();
+        next.user = state.user;
         unsent.write(Outcome.then(done, written -> unassigned.delete(Outcome.then(done,
                 deleted -> log.restart(next, Outcome.then(done, restarted -> {
                     end = rejected;

@@ -4,6 +4,7 @@ import dev.thalweg.bytes.Hex;
 import dev.thalweg.bytes.Percent;
 import dev.thalweg.bytes.Sha256;
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Ids;
 import dev.thalweg.platform.Outcome;
@@ -146,7 +147,7 @@ public class DeviceStore {
      * @param outcome fails with 409 and the name of a document that has unsent edits
      */
     public final void requireSent(Outcome<Boolean> outcome) {
-        listUnsent(Outcome.then(outcome, unsent -> {
+        listUnsent(StoreUser.ANY, Outcome.then(outcome, unsent -> {
             if (unsent.isEmpty()) {
                 outcome.succeeded(true);
             } else {
@@ -155,8 +156,8 @@ public class DeviceStore {
         }));
     }
 
-    /** Lists the streams with work that the service may lack, and then the keys of the open documents with such work. */
-    public final void listUnsent(Outcome<List<String>> outcome) {
+    /** Lists a user's streams with work that the service may lack, and then the keys of the open documents with such work. */
+    public final void listUnsent(StoreUser user, Outcome<List<String>> outcome) {
         List<String> unsent = new ArrayList<>();
         Outcome<Boolean> read = Outcome.then(outcome, done -> {
             for (Open document : open) {
@@ -167,10 +168,10 @@ public class DeviceStore {
             outcome.succeeded(unsent);
         });
         whenIdle(() -> journal.streams("", Outcome.then(outcome,
-                streams -> inTurn(streams, (stream, next) -> addIfUnsent(stream, unsent, next), read))));
+                streams -> inTurn(streams, (stream, next) -> addIfUnsent(stream, user, unsent, next), read))));
     }
 
-    private void addIfUnsent(String stream, List<String> found, Outcome<Boolean> outcome) {
+    private void addIfUnsent(String stream, StoreUser user, List<String> found, Outcome<Boolean> outcome) {
         Consumer<Boolean> answer = unsent -> {
             if (unsent) {
                 found.add(stream);
@@ -178,14 +179,30 @@ public class DeviceStore {
             outcome.succeeded(true);
         };
         if (stream.startsWith(LOG)) {
-            DocumentLog log = new DocumentLog(journal, stream, ids, damage -> {});
-            log.read(Outcome.then(outcome,
-                    records -> answer.accept(!records.isEmpty() && records.get(records.size() - 1).state.unsent)));
+            readState(stream, Outcome.then(outcome,
+                    state -> answer.accept(state.unsent && (state.user == null || user.owns(state.user)))));
         } else if (stream.startsWith(UNSENT)) {
             journal.extent(stream, Outcome.then(outcome, all -> answer.accept(all.version() > all.truncated())));
         } else {
             answer.accept(stream.startsWith(UNASSIGNED));
         }
+    }
+
+    /** Lists the owners that the streams have recorded. It reads the whole store. */
+    public final void listOwners(Outcome<List<JsonObject>> outcome) {
+        List<JsonObject> owners = new ArrayList<>();
+        journal.streams(LOG, Outcome.then(outcome, streams -> inTurn(streams,
+                (stream, next) -> readState(stream, Outcome.then(next, state -> {
+                    if (state.user != null) {
+                        owners.add(state.user);
+                    }
+                    next.succeeded(true);
+                })), Outcome.then(outcome, done -> outcome.succeeded(owners)))));
+    }
+
+    private void readState(String stream, Outcome<StoredState> outcome) {
+        new DocumentLog(journal, stream, ids, damage -> {}).read(Outcome.then(outcome, records -> outcome
+                .succeeded(records.isEmpty() ? new StoredState() : records.get(records.size() - 1).state)));
     }
 
     /** Returns the failure of clearing a store while a document has unsent edits. */

@@ -24,7 +24,8 @@ public final class StoredState {
     public int reported;
     /** Whether the user could only read at the last contact with the service. */
     public boolean readOnly;
-
+    /** The {@linkplain StoreUser owner}, or null if none was recorded. */
+    public @Nullable JsonObject user;
     /**
      * Checks that the document may be synchronized with a service: its address or its id is the recorded one, or none
      * is recorded.
@@ -48,10 +49,16 @@ public final class StoredState {
         return changed;
     }
 
+    /** Records the owner, unless the user is unknown. */
+    public void assign(StoreUser present) {
+        JsonObject owner = present.owner();
+        user = owner == null ? user : owner;
+    }
+
     JsonObject toJson(String log) {
         return JsonObject.builder().put("log", log).put("address", address).put("service", service)
                 .put("generation", generation).put("status", status).put("unsent", unsent).put("reported", reported)
-                .put("readOnly", readOnly).build();
+                .put("readOnly", readOnly).putIfPresent("user", user).build();
     }
 
     static StoredState read(JsonObject json) throws ProtocolException {
@@ -63,6 +70,7 @@ public final class StoredState {
         state.unsent = json.optionalBool("unsent", true);
         state.reported = json.integer("reported", 0, Integer.MAX_VALUE);
         state.readOnly = json.optionalBool("readOnly", false);
+        state.user = json.optionalObject("user");
         return state;
     }
 }
