@@ -197,7 +197,7 @@ final class SqliteWriter {
         for (GitObject object : objects) {
             put.setLong(1, key);
             put.setString(2, object.id());
-            ObjectRow.bind(put, 3, object, true);
+            ObjectRow.bind(put, 3, object);
             put.executeUpdate();
         }
     }

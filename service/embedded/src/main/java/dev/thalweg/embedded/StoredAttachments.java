@@ -57,13 +57,9 @@ public final class StoredAttachments {
      * Moves the attachments of all documents to the bucket, including those of their histories. New attachments go there,
      * too.
      *
-     * @throws StoreException if the database or the bucket fails, or if an earlier release uses the database
+     * @throws StoreException if the database or the bucket fails
      */
     public Moved moveToBucket() throws StoreException {
-        if (!external.permit()) {
-            throw new StoreException("Nothing was moved, because an earlier release has used the database within the"
-                    + " last minute, and could not read the attachments. Upgrade all instances first");
-        }
         external.keys().takeUploads(true);
         return forAll(new MoveToBucket(store, external)::run);
     }

@@ -20,8 +20,6 @@ import dev.thalweg.server.Limit;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.StoreException;
 import dev.thalweg.service.copy.internal.DocumentReader;
-import dev.thalweg.service.postgres.PostgresDatabase;
-import dev.thalweg.service.postgres.PostgresSettings;
 import dev.thalweg.service.postgres.TestDatabase;
 import dev.thalweg.storage.GitBlob;
 import java.io.IOException;
@@ -203,26 +201,6 @@ class BucketAttachmentsTest {
             assertThat(app.photosInDatabase()).isZero();
             assertThat(bucket.attachments()).hasSize(9);
             List.of("report", "copy", "late").forEach(id -> app.assertHas(id, 1, 2, 3));
-        }
-    }
-
-    @Test
-    void uploadsStayInTheDatabaseWhileAnEarlierReleaseRuns() throws Exception {
-        PostgresSettings database = TestDatabase.create();
-        try (PostgresDatabase earlier = PostgresDatabase.open(database)) {
-            TestDatabase.query(earlier.pool(), "INSERT INTO cluster_node (address, seen, compression)"
-                    + " VALUES ('127.0.0.1:1', now() - interval '5 seconds', true)");
-        }
-        try (BucketService app = new BucketService(database, builder -> builder.attachments(bucket))) {
-            String version = "SELECT max(version) FROM thalweg.document_migration";
-            app.open("report", 1);
-            assertThat(app.service.warnings()).singleElement().asString().contains("earlier release");
-            assertThatThrownBy(app.service.attachments()::moveToBucket).hasMessageContaining("earlier release");
-            assertThat(app.sql(version)).isEqualTo("4");
-
-            app.sql("DELETE FROM thalweg.cluster_node");
-            assertThat(app.service.attachments().moveToBucket().attachments()).isOne();
-            assertThat(app.sql(version)).isEqualTo("5");
         }
     }
 }

@@ -108,12 +108,9 @@ class PostgresDatabaseTest {
         query(plain(settings), "CREATE SCHEMA Plans");
         released(settings, "Plans").migrate();
         query(plain(settings), "INSERT INTO plans.document (tenant, id, created) VALUES ('acme', 'roof', 1)");
-        query(plain(settings),
-                "INSERT INTO plans.cluster_node (address, seen) VALUES ('a:1', now() + interval '1 hour')");
         try (PostgresDatabase database = PostgresDatabase.open(with(settings, "currentSchema=Plans"))) {
             assertThat(query(database.pool(), "SELECT id FROM document")).isEqualTo("roof");
-            // Its nodes refuse to start if there are migrations that they do not know.
-            assertThat(query(database.pool(), "SELECT max(version) FROM \"Plans\".document_migration")).isEqualTo("3");
+            assertThat(query(database.pool(), "SELECT max(version) FROM \"Plans\".document_migration")).isEqualTo("5");
         }
     }
 
@@ -142,23 +139,18 @@ class PostgresDatabaseTest {
     }
 
     @Test
-    void compressesOnlyAfterTheLastNodeOfAnEarlierReleaseHasStopped() throws Exception {
+    void compressesInTheTablesOfAnEarlierRelease() throws Exception {
         PostgresSettings settings = TestDatabase.create();
         DataSource plain = plain(settings);
         released(settings, "thalweg").migrate();
-        query(plain, "INSERT INTO thalweg.cluster_node (address, seen) VALUES ('a:1', now() + interval '1 hour')");
         DocumentKey key = new DocumentKey("acme", "roof");
         try (PostgresDatabase database = PostgresDatabase.open(settings);
                 PostgresStore store = new PostgresStore(database)) {
             store.write(List.of(new StoreWrite.Create(key, List.of(new GitBlob(new byte[1000])), "0", 0),
                     new StoreWrite.Append(key, IntStream.rangeClosed(1, 200)
                             .mapToObj(number -> new LoggedMessage(number, false, "{}")).toList(), null, null)));
-            assertThat(store.compressor().compress(key)).isFalse();
-            assertThat(query(plain, "SELECT kind FROM thalweg.object")).isEqualTo("blob");
-
-            query(plain, "DELETE FROM thalweg.cluster_node");
-            PostgresDatabase.open(settings).close();
-            assertThat(query(plain, "SELECT max(version) FROM thalweg.document_migration")).isEqualTo("4");
+            assertThat(query(plain, "SELECT kind FROM thalweg.object")).startsWith("blob").isNotEqualTo("blob");
+            assertThat(query(plain, "SELECT max(version) FROM thalweg.document_migration")).isEqualTo("5");
             assertThat(store.compressor().compress(key)).isTrue();
             assertThat(store.messages(key, 0, 1000, 1000)).hasSize(200);
         }

@@ -48,14 +48,11 @@ public final class ObjectRow {
 
     /**
      * Sets two parameters to the kind and the bytes of an object.
-     *
-     * @param compress whether all services that use the database can read compressed objects
      */
-    public static void bind(PreparedStatement statement, int first, GitObject object, boolean compress)
-            throws SQLException {
+    public static void bind(PreparedStatement statement, int first, GitObject object) throws SQLException {
         byte[] body = object.body();
         byte[] prepared = body.length < MIN_PREPARED ? null : PREPARED.remove(object);
-        byte[] bytes = !compress || object.kind().equals("commit") ? body
+        byte[] bytes = object.kind().equals("commit") ? body
                 : prepared != null ? prepared : smallest(body);
         statement.setString(first, bytes.length < body.length ? object.kind() + SUFFIX + body.length : object.kind());
         statement.setBytes(first + 1, bytes);

@@ -23,20 +23,18 @@ final class PostgresCommits implements AutoCloseable {
 
     private final Opener opener;
     private final Ownership ownership;
-    private final Compression compression;
     private final Availability availability;
     private final long patienceNanos;
     private @Nullable PostgresWriter writer;
 
     /** @param patienceMillis how long a write waits for the database */
-    PostgresCommits(Opener opener, Ownership ownership, Compression compression, Availability availability,
+    PostgresCommits(Opener opener, Ownership ownership, Availability availability,
             long patienceMillis) throws SQLException {
         this.opener = opener;
         this.ownership = ownership;
-        this.compression = compression;
         this.availability = availability;
         patienceNanos = TimeUnit.MILLISECONDS.toNanos(patienceMillis);
-        writer = new PostgresWriter(opener.getConnection(), ownership, compression);
+        writer = new PostgresWriter(opener.getConnection(), ownership);
     }
 
     synchronized void write(List<StoreWrite> group) throws StoreException {
@@ -58,7 +56,7 @@ final class PostgresCommits implements AutoCloseable {
     private boolean attempt(List<StoreWrite> group, boolean repeated, long end) throws StoreException {
         PostgresWriter current = null;
         try {
-            current = writer == null ? new PostgresWriter(opener.getConnection(), ownership, compression) : writer;
+            current = writer == null ? new PostgresWriter(opener.getConnection(), ownership) : writer;
             writer = current;
             if (!repeated || !current.contains(group)) {
                 current.write(group);

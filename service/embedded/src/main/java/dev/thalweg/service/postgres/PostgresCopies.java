@@ -37,7 +37,7 @@ record PostgresCopies(PostgresDatabase database) implements CopyingStore {
         List<Location> copies = new ArrayList<>(attachments.copy(external, document));
         Ownership claims = new Ownership();
         try (SharedTransaction transaction = SharedTransaction.begin(database.pool());
-                PostgresWriter writer = new PostgresWriter(transaction.connection(), claims, database.compression())) {
+                PostgresWriter writer = new PostgresWriter(transaction.connection(), claims)) {
             writer.write(List.of(new StoreWrite.Create(unnamed, create.objects(), create.ref(), create.now())));
             Ownership.Claim claim = Objects.requireNonNull(claims.get(unnamed));
             for (String id : rows) {

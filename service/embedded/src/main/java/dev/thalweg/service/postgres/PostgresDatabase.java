@@ -32,6 +32,8 @@ public final class PostgresDatabase implements AutoCloseable {
     /* Changes with which earlier releases keep working, so that their nodes can restart during an upgrade. */
     private static final String ADDITIONS = "classpath:dev/thalweg/service/postgres/additions";
     private static final String HISTORY_OF_ADDITIONS = "addition_migration";
+    /* A backup before an upgrade reads tables that lack the later migrations. */
+    private static final String OLDEST_READABLE = "3";
     /* Identifies migrations among the advisory locks of a database. */
     private static final long MIGRATING = 0x7468_616c_6d69_6772L;
 
@@ -40,16 +42,15 @@ public final class PostgresDatabase implements AutoCloseable {
     private final Schemas schemas;
     private final boolean writing;
     private final ConnectionSource connections;
-    private final Compression compression;
     private final PostgresAttachments attachments;
+    private volatile boolean segments;
 
     private PostgresDatabase(String name, Schemas schemas, boolean writing, ConnectionSource connections) {
         this.name = name;
         this.schemas = schemas;
         this.writing = writing;
         this.connections = connections;
-        compression = new Compression(connections.pool(), Schemas.quote(schemas.history()) + "." + HISTORY);
-        attachments = new PostgresAttachments(connections.pool(), this::permitBucket);
+        attachments = new PostgresAttachments(connections.pool());
     }
 
     /**
@@ -174,7 +175,7 @@ public final class PostgresDatabase implements AutoCloseable {
     private void prepare() throws SQLException, StoreException {
         if (!writing) {
             try {
-                flyway(schemas.history(), MIGRATIONS, HISTORY).target(Compression.EARLIER).load().validate();
+                flyway(schemas.history(), MIGRATIONS, HISTORY).target(OLDEST_READABLE).load().validate();
             } catch (FlywayException e) {
                 throw new StoreException("cannot read the tables in " + name + ": " + e.getMessage(), e);
             }
@@ -187,9 +188,8 @@ public final class PostgresDatabase implements AutoCloseable {
             statement.execute("SELECT pg_advisory_xact_lock(" + MIGRATING + ")");
             LongTransaction open = LongTransaction.keep(lock);
             try (open) {
-                migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target(Compression.EARLIER));
+                migrate(flyway(schemas.history(), MIGRATIONS, HISTORY));
                 migrate(flyway(schemas.tables(), ADDITIONS, HISTORY_OF_ADDITIONS).ignoreMigrationPatterns("*:future"));
-                permitCompression();
             } finally {
                 lock.rollback();
             }
@@ -208,35 +208,23 @@ public final class PostgresDatabase implements AutoCloseable {
         }
     }
 
-    private void permitCompression() throws StoreException {
-        if (compression.check()) {
-            return;
-        }
-        if (compression.isEarlierReleaseRunning("compression")) {
-            LOG.log(System.Logger.Level.INFO, "An earlier release uses the database. Operations and summaries are"
-                    + " compressed once a service has started after the last such node has stopped.");
-            return;
-        }
-        migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target(Compression.VERSION));
-        var unused = compression.check();
-    }
-
-    /* The migration V5 keeps releases from starting that would take the key of an attachment for its bytes. */
-    private boolean permitBucket() throws StoreException {
-        if (compression.isEarlierReleaseRunning("attachments")) {
-            return false;
-        }
-        migrate(flyway(schemas.history(), MIGRATIONS, HISTORY).target("5"));
-        return true;
-    }
-
     /** Returns the attachments that are in a bucket. Not API. */
     public PostgresAttachments attachments() {
         return attachments;
     }
 
-    Compression compression() {
-        return compression;
+    /** Returns false for a database of an earlier release that is only being read. */
+    boolean hasSegments() throws StoreException {
+        if (!segments) {
+            try (Connection connection = pool().getConnection();
+                    Statement statement = connection.createStatement();
+                    ResultSet row = statement.executeQuery("SELECT 1 WHERE to_regclass('op_segment') IS NOT NULL")) {
+                segments = row.next();
+            } catch (SQLException e) {
+                throw new StoreException("cannot read: " + e.getMessage(), e);
+            }
+        }
+        return segments;
     }
 
     /**

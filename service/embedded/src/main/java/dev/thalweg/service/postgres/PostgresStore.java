@@ -88,7 +88,7 @@ public final class PostgresStore
         cleaning = new PostgresCleaning(database, pool, ownership);
         readers = new PostgresReaders(pool, availability);
         try {
-            commits = new PostgresCommits(this::connect, ownership, database.compression(), availability,
+            commits = new PostgresCommits(this::connect, ownership, availability,
                     patienceMillis);
         } catch (SQLException e) {
             throw new StoreException("cannot open the store: " + e.getMessage(), e);
@@ -173,7 +173,7 @@ public final class PostgresStore
     }
 
     private List<LoggedMessage> log(DocumentKey document, LogRange range) throws StoreException {
-        return range.complete(rows(document, range), after -> !database.compression().hasTable() ? null
+        return range.complete(rows(document, range), after -> !database.hasSegments() ? null
                 : readers.one("SELECT " + Segment.COLUMNS + " FROM op_segment WHERE document = " + KEY
                         + range.segmentCondition(), statement -> {
                             named(statement, document);
@@ -215,12 +215,11 @@ public final class PostgresStore
 
     private boolean compress(DocumentKey document) throws StoreException {
         record Rows(Ownership.Claim claim, int first, int last) {}
-        Rows rows = !database.compression().check() ? null
-                : readers.one("SELECT created, key, epoch, coalesce((SELECT min(seq) FROM op WHERE document = key),"
-                        + " head), head FROM document WHERE tenant = ? AND id = ?",
-                        statement -> named(statement, document),
-                        row -> new Rows(new Ownership.Claim(document, row.getDouble(1), row.getLong(2), row.getLong(3)),
-                                row.getInt(4), row.getInt(5)));
+        Rows rows = readers.one("SELECT created, key, epoch, coalesce((SELECT min(seq) FROM op WHERE document = key),"
+                + " head), head FROM document WHERE tenant = ? AND id = ?",
+                statement -> named(statement, document),
+                row -> new Rows(new Ownership.Claim(document, row.getDouble(1), row.getLong(2), row.getLong(3)),
+                        row.getInt(4), row.getInt(5)));
         if (rows == null) {
             return false;
         }
@@ -277,7 +276,7 @@ public final class PostgresStore
     public Usage usage(String tenantId) throws StoreException {
         return readers.all(
                 "SELECT count(*), coalesce(sum((SELECT coalesce(sum(length), 0) FROM op WHERE document = key)"
-                        + (database.compression().hasTable() ? " + " + Segment.LENGTH : "")
+                        + (database.hasSegments() ? " + " + Segment.LENGTH : "")
                         + " + (SELECT coalesce(sum(" + ObjectRow.SIZE + "), 0) FROM object WHERE document = key)), 0)"
                         + " FROM document WHERE tenant = ?",
                 statement -> statement.setString(1, tenantId),

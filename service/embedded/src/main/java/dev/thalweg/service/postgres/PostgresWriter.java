@@ -29,7 +29,6 @@ final class PostgresWriter implements AutoCloseable {
     private final Connection connection;
     private final PGConnection postgres;
     private final Ownership ownership;
-    private final Compression compression;
     private final PreparedStatement append;
     private final PreparedStatement appendOne;
     private final PreparedStatement create;
@@ -40,10 +39,9 @@ final class PostgresWriter implements AutoCloseable {
     private final PreparedStatement setRef;
     private final PreparedStatement upload;
 
-    PostgresWriter(Connection connection, Ownership ownership, Compression compression) throws SQLException {
+    PostgresWriter(Connection connection, Ownership ownership) throws SQLException {
         this.connection = connection;
         this.ownership = ownership;
-        this.compression = compression;
         postgres = connection.unwrap(PGConnection.class);
         append = connection.prepareStatement(AppendRows.SQL);
         appendOne = connection.prepareStatement(AppendRows.SQL_ONE);
@@ -207,7 +205,7 @@ final class PostgresWriter implements AutoCloseable {
         for (GitObject object : objects) {
             put.setLong(1, row);
             put.setString(2, object.id());
-            ObjectRow.bind(put, 3, object, compression.isPermitted());
+            ObjectRow.bind(put, 3, object);
             put.addBatch();
         }
         try {

@@ -48,13 +48,6 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     private static final Duration SWEEP_INTERVAL = Duration.ofMinutes(1);
     private static final Duration LONGEST_UPLOAD = Duration.ofHours(1);
 
-    /** Keeps earlier releases from starting, which cannot read such attachments. */
-    @FunctionalInterface
-    public interface Gate {
-        /** Returns false, and changes nothing, while such a release is running. */
-        boolean close() throws StoreException;
-    }
-
     @FunctionalInterface
     private interface Pages {
         List<String> after(String key) throws StoreException;
@@ -62,7 +55,6 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     private final DataSource pool;
     private final AttachmentKeys keys;
-    private final Gate gate;
     /* One at a time, and none after the end. */
     private final ExecutorService mover = new ThreadPoolExecutor(0, 1, 1, TimeUnit.MINUTES, new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("thalweg-attachment-moves").daemon().factory(),
@@ -70,14 +62,12 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
     private volatile @Nullable Bucket bucket;
     private volatile @Nullable PrefixOwner owner;
     private volatile @Nullable ScheduledExecutorService worker;
-    private volatile boolean permitted;
     private volatile boolean lacksBucket;
     private volatile long reportVersionsUntil = System.nanoTime();
 
-    public PostgresAttachments(DataSource pool, Gate gate) {
+    public PostgresAttachments(DataSource pool) {
         this.pool = pool;
         keys = new AttachmentKeys(pool);
-        this.gate = gate;
     }
 
     public AttachmentKeys keys() {
@@ -101,10 +91,9 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         if (store == null) {
             lacksBucket = keys.anyUsed();
         } else {
-            var unused = permit();
             watch(bucket(), owner(), delay);
         }
-        if (lacksBucket || store != null && !permitted) {
+        if (lacksBucket) {
             LOG.log(System.Logger.Level.WARNING, problem());
         }
     }
@@ -123,22 +112,12 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         var unusedSweeps = threads.scheduleWithFixedDelay(() -> {
             try {
                 var unused = watched.probe();
-                if (permit()) {
-                    sweep(delay);
-                }
+                sweep(delay);
             } catch (StoreException | RuntimeException e) {
                 // The bucket and the store report their outages.
                 LOG.log(System.Logger.Level.DEBUG, "The bytes of deleted attachments cannot be deleted now", e);
             }
         }, 0, Math.min(delay.toMillis(), SWEEP_INTERVAL.toMillis()), TimeUnit.MILLISECONDS);
-    }
-
-    /** Permits attachments in the bucket, or returns false because an earlier release is running. */
-    public boolean permit() throws StoreException {
-        if (!permitted && gate.close()) {
-            permitted = true;
-        }
-        return permitted;
     }
 
     private Bucket bucket() throws StoreException {
@@ -170,9 +149,6 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
         Bucket known = bucket;
         if (known == null) {
             return lacksBucket ? NO_BUCKET : null;
-        }
-        if (!permitted) {
-            return "New attachments stay in the database while an earlier release uses it";
         }
         String failure = known.problem();
         failure = failure != null ? failure : Objects.requireNonNull(owner).problem();
@@ -214,7 +190,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     @Override
     public boolean put(DocumentKey document, GitBlob attachment) throws StoreException {
-        if (!permitted || attachment.body().length == 0) {
+        if (bucket == null || attachment.body().length == 0) {
             return false;
         }
         // Uploading the bytes of a lost attachment brings it back.
@@ -232,7 +208,7 @@ public final class PostgresAttachments implements ExternalBlobs, AutoCloseable {
 
     @Override
     public void moveLater(DocumentStore store, DocumentKey document) {
-        if (permitted && store instanceof ManagedStore managed) {
+        if (bucket != null && store instanceof ManagedStore managed) {
             mover.execute(() -> {
                 try {
                     if (keys.takesUploads()) {
