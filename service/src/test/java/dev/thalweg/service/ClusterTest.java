@@ -67,12 +67,11 @@ class ClusterTest {
         }
     }
 
-    /** {@code ./dev cluster-upgrade}, with the jar of a release without encryption. */
+    /** {@code ./dev cluster-upgrade}, with the jar of the last release. */
     @Test
     @EnabledIfSystemProperty(named = "thalweg.cluster.released", matches = ".+")
-    void isEncryptedWhenAllNodesHaveBeenUpgradedAndStopped() throws Exception {
+    void isUpgradedNodeByNode() throws Exception {
         String released = System.getProperty("thalweg.cluster.released");
-        String warning = "neither authenticated nor encrypted";
         try (TestCluster cluster = TestCluster.withDefaults(3, released);
                 ClusterLoad load = new ClusterLoad(cluster.balancers(), "plan", 3)) {
             List<SharedDocument<RichText>> texts = new ArrayList<>();
@@ -88,17 +87,6 @@ class ClusterTest {
             replace(cluster.nodes.get(2), null, load);
             everyoneWrites(texts, "b");
             await().untilAsserted(() -> assertThat(cluster.members()).containsOnly(3));
-            assertThat(cluster.nodes).allMatch(node -> node.process().log().contains(warning));
-            load.mark();
-            // They leave their rows behind.
-            cluster.nodes.forEach(node -> node.process().kill());
-            for (TestCluster.Node node : cluster.nodes) {
-                node.launch();
-            }
-            cluster.nodes.forEach(TestCluster.Node::awaitReady);
-            await().atMost(LIMIT).until(load::recovered);
-            everyoneWrites(texts, "c");
-            assertThat(cluster.nodes).noneMatch(node -> node.process().log().contains(warning));
             load.finish(cluster.database);
         }
     }

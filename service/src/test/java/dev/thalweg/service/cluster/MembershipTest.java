@@ -8,7 +8,6 @@ import dev.thalweg.service.postgres.PostgresDatabase;
 import dev.thalweg.service.postgres.TestDatabase;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class MembershipTest implements Membership.Node {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
-    private final CompletableFuture<Optional<Encryption>> started = new CompletableFuture<>();
+    private final CompletableFuture<Encryption> started = new CompletableFuture<>();
     private final CompletableFuture<String> restarted = new CompletableFuture<>();
     private final CompletableFuture<String> refused = new CompletableFuture<>();
     private final CompletableFuture<Boolean> reloaded = new CompletableFuture<>();
@@ -47,7 +46,7 @@ class MembershipTest implements Membership.Node {
 
     @Override
     public CompletableFuture<Cluster> start(Encryption encryption) {
-        started.complete(Optional.ofNullable(encryption));
+        started.complete(encryption);
         return new CompletableFuture<>();
     }
 
@@ -57,7 +56,7 @@ class MembershipTest implements Membership.Node {
     }
 
     @Override
-    public void addressTaken(String reason) {
+    public void refuse(String reason) {
         refused.complete(reason);
     }
 
@@ -90,16 +89,15 @@ class MembershipTest implements Membership.Node {
     }
 
     @Test
-    void aNodeJoinsAnUnencryptedClusterWithoutEncryption() throws Exception {
+    void aNodeDoesNotJoinAnUnencryptedCluster() throws Exception {
         other.renew(null);
         membership.start();
         await().atMost(LIMIT).until(() -> {
             other.renew(null);
-            return started.isDone();
+            return refused.isDone();
         });
-        assertThat(started.get()).isEmpty();
-        other.renew(Credentials.generate());
-        assertThat(restarted.get(LIMIT.toSeconds(), TimeUnit.SECONDS)).endsWith("by one with encryption.");
+        assertThat(refused.get()).contains("10.0.0.1:7072", "neither authenticated nor encrypted", "Stop all nodes");
+        assertThat(started).isNotDone();
     }
 
     @Test
@@ -107,8 +105,8 @@ class MembershipTest implements Membership.Node {
         other.renew(null);
         TestDatabase.query(database.pool(), "UPDATE cluster_node SET seen = seen - interval '1 minute'");
         membership.start();
-        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).orElseThrow();
-        assertThat(other.othersOrAdd(false, null)).extracting(NodeTable.Row::credentials)
+        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+        assertThat(other.othersOrAdd(false, Credentials.generate())).extracting(NodeTable.Row::credentials)
                 .containsExactly(encryption.credentials());
     }
 
@@ -149,7 +147,7 @@ class MembershipTest implements Membership.Node {
         Credentials second = Credentials.generate();
         other.renew(first);
         membership.start();
-        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS).orElseThrow();
+        Encryption encryption = started.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
         assertThat(encryption.credentials()).isEqualTo(first);
         await().atMost(LIMIT).until(() -> {
             other.renew(second);

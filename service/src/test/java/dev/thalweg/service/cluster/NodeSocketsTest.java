@@ -14,7 +14,6 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -26,10 +25,11 @@ import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 class NodeSocketsTest {
+    private static final int PLAIN = 0x5448_5747;
+    /* It begins like the handshake of Pekko's TLS. */
+    private static final String TLS_RECORD = "\026AKKA";
     private static final InetAddress HOST = InetAddress.getLoopbackAddress();
     private static final int SECONDS = 30;
 
@@ -42,8 +42,11 @@ class NodeSocketsTest {
     private String nameOfA;
     private String nameOfB;
 
+    private Encryption encryption;
+
     @BeforeEach
-    void start() throws IOException {
+    void start() throws Exception {
+        encryption = new Encryption(Credentials.generate());
         pekko = new ServerSocket(0, 1, HOST);
         nameOfA = HOST.getHostAddress() + ":" + ChildProcess.freePort();
         nameOfB = HOST.getHostAddress() + ":" + ChildProcess.freePort();
@@ -63,15 +66,8 @@ class NodeSocketsTest {
     private NodeSockets open(String name) throws IOException {
         NodeSockets sockets = new NodeSockets(loop, name, new InetSocketAddress(HOST, port(name)),
                 (node, chunk) -> received.add(node + " " + new String(chunk, StandardCharsets.UTF_8)));
-        sockets.accept(pekko.getLocalPort(), null);
+        sockets.accept(pekko.getLocalPort(), encryption);
         return sockets;
-    }
-
-    private Encryption encrypt() throws GeneralSecurityException {
-        Encryption encryption = new Encryption(Credentials.generate());
-        a.accept(pekko.getLocalPort(), encryption);
-        b.accept(pekko.getLocalPort(), encryption);
-        return encryption;
     }
 
     private static int port(String name) {
@@ -82,12 +78,8 @@ class NodeSocketsTest {
         loop.execute(() -> a.send(nameOfB, chunk.getBytes(StandardCharsets.UTF_8)));
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void chunksArriveInOrderAndAfterAReconnect(boolean encrypted) throws Exception {
-        if (encrypted) {
-            encrypt();
-        }
+    @Test
+    void chunksArriveInOrderAndAfterAReconnect() throws Exception {
         send("1");
         send("2");
         assertThat(received.poll(SECONDS, TimeUnit.SECONDS)).isEqualTo(nameOfA + " 1");
@@ -99,7 +91,7 @@ class NodeSocketsTest {
 
     @Test
     void otherConnectionsAreForwardedToPekko() throws Exception {
-        byte[] question = "AKKA?".getBytes(StandardCharsets.US_ASCII);
+        byte[] question = TLS_RECORD.getBytes(StandardCharsets.US_ASCII);
         try (Socket client = new Socket(HOST, port(nameOfB))) {
             client.getOutputStream().write(question);
             try (Socket forwarded = pekko.accept()) {
@@ -114,9 +106,12 @@ class NodeSocketsTest {
     @Test
     void nodesWithAnUnknownFormatAreDisconnected() throws Exception {
         byte[] beginning = new MessageWriter().number((byte) (NodeMessage.VERSION + 1)).text("10.0.0.1:7072").toBytes();
-        try (Socket client = new Socket(HOST, port(nameOfB))) {
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(encryption.credentials().store());
+        SSLContext context = SSLContext.getInstance("TLS");
+        context.init(Credentials.keys(encryption.credentials().store()), trust.getTrustManagers(), null);
+        try (Socket client = context.getSocketFactory().createSocket(connect(NodeSockets.MAGIC_TLS), null, 0, true)) {
             DataOutputStream out = new DataOutputStream(client.getOutputStream());
-            out.writeInt(NodeSockets.MAGIC);
             out.writeInt(beginning.length);
             out.write(beginning);
             assertThat(client.getInputStream().read()).isEqualTo(-1);
@@ -129,9 +124,9 @@ class NodeSocketsTest {
     @Test
     void connectionsEndWhenTheNodeCloses() throws Exception {
         try (Socket client = new Socket(HOST, port(nameOfB))) {
-            client.getOutputStream().write("AKKA?".getBytes(StandardCharsets.US_ASCII));
+            client.getOutputStream().write(TLS_RECORD.getBytes(StandardCharsets.US_ASCII));
             try (Socket forwarded = pekko.accept()) {
-                assertThat(forwarded.getInputStream().readNBytes(5)).asString().isEqualTo("AKKA?");
+                assertThat(forwarded.getInputStream().readNBytes(5)).asString().isEqualTo(TLS_RECORD);
                 b.close();
                 client.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS));
                 forwarded.setSoTimeout((int) TimeUnit.SECONDS.toMillis(SECONDS));
@@ -161,8 +156,7 @@ class NodeSocketsTest {
 
     @Test
     void anEncryptedNodeAcceptsOnlyThoseWithItsCredentials() throws Exception {
-        Encryption encryption = encrypt();
-        try (Socket plain = connect(NodeSockets.MAGIC)) {
+        try (Socket plain = connect(PLAIN)) {
             talk(plain);
         }
         // It trusts the certificate of the cluster, which is not secret, but has none of its own.
@@ -183,7 +177,6 @@ class NodeSocketsTest {
 
     @Test
     void aNodeSendsNothingToOneWithOtherCredentials() throws Exception {
-        encrypt();
         try (ServerSocket other = new ServerSocket(0, 1, HOST)) {
             loop.execute(() -> a.send(HOST.getHostAddress() + ":" + other.getLocalPort(), new byte[] {1}));
             try (Socket socket = other.accept()) {

@@ -25,7 +25,7 @@ import org.apache.pekko.cluster.MemberStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Joins the cluster of the nodes that share a database, or creates it. A new cluster is encrypted.
+ * Joins the cluster of the nodes that share a database, or creates it.
  */
 /*
  * Listed nodes are only asked to accept this one. Whether it creates a cluster depends on the database in any case, because
@@ -35,24 +35,19 @@ import org.jspecify.annotations.Nullable;
  * seen that a member renews its row in the very database that this node uses. Members are not checked again, so that they
  * stay together while the database fails.
  *
- * Pekko's connections are all encrypted or all plain, and cannot change later. So Pekko starts when the table has shown
- * which ones the cluster has.
+ * Pekko starts when the table has shown the credentials of the cluster.
  */
 final class Membership implements AutoCloseable {
     /** The node that joins. */
     interface Node {
-        /**
-         * Starts Pekko on another thread, so that the row of this node is renewed meanwhile. Called once.
-         *
-         * @param encryption null for plain connections
-         */
-        CompletableFuture<Cluster> start(@Nullable Encryption encryption);
+        /** Starts Pekko on another thread, so that the row of this node is renewed meanwhile. Called once. */
+        CompletableFuture<Cluster> start(Encryption encryption);
 
         /** Called if this process can no longer join. */
         void restart(String reason);
 
-        /** Called if another running node has the address of this one. */
-        void addressTaken(String reason);
+        /** Called if this node must not join until an operator has acted. */
+        void refuse(String reason);
 
         /** Called if another cluster may have changed the documents that this node has loaded. */
         void reload();
@@ -224,7 +219,7 @@ final class Membership implements AutoCloseable {
         earlierRenewal = renewal;
         if (renewal != null && before != null && !renewal.equals(before)) {
             unchangedSteps = 0;
-            node.addressTaken("A node on another machine also has the address " + self + " in the cluster. Give each"
+            node.refuse("A node on another machine also has the address " + self + " in the cluster. Give each"
                     + " node an address at which the others can reach it.");
         } else if (renewal == null || ++unchangedSteps >= RENEWAL) {
             nodes.remove();
@@ -238,36 +233,35 @@ final class Membership implements AutoCloseable {
             searches++;
             return;
         }
-        Credentials own = started != null && encryption == null ? null : fresh;
         if (searches >= ABANDONED) {
             nodes.removeCopied();
         }
-        List<NodeTable.Row> found = nodes.othersOrAdd(searches >= RENEWAL, own);
+        List<NodeTable.Row> found = nodes.othersOrAdd(searches >= RENEWAL, fresh);
         running = found.stream().filter(this::isRunning).toList();
         rows = found;
         if (++searches == RENEWAL && running.isEmpty() && !rows.isEmpty()) {
             LOG.log(System.Logger.Level.INFO, "{0} does not join {1}, because none of them renews its row in this"
                     + " database. They were killed, or the database is a copy", self, String.join(", ", names(rows)));
         }
-        Credentials credentials = rows.isEmpty() ? own : (running.isEmpty() ? rows : running).stream()
+        Credentials credentials = rows.isEmpty() ? fresh : (running.isEmpty() ? rows : running).stream()
                 .max(Comparator.comparing(NodeTable.Row::seen)).orElseThrow().credentials();
-        if (started == null) {
-            // The rows of killed nodes must not keep the next cluster unencrypted.
-            if (credentials != null || !running.isEmpty()) {
-                encryption = credentials == null ? null : new Encryption(credentials);
-                started = node.start(encryption);
-                var unused = started.thenAcceptAsync(cluster -> run(() -> ask(cluster)), thread);
+        if (credentials == null) {
+            // The rows of killed nodes expire.
+            if (!running.isEmpty()) {
+                node.refuse("This node does not join " + String.join(", ", names(running))
+                        + ", because their connections"
+                        + " are neither authenticated nor encrypted. Stop all nodes, and then start them again.");
             }
             return;
         }
-        if (encryption != null && credentials != null) {
-            // The nodes that were found first may have been killed, and another one has created a new cluster.
-            encryption.use(credentials);
-        } else if (encryption != null || credentials != null) {
-            node.restart("While this node was joining, the cluster was replaced by one " + (credentials == null
-                    ? "without" : "with") + " encryption.");
+        if (started == null || encryption == null) {
+            encryption = new Encryption(credentials);
+            started = node.start(encryption);
+            var unused = started.thenAcceptAsync(cluster -> run(() -> ask(cluster)), thread);
             return;
         }
+        // The nodes that were found first may have been killed, and another one has created a new cluster.
+        encryption.use(credentials);
         if (started.state() == Future.State.SUCCESS) {
             ask(started.resultNow());
         }

@@ -27,6 +27,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import javax.net.ssl.SSLEngine;
@@ -40,13 +41,11 @@ import org.jspecify.annotations.Nullable;
 /*
  * Pekko's remoting passes each message through many stages and threads, which costs more than the operations of clients.
  * So Pekko only transfers what it needs to manage the cluster. Both use the same port: a connection that does not begin
- * with MAGIC or MAGIC_TLS is forwarded to Pekko, which listens on the loopback interface. Pekko does its own TLS
+ * with MAGIC_TLS is forwarded to Pekko, which listens on the loopback interface. Pekko does its own TLS
  * handshake, so that its port is as protected as this one.
  */
 final class NodeSockets implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(NodeSockets.class);
-    /** The first bytes of a connection that is not encrypted. */
-    static final int MAGIC = 0x5448_5747;
     /** The first bytes of a connection on which a TLS handshake follows. */
     static final int MAGIC_TLS = 0x5448_5753;
     /* The first byte of TLS. */
@@ -103,11 +102,15 @@ final class NodeSockets implements AutoCloseable {
      * Begins to exchange chunks. It can be called on any thread.
      *
      * @param port at which Pekko listens on the loopback interface
-     * @param tls null for connections that are neither authenticated nor encrypted
      */
-    void accept(int port, @Nullable Encryption tls) {
+    void accept(int port, Encryption tls) {
         encryption = tls;
         pekkoPort = port;
+    }
+
+    /** Exchanges no chunks until the next {@link #accept}. */
+    void pause() {
+        pekkoPort = 0;
     }
 
     /** Sends a chunk to a node, or loses it. */
@@ -138,12 +141,8 @@ final class NodeSockets implements AutoCloseable {
         byte[] name = self.getBytes(StandardCharsets.UTF_8);
         connection.addListener((ChannelFuture connected) -> {
             if (connected.isSuccess()) {
-                Encryption tls = encryption;
-                ChannelFuture unused = connected.channel()
-                        .write(Unpooled.buffer().writeInt(tls == null ? MAGIC : MAGIC_TLS));
-                if (tls != null) {
-                    connected.channel().pipeline().addFirst(handler(tls.engine(true)));
-                }
+                ChannelFuture unused = connected.channel().write(Unpooled.buffer().writeInt(MAGIC_TLS));
+                connected.channel().pipeline().addFirst(handler(Objects.requireNonNull(encryption).engine(true)));
                 write(connected.channel(), new MessageWriter().number(NodeMessage.VERSION).bytes(name).toBytes());
             }
         });
@@ -231,22 +230,18 @@ final class NodeSockets implements AutoCloseable {
             Encryption tls = encryption;
             int magic = in.getInt(in.readerIndex());
             boolean encrypted = magic == MAGIC_TLS || in.getByte(in.readerIndex()) == HANDSHAKE;
-            if (port == 0 || encrypted != (tls != null)) {
+            if (port == 0 || tls == null || !encrypted) {
                 decided = true;
                 if (port == 0) {
                     NodeSockets.close(context.channel());
                 } else {
-                    refuse(context.channel(), encrypted ? "it is encrypted, and this cluster is not"
-                            : "it is not encrypted. Nodes of a release without encryption cannot join this cluster.");
+                    refuse(context.channel(), "it is not encrypted");
                 }
                 return;
             }
-            if (magic == MAGIC || magic == MAGIC_TLS) {
+            if (magic == MAGIC_TLS) {
                 in.skipBytes(Integer.BYTES);
-                if (tls != null) {
-                    context.pipeline().addLast(handler(tls.engine(false)));
-                }
-                context.pipeline().addLast(
+                context.pipeline().addLast(handler(tls.engine(false)),
                         new LengthFieldBasedFrameDecoder(MAX_CHUNK, 0, Integer.BYTES, 0, Integer.BYTES),
                         new Chunks());
                 context.pipeline().remove(this);

@@ -59,7 +59,7 @@ final class NodeTable {
      * @param waited whether running nodes have had time to renew their rows after a failure of the database
      * @param credentials of the cluster that this node would create
      */
-    List<Row> othersOrAdd(boolean waited, @Nullable Credentials credentials) throws SQLException {
+    List<Row> othersOrAdd(boolean waited, Credentials credentials) throws SQLException {
         try (Connection connection = database.getConnection()) {
             connection.setAutoCommit(false);
             try (Statement statement = connection.createStatement()) {

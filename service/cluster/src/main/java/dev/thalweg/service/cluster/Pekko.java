@@ -19,7 +19,6 @@ import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.setup.ActorSystemSetup;
 import org.apache.pekko.remote.BoundAddressesExtension;
 import org.apache.pekko.remote.artery.tcp.SSLEngineProviderSetup;
-import org.jspecify.annotations.Nullable;
 
 /** Configures, starts and stops the actor system of a node. */
 final class Pekko {
@@ -38,19 +37,15 @@ final class Pekko {
                 port.isEmpty() ? settings.port() : Integer.parseInt(port));
     }
 
-    /**
-     * Starts a system that has not joined a cluster yet. Blocks.
-     *
-     * @param encryption null for plain connections
-     */
-    static ActorSystem start(NodeAddress address, ClusterOptions options, @Nullable Encryption encryption,
+    /** Starts a system that has not joined a cluster yet. Blocks. */
+    static ActorSystem start(NodeAddress address, ClusterOptions options, Encryption encryption,
             DataSource database) {
         Config own = ConfigFactory.parseMap(Map.of(
                 ARTERY + "canonical.hostname", address.host(),
                 ARTERY + "canonical.port", address.port(),
                 ARTERY + "bind.hostname", InetAddress.getLoopbackAddress().getHostAddress(),
                 ARTERY + "bind.port", 0,
-                ARTERY + "transport", encryption == null ? "tcp" : "tls-tcp",
+                ARTERY + "transport", "tls-tcp",
                 "pekko.cluster.failure-detector.acceptable-heartbeat-pause", options.heartbeatPause(),
                 "pekko.cluster.split-brain-resolver.stable-after", options.stableTime()));
         ClassLoader loader = Pekko.class.getClassLoader();
@@ -63,8 +58,7 @@ final class Pekko {
         ActorSystemSetup setup = ActorSystemSetup
                 .create(BootstrapSetup.create(own.withFallback(rest)).withClassloader(loader))
                 .and(new RemovalLease.Database(database));
-        return ActorSystem.create(NAME,
-                encryption == null ? setup : setup.and(SSLEngineProviderSetup.create(unused -> encryption)));
+        return ActorSystem.create(NAME, setup.and(SSLEngineProviderSetup.create(unused -> encryption)));
     }
 
     /** Returns the port at which a system listens on the loopback interface. */

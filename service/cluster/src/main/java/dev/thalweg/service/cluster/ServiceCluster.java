@@ -35,8 +35,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The cluster as seen by one of its nodes. Usage: {@link #start}, then {@link #host} for the settings of the service, then
- * {@link #join}. Connections between nodes are authenticated and encrypted with credentials from the database, unless
- * the cluster was created by a release without encryption.
+ * {@link #join}. Connections between nodes are authenticated and encrypted with credentials from the database.
  */
 public final class ServiceCluster implements AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(ServiceCluster.class);
@@ -118,13 +117,7 @@ public final class ServiceCluster implements AutoCloseable {
         }
 
         @Override
-        public CompletableFuture<Cluster> start(@Nullable Encryption encryption) {
-            if (encryption == null) {
-                LOG.log(System.Logger.Level.WARNING, "The connections of this cluster are neither authenticated nor"
-                        + " encrypted, because it was created by a release without encryption. Everyone who can reach"
-                        + " {0} can read and change all documents. To encrypt them, upgrade all nodes, stop all of"
-                        + " them, and start them again.", self);
-            }
+        public CompletableFuture<Cluster> start(Encryption encryption) {
             CompletableFuture<Cluster> cluster = new CompletableFuture<>();
             // Not a daemon, because the threads of Pekko would become daemons as well.
             Thread.ofPlatform().name("thalweg-cluster-start").daemon(false).start(() -> {
@@ -145,7 +138,7 @@ public final class ServiceCluster implements AutoCloseable {
             return cluster;
         }
 
-        private Cluster startPekko(@Nullable Encryption encryption) {
+        private Cluster startPekko(Encryption encryption) {
             ActorSystem system = Pekko.start(address, options, encryption, database);
             sockets.accept(Pekko.port(system), encryption);
             started.complete(system);
@@ -172,7 +165,7 @@ public final class ServiceCluster implements AutoCloseable {
         }
 
         @Override
-        public void addressTaken(String reason) {
+        public void refuse(String reason) {
             if (!joined.completeExceptionally(new IOException(reason))) {
                 LOG.log(System.Logger.Level.ERROR, reason);
             }
@@ -204,7 +197,7 @@ public final class ServiceCluster implements AutoCloseable {
             // Clients can move on now. Leaving waits for a database that may not answer.
             links.keySet().forEach(this::lost);
             leave();
-            sockets.accept(0, null);
+            sockets.pause();
             members = Set.of();
             links.keySet().forEach(this::lost);
             sharding = null;
