@@ -33,7 +33,7 @@ export class HibernatingSocket implements compiled.Socket {
     readonly #saved: Attachment;
     #heard: number | undefined;
 
-    /** @param answers whether a new socket's client responds to pings; clients of earlier releases do not */
+    /** @param answers whether a new socket's client responds to pings; other clients of the sync API need not */
     constructor(socket: WorkerSocket, answers = false) {
         const attached = socket.deserializeAttachment() as Attachment | string | null;
         this.#socket = socket;

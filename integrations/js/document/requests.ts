@@ -14,8 +14,8 @@ export interface RowLink {
     /** The parts that are columns with plain text, and with HTML. */
     readonly text: readonly string[];
     readonly html: readonly string[];
-    /** All linked parts with their formats, for tokens. Earlier backends lack it. */
-    readonly parts?: string;
+    /** All linked parts with their formats, for tokens. */
+    readonly parts: string;
     readonly comments: boolean;
     /** Whether it needs `thalweg/full`. */
     readonly full: boolean;

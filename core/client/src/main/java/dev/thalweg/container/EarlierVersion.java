@@ -12,7 +12,6 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.DocumentMessage;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.storage.SummaryNode;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -99,10 +98,7 @@ final class EarlierVersion implements DocumentService {
                 }, () -> outcome.succeeded(null));
                 return;
             }
-            // During an upgrade, a node of an earlier release may answer, which also sends the later messages.
-            List<SequencedMessage> messages = new ArrayList<>(loaded.messages());
-            messages.removeIf(message -> message.sequenceNumber() > end);
-            outcome.succeeded(new Loaded(loaded.summary(), messages, loaded.complete()));
+            outcome.succeeded(loaded);
         }));
         return () -> {};
     }

@@ -25,7 +25,6 @@ final class SessionConnection {
     /* The close code for a document of another kind than expected: 1003 of RFC 6455. */
     private static final int OTHER_KIND = 1003;
     /* The close code with which older servers reject tokens: 1008 of RFC 6455. */
-    private static final int POLICY = 1008;
     /* The close code for a message that is too large for the service or a proxy. */
     private static final int TOO_LARGE = 1009;
     private static final double SETTLED = 1_000;
@@ -47,8 +46,6 @@ final class SessionConnection {
     private boolean renewed;
     /* New tokens in a row that the server has refused with 4403. */
     private int forbidden;
-    /* Servers of earlier releases accept no presence from readers. */
-    private boolean presenceRefused;
     private boolean binary = true;
 
     /** What a connection needs from its session. */
@@ -114,11 +111,6 @@ final class SessionConnection {
         return socket != null && socket.isJoined();
     }
 
-    /** Returns whether the server accepts presence, as far as that is known. */
-    boolean allowsPresence() {
-        return !presenceRefused;
-    }
-
     /** Sends a message if there is a connection. */
     void send(JsonObject message) {
         if (socket != null && socket.isJoined()) {
@@ -128,7 +120,6 @@ final class SessionConnection {
 
     void start() {
         // The new token may permit more.
-        presenceRefused = false;
         forbidden = 0;
         connect();
     }
@@ -313,7 +304,7 @@ final class SessionConnection {
         @Override
         public void lost(int code, String reason) {
             boolean wasJoined = !Double.isNaN(joinedAt);
-            boolean refused = !wasJoined && (code == POLICY || code == SyncSession.READ_ONLY);
+            boolean refused = !wasJoined && code == SyncSession.READ_ONLY;
             if (code == OTHER_KIND) {
                 session.closed(Failure.permanent(409, reason));
                 return;
@@ -332,7 +323,6 @@ final class SessionConnection {
                 connect();
                 return;
             }
-            presenceRefused |= wasJoined && code == SyncSession.READ_ONLY;
             // Over HTTP, the size of requests adapts to limits.
             binary &= code != TOO_LARGE;
             // Tokens from the second in which the user's earlier ones were revoked count as revoked, too.

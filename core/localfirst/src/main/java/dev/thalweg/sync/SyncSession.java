@@ -475,7 +475,7 @@ public final class SyncSession<C> {
 
         @Override
         public boolean isOpen() {
-            return inbox.isOpen() && connection.allowsPresence();
+            return inbox.isOpen();
         }
 
         @Override

@@ -19,7 +19,7 @@ import java.util.function.LongSupplier;
 final class AccessCache implements TenantKeys, AutoCloseable {
     private static final System.Logger LOG = SafeLog.of(AccessCache.class);
     private static final int POLL_MILLIS = 250;
-    /* Nodes of earlier releases change tenants without a revision, so all are read that often. */
+    /* A reload of all tenants is also the node's sign of life. */
     private static final int POLLS_PER_RELOAD = 40;
     private static final int POLLS_PER_CLEANING = 14_400;
     /* A node reports with each reload. One that has missed three is not waited for. */
