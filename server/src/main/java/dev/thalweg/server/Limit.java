@@ -1,6 +1,7 @@
 package dev.thalweg.server;
 
 import dev.thalweg.protocol.ServiceConfiguration;
+import dev.thalweg.sequencing.SequencerLimits;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.sync.internal.SyncRequests;
 import java.util.Locale;
@@ -24,21 +25,21 @@ public enum Limit {
     /** Time between two requests on one connection: 75 s, longer than HTTP clients keep theirs, so that they close it. */
     KEEP_ALIVE_TIME(Unit.MILLISECONDS, 75_000),
     /** WebSockets open at the same time: 10,000, about 0.5 GiB when all of them are busy. */
-    MAX_SOCKETS(Unit.COUNT, ServerLimits.DEFAULT.maxSockets()),
+    MAX_SOCKETS(Unit.COUNT, 10_000),
     /** Time from opening a WebSocket to naming a document: 20 s, enough for a client on a slow mobile network. */
-    CONNECT_TIME(Unit.MILLISECONDS, ServerLimits.DEFAULT.connectMillis()),
+    CONNECT_TIME(Unit.MILLISECONDS, 20_000),
     /** Time without a message until the service pings a Socket.IO client: 25 s, as Fluid's own services do. */
-    PING_INTERVAL(Unit.MILLISECONDS, ServerLimits.DEFAULT.timing().pingInterval()),
+    PING_INTERVAL(Unit.MILLISECONDS, 25_000),
     /** Time that the answer to a ping may take: 20 s, as with Fluid's own services. */
-    PING_TIMEOUT(Unit.MILLISECONDS, ServerLimits.DEFAULT.timing().pingTimeout()),
+    PING_TIMEOUT(Unit.MILLISECONDS, 20_000),
     /** Bytes of one WebSocket message: 4,000,000, room for the largest message of a Fluid client in any script. */
-    MAX_FRAME(Unit.BYTES, ServerLimits.DEFAULT.timing().maxPayload()),
+    MAX_FRAME(Unit.BYTES, 4_000_000),
     /** Messages and signals per second of one connection, on average: 10,000, more than any known client sends. */
-    MESSAGE_RATE(Unit.COUNT, ServerLimits.DEFAULT.messagesPerSecond()),
+    MESSAGE_RATE(Unit.COUNT, 10_000),
     /** Messages and signals of one connection without a pause: 20,000, for clients that were offline. */
-    MESSAGE_BURST(Unit.COUNT, ServerLimits.DEFAULT.messageBurst()),
+    MESSAGE_BURST(Unit.COUNT, 20_000),
     /** Bytes that wait to be sent to one connection before others are slowed down: 8 MiB, seconds of a busy document. */
-    MAX_QUEUED(Unit.BYTES, ServerLimits.DEFAULT.maxQueuedBytes()),
+    MAX_QUEUED(Unit.BYTES, 8 * 1024 * 1024),
 
     /**
      * Time that more than {@link #MAX_QUEUED} may wait to be sent to one connection: 10 s. Meanwhile the service receives
@@ -54,7 +55,7 @@ public enum Limit {
     // ---- requests
 
     /** Bytes of the body of one request: 64 MiB, room for a picture of 48 MiB in base64. */
-    MAX_BODY(Unit.BYTES, ServerLimits.DEFAULT.maxBodyBytes()),
+    MAX_BODY(Unit.BYTES, 64 * 1024 * 1024),
     /**
      * Bytes of one attachment: 1,000,000,000, about as many as a database stores in a row. Over HTTP, {@link #MAX_BODY}
      * applies too.
@@ -102,17 +103,17 @@ public enum Limit {
     // ---- ordered documents
 
     /** Characters of one operation or signal: 1 Mi, above what Fluid clients split their operations at. */
-    MAX_MESSAGE(Unit.CHARACTERS, ServerLimits.DEFAULT.session().maxMessageSize()),
+    MAX_MESSAGE(Unit.CHARACTERS, SequencerLimits.DEFAULT.maxMessageSize()),
     /** Connections to one document: 10,000. */
-    MAX_DOCUMENT_CONNECTIONS(Unit.COUNT, ServerLimits.DEFAULT.session().maxConnections()),
+    MAX_DOCUMENT_CONNECTIONS(Unit.COUNT, 10_000),
     /** Time until clients learn of a new minimum sequence number without an operation: 250 ms. */
-    NOOP_TIME(Unit.MILLISECONDS, ServerLimits.DEFAULT.session().noopMillis()),
+    NOOP_TIME(Unit.MILLISECONDS, 250),
     /** Time without a message until a writer leaves the quorum: 5 minutes; it holds back the others' clean-up. */
-    WRITER_IDLE_TIME(Unit.MILLISECONDS, ServerLimits.DEFAULT.session().writerIdleMillis()),
+    WRITER_IDLE_TIME(Unit.MILLISECONDS, 300_000),
     /** Time until a document without connections is unloaded: 30 s, so that a page can be reloaded cheaply. */
-    DOCUMENT_IDLE_TIME(Unit.MILLISECONDS, ServerLimits.DEFAULT.session().sessionIdleMillis()),
+    DOCUMENT_IDLE_TIME(Unit.MILLISECONDS, 30_000),
     /** Operations between two checkpoints of a document: 1,000, which are read again when it is loaded. */
-    MESSAGES_PER_CHECKPOINT(Unit.COUNT, ServerLimits.DEFAULT.session().messagesPerCheckpoint()),
+    MESSAGES_PER_CHECKPOINT(Unit.COUNT, 1000),
     /** Operations in one response: 2,000, as many as Fluid's clients request at a time. */
     DELTA_PAGE(Unit.COUNT, 2000),
     /** Latest operations of an open document in memory: 1,000, for clients that were disconnected for a moment. */

@@ -1,6 +1,5 @@
 package dev.thalweg.server;
 
-import dev.thalweg.server.session.SessionLimits;
 import dev.thalweg.sync.SyncLimits;
 import dev.thalweg.wire.SocketIoTiming;
 import java.util.EnumMap;
@@ -70,37 +69,15 @@ public final class ResourceLimits {
         return values;
     }
 
-    /** Returns a copy with the limits of a {@code ServerLimits}. */
-    public ResourceLimits with(ServerLimits limits) {
-        SessionLimits session = limits.session();
-        SocketIoTiming timing = limits.timing();
-        return with(Limit.MAX_SOCKETS, limits.maxSockets()).with(Limit.CONNECT_TIME, limits.connectMillis())
-                .with(Limit.PING_INTERVAL, timing.pingInterval()).with(Limit.PING_TIMEOUT, timing.pingTimeout())
-                .with(Limit.MAX_FRAME, timing.maxPayload()).with(Limit.MESSAGE_RATE, limits.messagesPerSecond())
-                .with(Limit.MESSAGE_BURST, limits.messageBurst()).with(Limit.MAX_QUEUED, limits.maxQueuedBytes())
-                .with(Limit.MAX_BODY, limits.maxBodyBytes()).with(Limit.MAX_MESSAGE, session.maxMessageSize())
-                .with(Limit.MAX_DOCUMENT_CONNECTIONS, session.maxConnections())
-                .with(Limit.NOOP_TIME, session.noopMillis()).with(Limit.WRITER_IDLE_TIME, session.writerIdleMillis())
-                .with(Limit.DOCUMENT_IDLE_TIME, session.sessionIdleMillis())
-                .with(Limit.MESSAGES_PER_CHECKPOINT, session.messagesPerCheckpoint());
-    }
-
     /** Returns a copy with the limits of a {@code SyncLimits}. */
     public ResourceLimits with(SyncLimits limits) {
         return with(Limit.MAX_PUSH, limits.maxPush()).with(Limit.MAX_PULL, limits.maxPull())
                 .with(Limit.MAX_RECORDS, limits.maxRecords());
     }
 
-    /** Returns the limits that {@code ServerLimits} contains. */
-    public ServerLimits server() {
-        SessionLimits session = new SessionLimits(getInt(Limit.MAX_MESSAGE), getInt(Limit.MAX_DOCUMENT_CONNECTIONS),
-                getInt(Limit.NOOP_TIME), getInt(Limit.WRITER_IDLE_TIME), getInt(Limit.DOCUMENT_IDLE_TIME),
-                getInt(Limit.MESSAGES_PER_CHECKPOINT));
-        SocketIoTiming timing = new SocketIoTiming(getInt(Limit.PING_INTERVAL), getInt(Limit.PING_TIMEOUT),
-                getInt(Limit.MAX_FRAME));
-        return new ServerLimits(session, timing, getInt(Limit.MESSAGE_RATE), getInt(Limit.MESSAGE_BURST),
-                getInt(Limit.MAX_QUEUED), getInt(Limit.MAX_BODY), getInt(Limit.CONNECT_TIME),
-                getInt(Limit.MAX_SOCKETS));
+    /** Returns the limits that the service announces to Socket.IO clients. */
+    public SocketIoTiming timing() {
+        return new SocketIoTiming(getInt(Limit.PING_INTERVAL), getInt(Limit.PING_TIMEOUT), getInt(Limit.MAX_FRAME));
     }
 
     /** Returns the limits that {@code SyncLimits} contains. */

@@ -63,17 +63,17 @@ public final class ServerSettings {
     }
 
     /**
-     * Returns settings with these options and their limits. Pages of every origin may use the service; fatal errors are
+     * Returns settings with these options and the default limits. Pages of every origin may use the service; fatal errors are
      * only logged.
      */
     public static ServerSettings of(ServerOptions options) {
-        return new ServerSettings(options, ResourceLimits.DEFAULT.with(options.limits()), Set.of(), Map.of(), Map.of(),
+        return new ServerSettings(options, ResourceLimits.DEFAULT, Set.of(), Map.of(), Map.of(),
                 error -> {
                 }, ServerMonitor.NONE, false, false, null, UnaryOperator.identity(), UnaryOperator.identity(), null,
                 Rules.NONE);
     }
 
-    /** Returns the options, with the same limits as {@link #limits}. */
+    /** Returns the options. */
     public ServerOptions options() {
         return options;
     }
@@ -113,15 +113,15 @@ public final class ServerSettings {
         return tls;
     }
 
-    /** Returns a copy with other options, whose limits replace those set before. */
+    /** Returns a copy with other options. */
     public ServerSettings withOptions(ServerOptions others) {
-        return new ServerSettings(others, limits.with(others.limits()), origins, endpoints, sockets, fatalErrors,
+        return new ServerSettings(others, limits, origins, endpoints, sockets, fatalErrors,
                 monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
     }
 
     /** Returns a copy with other limits. */
     public ServerSettings withLimits(ResourceLimits others) {
-        return new ServerSettings(options.withLimits(others.server()), others, origins, endpoints, sockets, fatalErrors,
+        return new ServerSettings(options, others, origins, endpoints, sockets, fatalErrors,
                 monitor, briefHealth, leveeResponses, tls, documents, localFirst, eventLoops, rules);
     }
 

@@ -133,7 +133,7 @@ public final class ThalwegServer implements AutoCloseable {
         // A document has at most one round at a time, which never waits for a thread that a slow document occupies.
         ordering = Executors.newCachedThreadPool(fatal.threads("thalweg-ordering"));
         replicas = new Replicas(store, settings.limits(), ordering);
-        owned = new Documents(store, committer, options.limits().session(), workers, clock,
+        owned = new Documents(store, committer, settings.limits(), workers, clock,
                 ServerMonitor.of(List.of(settings.monitor(), compression, recent)),
                 settings.limits().getInt(Limit.BLOCK_SIZE), replicas);
         documents = settings.documents().apply(owned);

@@ -10,7 +10,6 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
-import dev.thalweg.server.session.SessionLimits;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -172,7 +171,7 @@ class ConnectTest extends OneDocument {
 
     @Test
     void limitsTheConnectionsOfADocument() throws Exception {
-        try (TestServer small = TestServer.start(SessionLimits.DEFAULT.withMaxConnections(1))) {
+        try (TestServer small = TestServer.start(ResourceLimits.DEFAULT.with(Limit.MAX_DOCUMENT_CONNECTIONS, 1))) {
             String id = small.create();
             try (RawClient first = RawClient.write(small, id); RawClient second = RawClient.open(small)) {
                 second.connect(id, "read", TestTokens.of(id, Scopes.ALL), true, null);

@@ -26,13 +26,13 @@ class DurabilityTest {
     Path directory;
 
     private TestServer restart() throws Exception {
-        return TestServer.start(SqliteStore.open(directory), ServerLimits.DEFAULT);
+        return TestServer.start(SqliteStore.open(directory), ResourceLimits.DEFAULT);
     }
 
     @Test
     void messagesArePersistedBeforeTheyAreBroadcast() throws Exception {
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
-        try (TestServer server = TestServer.start(store, ServerLimits.DEFAULT)) {
+        try (TestServer server = TestServer.start(store, ResourceLimits.DEFAULT)) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id); RawClient b = RawClient.write(server, id)) {
                 b.ops(2);
@@ -72,7 +72,7 @@ class DurabilityTest {
         }
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
         store.damageOneMessage();
-        try (TestServer server = TestServer.start(store, ServerLimits.DEFAULT);
+        try (TestServer server = TestServer.start(store, ResourceLimits.DEFAULT);
                 RawClient first = RawClient.open(server)) {
             first.connect(id, "read", TestTokens.of(id, Scopes.ALL), true, null);
             assertThat(first.await("connect_document_error").get(1).toJson()).contains("503", "retryAfterMs");
@@ -92,7 +92,7 @@ class DurabilityTest {
         Logger reports = Logger.getLogger("dev.thalweg.server.session.DocumentSession");
         reports.setLevel(Level.OFF);
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
-        try (TestServer server = TestServer.start(store, ServerLimits.DEFAULT)) {
+        try (TestServer server = TestServer.start(store, ResourceLimits.DEFAULT)) {
             String id = server.create();
             String other = server.create();
             try (RawClient a = RawClient.write(server, id); RawClient c = RawClient.write(server, other)) {
@@ -148,7 +148,7 @@ class DurabilityTest {
     @Test
     void clientsOfACrashedProcessLeaveWhenTheDocumentIsLoaded() throws Exception {
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
-        TestServer dying = TestServer.start(store, ServerLimits.DEFAULT);
+        TestServer dying = TestServer.start(store, ResourceLimits.DEFAULT);
         String id = dying.create();
         RawClient a = RawClient.write(dying, id);
         RawClient b = RawClient.write(dying, id);
@@ -172,7 +172,7 @@ class DurabilityTest {
     @Test
     void aPendingSummaryIsAnsweredAfterARestart() throws Exception {
         FaultyStore store = new FaultyStore(SqliteStore.open(directory));
-        TestServer dying = TestServer.start(store, ServerLimits.DEFAULT);
+        TestServer dying = TestServer.start(store, ResourceLimits.DEFAULT);
         String id = dying.create();
         String token = TestTokens.of(id, Scopes.ALL);
         JsonObject commit = (JsonObject) ((JsonArray) JsonValue
@@ -197,8 +197,8 @@ class DurabilityTest {
     @Test
     void anIdleDocumentIsUnloadedAndReloaded() throws Exception {
         DocumentStore store = SqliteStore.open(directory);
-        try (TestServer server = TestServer.start(store, ServerLimits.DEFAULT
-                .with(dev.thalweg.server.session.SessionLimits.DEFAULT.withIdle(300_000, 20)))) {
+        try (TestServer server = TestServer.start(store,
+                ResourceLimits.DEFAULT.with(Limit.WRITER_IDLE_TIME, 300_000).with(Limit.DOCUMENT_IDLE_TIME, 20))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id)) {
                 a.submit(1, "x");

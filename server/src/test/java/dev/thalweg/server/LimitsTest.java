@@ -9,9 +9,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.server.auth.TestTokens;
-import dev.thalweg.server.session.SessionLimits;
 import dev.thalweg.server.storage.MemoryStore;
-import dev.thalweg.wire.SocketIoTiming;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,16 +17,16 @@ import org.junit.jupiter.api.Test;
 /** Limits for clients with a valid token, and the errors when they are exceeded. */
 class LimitsTest {
     private static TestServer start(MemoryStore store) throws Exception {
-        return TestServer.start(store, ServerLimits.DEFAULT);
+        return TestServer.start(store, ResourceLimits.DEFAULT);
     }
 
-    private static TestServer start(ServerLimits limits) throws Exception {
+    private static TestServer start(ResourceLimits limits) throws Exception {
         return TestServer.start(new MemoryStore(), limits);
     }
 
     @Test
     void anOversizedMessageIsRejectedWithItsSizeAndTheLimit() throws Exception {
-        try (TestServer server = TestServer.start(SessionLimits.DEFAULT.withMaxMessageSize(1000))) {
+        try (TestServer server = TestServer.start(ResourceLimits.DEFAULT.with(Limit.MAX_MESSAGE, 1000))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id)) {
                 a.submit(message("op", 1, 1, JsonValue.of("x".repeat(1000))));
@@ -75,7 +73,8 @@ class LimitsTest {
 
     @Test
     void aReaderIsDisconnectedWhereAWriterGetsANack() throws Exception {
-        try (TestServer server = start(ServerLimits.DEFAULT.withRate(10, 30))) {
+        try (TestServer server = start(
+                ResourceLimits.DEFAULT.with(Limit.MESSAGE_RATE, 10).with(Limit.MESSAGE_BURST, 30))) {
             String id = server.create();
             try (RawClient reader = RawClient.connected(server, id, "read", List.of(Scopes.READ), true, null)) {
                 // Only the last frame exceeds the limit: none can be sent after the connection is closed.
@@ -96,7 +95,8 @@ class LimitsTest {
 
     @Test
     void anOversizedFrameClosesOnlyItsConnection() throws Exception {
-        try (TestServer server = start(ServerLimits.DEFAULT.with(new SocketIoTiming(25_000, 20_000, 50_000)))) {
+        try (TestServer server = start(ResourceLimits.DEFAULT.with(Limit.PING_INTERVAL, 25_000)
+                .with(Limit.PING_TIMEOUT, 20_000).with(Limit.MAX_FRAME, 50_000))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id); RawClient b = RawClient.write(server, id)) {
                 // The service rejects the frame when it has read its length.
@@ -111,7 +111,8 @@ class LimitsTest {
 
     @Test
     void aClientAboveTheRateLimitIsThrottled() throws Exception {
-        try (TestServer server = start(ServerLimits.DEFAULT.withRate(10, 30))) {
+        try (TestServer server = start(
+                ResourceLimits.DEFAULT.with(Limit.MESSAGE_RATE, 10).with(Limit.MESSAGE_BURST, 30))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id); RawClient b = RawClient.write(server, id)) {
                 for (int i = 0; i < 60; i++) {
@@ -152,7 +153,7 @@ class LimitsTest {
 
     @Test
     void aFastWriterIsSlowedDownWithoutDisconnects() throws Exception {
-        try (TestServer server = start(ServerLimits.DEFAULT.withMaxQueuedBytes(256 * 1024))) {
+        try (TestServer server = start(ResourceLimits.DEFAULT.with(Limit.MAX_QUEUED, 256 * 1024))) {
             String id = server.create();
             try (RawClient writer = RawClient.write(server, id); RawClient reader = RawClient.write(server, id)) {
                 String large = "x".repeat(100_000);
@@ -204,7 +205,8 @@ class LimitsTest {
 
     @Test
     void anIdleWriterLeavesTheQuorumAndMayReconnect() throws Exception {
-        try (TestServer server = TestServer.start(SessionLimits.DEFAULT.withIdle(100, 30_000))) {
+        try (TestServer server = TestServer.start(
+                ResourceLimits.DEFAULT.with(Limit.WRITER_IDLE_TIME, 100).with(Limit.DOCUMENT_IDLE_TIME, 30_000))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id)) {
                 JsonObject leave = a.op(op -> isType(op, "leave"));
@@ -217,8 +219,8 @@ class LimitsTest {
 
     @Test
     void unusedSocketsAreClosed() throws Exception {
-        ServerLimits limits = new ServerLimits(SessionLimits.DEFAULT, new SocketIoTiming(60, 60_000, 100_000), 100, 100,
-                1 << 20, 1 << 20, 150, 10);
+        ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.PING_INTERVAL, 60).with(Limit.PING_TIMEOUT, 60_000)
+                .with(Limit.CONNECT_TIME, 150);
         try (TestServer server = start(limits); RawClient idle = new RawClient(server)) {
             idle.sendUnlessClosed("40");
             assertThat(idle.closed()).contains("No document was requested within 150 ms");
@@ -228,7 +230,8 @@ class LimitsTest {
     @Test
     void unresponsiveSocketsAreClosed() throws Exception {
         // The other client must answer each ping within that time, also on a busy machine.
-        try (TestServer server = start(ServerLimits.DEFAULT.with(new SocketIoTiming(60, 3000, 100_000)))) {
+        try (TestServer server = start(ResourceLimits.DEFAULT.with(Limit.PING_INTERVAL, 60)
+                .with(Limit.PING_TIMEOUT, 3000).with(Limit.MAX_FRAME, 100_000))) {
             String id = server.create();
             try (RawClient other = RawClient.write(server, id)) {
                 RawClient dead = RawClient.write(server, id);
@@ -241,7 +244,7 @@ class LimitsTest {
 
     @Test
     void aSocketAboveTheLimitIsRejected() throws Exception {
-        try (TestServer server = start(ServerLimits.DEFAULT.withMaxSockets(2))) {
+        try (TestServer server = start(ResourceLimits.DEFAULT.with(Limit.MAX_SOCKETS, 2))) {
             String id = server.create();
             try (RawClient a = RawClient.write(server, id)) {
                 RawClient b = RawClient.write(server, id);
@@ -266,8 +269,7 @@ class LimitsTest {
 
     @Test
     void anOversizedBodyIsRejected() throws Exception {
-        ServerLimits limits = new ServerLimits(SessionLimits.DEFAULT, SocketIoTiming.DEFAULT, 100, 100, 1 << 20, 1000,
-                1000, 10);
+        ResourceLimits limits = ResourceLimits.DEFAULT.with(Limit.MAX_BODY, 1000);
         try (TestServer server = start(limits)) {
             assertThat(server.post("/documents/tinylicious", "x", "x".repeat(1001)).statusCode()).isEqualTo(413);
             assertThat(server.post("/documents/tinylicious", "x", "x".repeat(1000)).statusCode()).isEqualTo(401);

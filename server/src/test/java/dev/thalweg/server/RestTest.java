@@ -72,7 +72,7 @@ class RestTest extends OneDocument {
                     boolean hides = method.getName().equals("header") && hidden.getAndSet(false);
                     return hides ? null : method.invoke(store, arguments);
                 });
-        try (TestServer racing = TestServer.start(late, ServerLimits.DEFAULT)) {
+        try (TestServer racing = TestServer.start(late, ResourceLimits.DEFAULT)) {
             racing.create("shared");
             hidden.set(true);
             refused(racing.post("/documents/tinylicious", TestTokens.of("", Scopes.ALL),

@@ -29,7 +29,7 @@ class StopTest {
     @Test
     void asksWritersToReconnectBeforeItDisconnectsThem() throws Exception {
         MemoryStore store = new MemoryStore();
-        TestServer server = TestServer.start(store, ServerLimits.DEFAULT);
+        TestServer server = TestServer.start(store, ResourceLimits.DEFAULT);
         String first = server.create();
         String second = server.create();
         try (RawClient one = RawClient.write(server, first);
@@ -55,7 +55,7 @@ class StopTest {
 
     @Test
     void acceptsNoNewConnectionsWhileItDisconnectsClients() throws Exception {
-        TestServer server = TestServer.start(new MemoryStore(), ServerLimits.DEFAULT);
+        TestServer server = TestServer.start(new MemoryStore(), ResourceLimits.DEFAULT);
         int port = server.uri("/").getPort();
         try (RawClient one = RawClient.write(server, server.create());
                 RawClient other = RawClient.write(server, server.create())) {

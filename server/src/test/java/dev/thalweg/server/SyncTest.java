@@ -261,7 +261,8 @@ class SyncTest {
     @Test
     void socketsAreCountedAndMeasured() throws Exception {
         try (TestServer small = TestServer.start(new MemoryStore(),
-                ServerLimits.DEFAULT.withMaxSockets(1).withRate(1, 3))) {
+                ResourceLimits.DEFAULT.with(Limit.MAX_SOCKETS, 1).with(Limit.MESSAGE_RATE, 1).with(Limit.MESSAGE_BURST,
+                        3))) {
             TestServer before = server;
             server = small;
             Socket bob = joined("bob");

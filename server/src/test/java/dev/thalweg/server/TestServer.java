@@ -6,7 +6,6 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.server.auth.TestTokens;
-import dev.thalweg.server.session.SessionLimits;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.MemoryStore;
 import java.net.URI;
@@ -30,11 +29,11 @@ public final class TestServer implements AutoCloseable {
     }
 
     public static TestServer start() throws Exception {
-        return start(new MemoryStore(), ServerLimits.DEFAULT);
+        return start(new MemoryStore(), ResourceLimits.DEFAULT);
     }
 
-    public static TestServer start(DocumentStore store, ServerLimits limits) throws Exception {
-        return start(store, ServerOptions.DEFAULT.withLimits(limits));
+    public static TestServer start(DocumentStore store, ResourceLimits limits) throws Exception {
+        return start(store, ServerSettings.of(ServerOptions.DEFAULT).withLimits(limits));
     }
 
     public static TestServer start(DocumentStore store, ServerOptions options) throws Exception {
@@ -47,8 +46,8 @@ public final class TestServer implements AutoCloseable {
                 outcomes -> new MemoryJournal()));
     }
 
-    public static TestServer start(SessionLimits limits) throws Exception {
-        return start(new MemoryStore(), ServerLimits.DEFAULT.with(limits));
+    public static TestServer start(ResourceLimits limits) throws Exception {
+        return start(new MemoryStore(), limits);
     }
 
     public URI uri(String path) {

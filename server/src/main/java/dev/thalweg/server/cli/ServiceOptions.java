@@ -3,7 +3,6 @@ package dev.thalweg.server.cli;
 import dev.thalweg.byzantine.EntryCheck;
 import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
-import dev.thalweg.server.ServerLimits;
 import dev.thalweg.server.ServerOptions;
 import dev.thalweg.server.ServerSettings;
 import dev.thalweg.server.auth.Tenants;
@@ -110,20 +109,21 @@ public final class ServiceOptions {
 
     /** Returns the limits. */
     public ResourceLimits limits() {
-        ServerLimits limits = ServerLimits.DEFAULT;
+        ResourceLimits limits = ResourceLimits.DEFAULT;
         if (rate != null) {
             if (rate < 1) {
                 throw new IllegalArgumentException("--rate must be at least 1, was " + rate);
             }
-            limits = limits.withRate(rate, (int) Math.min(Integer.MAX_VALUE, 2L * rate));
+            limits = limits.with(Limit.MESSAGE_RATE, rate).with(Limit.MESSAGE_BURST,
+                    Math.min(Integer.MAX_VALUE, 2L * rate));
         }
         if (maxSockets != null) {
             if (maxSockets < 1) {
                 throw new IllegalArgumentException("--max-sockets must be at least 1, was " + maxSockets);
             }
-            limits = limits.withMaxSockets(maxSockets);
+            limits = limits.with(Limit.MAX_SOCKETS, maxSockets);
         }
-        ResourceLimits all = ResourceLimits.DEFAULT.with(limits);
+        ResourceLimits all = limits;
         for (Map.Entry<String, Long> limit : changedLimits.entrySet()) {
             all = all.with(Limit.named(limit.getKey()), limit.getValue());
         }

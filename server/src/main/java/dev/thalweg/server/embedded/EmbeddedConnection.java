@@ -80,7 +80,7 @@ final class EmbeddedConnection implements DeltaConnection, Newcomer, Peer {
         this.listener = listener;
         this.timers = timers;
         loop = documents.loops().get();
-        maxQueued = documents.limits().server().maxQueuedBytes();
+        maxQueued = documents.limits().getInt(Limit.MAX_QUEUED);
     }
 
     void open() {

@@ -18,6 +18,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.rest.Management;
 import dev.thalweg.server.storage.DocumentKey;
@@ -95,7 +96,7 @@ final class EmbeddedLocalFirst implements LocalFirstService {
     @Override
     public Link.Transport transport(String name) {
         DocumentKey key = new DocumentKey(grant.access().tenantId(), name);
-        int maxQueued = documents.limits().server().maxQueuedBytes();
+        int maxQueued = documents.limits().getInt(Limit.MAX_QUEUED);
         Platform inside = new Platform(timers, ids,
                 (url, listener) -> new EmbeddedSyncSocket(host, grant, key, timers, maxQueued, url, listener),
                 (request, outcome) -> request(key, request, outcome));

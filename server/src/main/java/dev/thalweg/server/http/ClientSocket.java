@@ -4,7 +4,7 @@ import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.ConnectRequest;
 import dev.thalweg.protocol.Nack;
 import dev.thalweg.server.Limit;
-import dev.thalweg.server.ServerLimits;
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.http.internal.socket.ClientPeer;
 import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.SocketPeer;
@@ -35,7 +35,7 @@ final class ClientSocket {
      */
     ClientSocket(SocketContext context, String sid, Function<Runnable, ClientPeer> peers) {
         this.context = context;
-        ServerLimits limits = context.limits();
+        ResourceLimits limits = context.limits();
         opened = DocumentClient.now();
         peer = peers.apply(this::end);
         session = new SocketIoServerSession(sid, limits.timing(), opened);
@@ -55,7 +55,7 @@ final class ClientSocket {
 
     /** Returns the connection to a client over a WebSocket. */
     static SocketPeer peer(SocketContext context, ServerWebSocket socket, Runnable end) {
-        return new SocketPeer(socket, context.limits().maxQueuedBytes(),
+        return new SocketPeer(socket, context.limits().getInt(Limit.MAX_QUEUED),
                 context.budgets().limits().getInt(Limit.SLOW_READER_TIME), context.fatal(), end);
     }
 
@@ -144,7 +144,7 @@ final class ClientSocket {
     private void armTick() {
         double wait = session.deadline() - DocumentClient.now();
         if (document.connection() == null) {
-            wait = Math.min(wait, opened + context.limits().connectMillis() - DocumentClient.now());
+            wait = Math.min(wait, opened + context.limits().getInt(Limit.CONNECT_TIME) - DocumentClient.now());
         }
         peer.after((long) Math.max(1, Math.min(wait, 3_600_000)), this::tick);
     }
@@ -153,9 +153,10 @@ final class ClientSocket {
         if (closed || session.closed()) {
             return;
         }
-        if (document.connection() == null && DocumentClient.now() - opened >= context.limits().connectMillis()) {
+        if (document.connection() == null
+                && DocumentClient.now() - opened >= context.limits().getInt(Limit.CONNECT_TIME)) {
             peer.close(POLICY_VIOLATION,
-                    "No document was requested within " + context.limits().connectMillis() + " ms");
+                    "No document was requested within " + context.limits().getInt(Limit.CONNECT_TIME) + " ms");
             return;
         }
         session.active(DocumentClient.now() - peer.silence());

@@ -10,6 +10,7 @@ import dev.thalweg.protocol.Recipients;
 import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.http.internal.quota.TokenBucket;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
@@ -52,7 +53,8 @@ public final class DocumentClient {
     DocumentClient(SocketContext context, ClientPeer peer) {
         this.context = context;
         this.peer = peer;
-        bucket = new TokenBucket(context.limits().messagesPerSecond(), context.limits().messageBurst(), now());
+        bucket = new TokenBucket(context.limits().getInt(Limit.MESSAGE_RATE),
+                context.limits().getInt(Limit.MESSAGE_BURST), now());
     }
 
     /** Returns the connection to the document, or null if there is none yet. */
@@ -207,7 +209,7 @@ public final class DocumentClient {
         if (!mayPass(signals.size())) {
             return;
         }
-        int limit = context.limits().session().maxMessageSize();
+        int limit = context.limits().getInt(Limit.MAX_MESSAGE);
         for (SubmittedSignal signal : signals) {
             int size = signal.content().length();
             if (size > limit) {
@@ -231,8 +233,8 @@ public final class DocumentClient {
             }
             return wait == 0;
         }
-        refuse(Nack.throttled("Too many messages: the limit is " + context.limits().messagesPerSecond()
-                + " per second and " + context.limits().messageBurst() + " without a pause",
+        refuse(Nack.throttled("Too many messages: the limit is " + context.limits().getInt(Limit.MESSAGE_RATE)
+                + " per second and " + context.limits().getInt(Limit.MESSAGE_BURST) + " without a pause",
                 bucket.retryAfterSeconds(count),
                 null));
         return false;

@@ -1,5 +1,6 @@
 package dev.thalweg.server.http;
 
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.socket.ClientPeer;
 import dev.thalweg.server.http.internal.socket.SocketContext;
 import dev.thalweg.server.http.internal.socket.SocketPeer;
@@ -38,7 +39,7 @@ public final class EndpointSocket {
             context.open().decrementAndGet();
             handler.closed();
         });
-        int patience = context.limits().connectMillis();
+        int patience = context.limits().getInt(Limit.CONNECT_TIME);
         wrapped.after(patience, () -> {
             if (!wrapped.connected && !wrapped.closed) {
                 wrapped.close(POLICY_VIOLATION, "No document was requested within " + patience + " ms");
@@ -63,7 +64,7 @@ public final class EndpointSocket {
 
     /** Returns the maximum length of a message from the client in bytes. */
     public int maxPayload() {
-        return context.limits().timing().maxPayload();
+        return context.limits().getInt(Limit.MAX_FRAME);
     }
 
     /** Sends a frame as it is. */

@@ -106,7 +106,7 @@ public final class Listener {
         Budgets budgets = new Budgets(limits, committer.usage().limits().withSettings(limits),
                 options.tenants().several());
         TokenCheck tokens = new TokenCheck(options.tenants(), clock, settings.monitor()::refused);
-        socketContext = new SocketContext(options.limits(), budgets, tokens, documents,
+        socketContext = new SocketContext(limits, budgets, tokens, documents,
                 stored.storage(), threads, clock, fatal, new AtomicInteger(),
                 ConcurrentHashMap.newKeySet(), tokens.connections());
         connections = new Connections(limits, fatal);
@@ -132,7 +132,7 @@ public final class Listener {
         certificates = settings.tls() == null ? null : new Certificates(loops.vertx(), settings.tls());
     }
 
-    /** Creates a listener with the limits of the options; fatal errors are only logged. */
+    /** Creates a listener with the default limits; fatal errors are only logged. */
     public Listener(ServerOptions options, DocumentStore store, Committer committer, Documents documents,
             SyncService sync, Executor workers, LongSupplier clock) {
         this(ServerSettings.of(options), store, committer,
@@ -282,7 +282,7 @@ public final class Listener {
     private final class Instance extends AbstractVerticle {
         @Override
         public void start(Promise<Void> started) {
-            int maxFrame = options.limits().timing().maxPayload();
+            int maxFrame = socketContext.limits().getInt(Limit.MAX_FRAME);
             HttpServerOptions http = new HttpServerOptions().setHost(options.host())
                     .setPort(options.port()).setTcpNoDelay(true).setMaxWebSocketFrameSize(maxFrame)
                     .setMaxWebSocketMessageSize(maxFrame).setPerMessageWebSocketCompressionSupported(true)

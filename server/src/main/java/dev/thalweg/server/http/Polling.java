@@ -91,7 +91,7 @@ final class Polling {
         Loop loop = exchange.connection().loop();
         PollingPeer[] peer = new PollingPeer[1];
         ClientSocket client = new ClientSocket(context, sid, end -> {
-            peer[0] = new PollingPeer(loop, context.limits().maxQueuedBytes(), () -> {
+            peer[0] = new PollingPeer(loop, context.limits().getInt(Limit.MAX_QUEUED), () -> {
                 end.run();
                 loop.after(GRACE_MILLIS, () -> remove(sid));
             });
@@ -119,7 +119,7 @@ final class Polling {
     }
 
     private void received(Exchange exchange, Session session, Buffer body) {
-        int limit = context.limits().timing().maxPayload();
+        int limit = context.limits().getInt(Limit.MAX_FRAME);
         if (body.length() > limit) {
             exchange.respond(RestResponse.error(413, "The body is larger than the limit of " + limit + " bytes"));
             return;

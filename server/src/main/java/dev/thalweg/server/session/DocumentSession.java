@@ -15,6 +15,7 @@ import dev.thalweg.protocol.Signal;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.ReservedIds;
 import dev.thalweg.protocol.internal.WriteScopes;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.LockRequest;
 import dev.thalweg.server.session.internal.PhoenixStart;
@@ -137,9 +138,9 @@ final class DocumentSession implements Ordering.Results {
             ordering.lock(request, newcomer);
             return;
         }
-        ConnectError error = members.size() >= context.limits().maxConnections()
+        ConnectError error = members.size() >= context.limits().getInt(Limit.MAX_DOCUMENT_CONNECTIONS)
                 ? new ConnectError(429, "The document has " + members.size() + " connections, the limit is "
-                        + context.limits().maxConnections(), 30)
+                        + context.limits().getInt(Limit.MAX_DOCUMENT_CONNECTIONS), 30)
                 : stopped != null ? new ConnectError(503, "The server is stopping", 1) : null;
         if (error != null) {
             refuse(newcomer, error);
@@ -287,7 +288,8 @@ final class DocumentSession implements Ordering.Results {
         try {
             return new Frame(ServerFrames.connectSuccess(Grants.connected(newcomer.request(), claims, member, others,
                     lastMessage, summaries.joining(member.client()),
-                    new ServiceConfiguration(context.blockSize(), context.limits().maxMessageSize()), context.now())));
+                    new ServiceConfiguration(context.blockSize(), context.limits().getInt(Limit.MAX_MESSAGE)),
+                    context.now())));
         } catch (ProtocolException e) {
             throw new IllegalStateException("the last message of " + key + " in the log cannot be decoded", e);
         }
@@ -410,7 +412,7 @@ final class DocumentSession implements Ordering.Results {
 
     private void armNoop() {
         if (noopTimer == null) {
-            noopTimer = loop.after(context.limits().noopMillis(), () -> {
+            noopTimer = loop.after(context.limits().getInt(Limit.NOOP_TIME), () -> {
                 noopTimer = null;
                 if (stopped == null) {
                     ordering.add(round -> round.append(round.sequencer().noop(round.now)));
@@ -421,10 +423,11 @@ final class DocumentSession implements Ordering.Results {
 
     private void armIdle() {
         if (idleTimer == null) {
-            idleTimer = loop.after(Math.max(1, context.limits().writerIdleMillis() / 4), () -> {
+            idleTimer = loop.after(Math.max(1, context.limits().getInt(Limit.WRITER_IDLE_TIME) / 4), () -> {
                 idleTimer = null;
                 ordering.add(round -> {
-                    for (String clientId : round.sequencer().idle(round.now - context.limits().writerIdleMillis())) {
+                    for (String clientId : round.sequencer()
+                            .idle(round.now - context.limits().getInt(Limit.WRITER_IDLE_TIME))) {
                         round.append(round.sequencer().leave(clientId, round.now));
                     }
                 });
@@ -437,7 +440,7 @@ final class DocumentSession implements Ordering.Results {
 
     private void armEviction() {
         if (evictionTimer == null) {
-            evictionTimer = loop.after(context.limits().sessionIdleMillis(), () -> {
+            evictionTimer = loop.after(context.limits().getInt(Limit.DOCUMENT_IDLE_TIME), () -> {
                 evictionTimer = null;
                 if (!members.isEmpty() || stopped != null) {
                     return;

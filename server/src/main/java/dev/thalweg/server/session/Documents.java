@@ -3,6 +3,7 @@ package dev.thalweg.server.session;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.ConnectError;
 import dev.thalweg.protocol.ServiceConfiguration;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.session.internal.DocumentTask;
@@ -39,7 +40,7 @@ public final class Documents implements DocumentHost {
      * @param workers threads that may block
      * @param clock returns milliseconds since 1970
      */
-    public Documents(DocumentStore store, Committer committer, SessionLimits limits, Executor workers,
+    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock) {
         this(store, committer, limits, workers, clock, ServerMonitor.NONE, ServiceConfiguration.DEFAULT.blockSize());
     }
@@ -50,14 +51,14 @@ public final class Documents implements DocumentHost {
      * @param monitor receives latencies and errors
      * @param blockSize that is announced to clients
      */
-    public Documents(DocumentStore store, Committer committer, SessionLimits limits, Executor workers,
+    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize) {
         this(store, committer, limits, workers, clock, monitor, blockSize,
                 new Replicas(store, ResourceLimits.DEFAULT, workers));
     }
 
     /** Creates documents whose replicas have their own limits, threads and checks. Not API. */
-    public Documents(DocumentStore store, Committer committer, SessionLimits limits, Executor workers,
+    public Documents(DocumentStore store, Committer committer, ResourceLimits limits, Executor workers,
             LongSupplier clock, ServerMonitor monitor, int blockSize, Replicas replicas) {
         this.store = store;
         this.context = new SessionContext(limits, committer, new Summaries(store, replicas.loads(), monitor), workers,
@@ -253,7 +254,7 @@ public final class Documents implements DocumentHost {
                 ConnectError error = null;
                 try {
                     document = LoadedDocument.load(store, context.summaries(), key,
-                            context.limits().maxMessageSize());
+                            context.limits().getInt(Limit.MAX_MESSAGE));
                     if (document == null) {
                         error = new ConnectError(404, "No such document: " + key.documentId());
                     } else {

@@ -369,7 +369,8 @@ final class Ordering {
         }
         sinceCheckpoint += batch.size();
         String checkpoint = null;
-        if (round.checkpoint || round.changesLock() || sinceCheckpoint >= context.limits().messagesPerCheckpoint()) {
+        if (round.checkpoint || round.changesLock()
+                || sinceCheckpoint >= context.limits().getInt(Limit.MESSAGES_PER_CHECKPOINT)) {
             checkpoint = lock.checkpoint(sequencer);
             sinceCheckpoint = 0;
         }

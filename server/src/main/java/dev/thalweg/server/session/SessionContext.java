@@ -1,5 +1,6 @@
 package dev.thalweg.server.session;
 
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.ServerMonitor;
 import dev.thalweg.server.session.internal.Replicas;
 import java.util.concurrent.Executor;
@@ -17,7 +18,7 @@ import java.util.function.LongSupplier;
  * @param blockSize that is announced to clients
  * @param replicas memory, threads and checks for the replicas of documents
  */
-record SessionContext(SessionLimits limits, Committer committer, Summaries summaries, Executor workers,
+record SessionContext(ResourceLimits limits, Committer committer, Summaries summaries, Executor workers,
         LongSupplier clock, ServerMonitor monitor, int blockSize, Replicas replicas) {
     double now() {
         return clock.getAsLong();

@@ -7,6 +7,7 @@ import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.Signal;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.session.internal.CollectionControl;
 import dev.thalweg.server.session.internal.DocumentTask.OpenDocument;
 import dev.thalweg.server.session.internal.Insertions;
@@ -155,11 +156,12 @@ final class SummarySchedule {
         cancelIdle();
         if (times != null && !closed) {
             // The document must still be open then.
-            idleTimer = loop.after(Math.min(times.idleMillis(), context.limits().sessionIdleMillis() / 2), () -> {
-                idleTimer = null;
-                idleDue = true;
-                proceed(false);
-            });
+            idleTimer = loop.after(Math.min(times.idleMillis(), context.limits().getInt(Limit.DOCUMENT_IDLE_TIME) / 2),
+                    () -> {
+                        idleTimer = null;
+                        idleDue = true;
+                        proceed(false);
+                    });
         }
     }
 

@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.ConnectError;
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.http.internal.rest.LockCall;
 import dev.thalweg.server.session.internal.RewriteRequest;
 import dev.thalweg.server.storage.DocumentKey;
@@ -83,7 +84,7 @@ class DocumentsTest {
         store.write(List.of(new StoreWrite.Create(key, staged.objects(), first, 0)));
         Committer committer = new Committer(store);
         QueuedLoop loop = new QueuedLoop();
-        Documents documents = new Documents(store, committer, SessionLimits.DEFAULT, loop::execute, () -> 0);
+        Documents documents = new Documents(store, committer, ResourceLimits.DEFAULT, loop::execute, () -> 0);
         AtomicInteger runs = new AtomicInteger();
         documents.rewriteWith(
                 (document, arguments) -> new ConnectError(RewriteRequest.DONE, "run " + runs.incrementAndGet()));
@@ -105,7 +106,7 @@ class DocumentsTest {
         try (SqliteStore store = SqliteStore.open(directory)) {
             Committer committer = new Committer(store);
             Queue<Runnable> workers = new ArrayDeque<>();
-            Documents documents = new Documents(store, committer, SessionLimits.DEFAULT, workers::add, () -> 0);
+            Documents documents = new Documents(store, committer, ResourceLimits.DEFAULT, workers::add, () -> 0);
             DocumentKey key = new DocumentKey("t", "a");
 
             CompletableFuture<String> before = documents.run(key, new DirectLoop(), document -> "ran");

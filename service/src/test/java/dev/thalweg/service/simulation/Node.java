@@ -24,7 +24,6 @@ import dev.thalweg.server.session.Documents;
 import dev.thalweg.server.session.Newcomer;
 import dev.thalweg.server.session.Peer;
 import dev.thalweg.server.session.RecentMessages;
-import dev.thalweg.server.session.SessionLimits;
 import dev.thalweg.server.session.TenantUsage;
 import dev.thalweg.server.session.internal.DocumentTask;
 import dev.thalweg.server.session.internal.Replicas;
@@ -43,8 +42,8 @@ final class Node implements DocumentHost, ServerMonitor {
 
     /* The service measures the cost of refusals in real time, so that limit is out of reach. */
     private static final ResourceLimits LIMITS = ResourceLimits.DEFAULT.with(Limit.REFUSAL_TIME, 60_000_000);
-    private static final SessionLimits SESSIONS = new SessionLimits(SessionLimits.DEFAULT.maxMessageSize(), 100, 250,
-            300_000, 30_000, 20);
+    private static final ResourceLimits SESSIONS = ResourceLimits.DEFAULT.with(Limit.MAX_DOCUMENT_CONNECTIONS, 100)
+            .with(Limit.MESSAGES_PER_CHECKPOINT, 20);
 
     /** The threads that may block. */
     final Scheduler.Program threads;

@@ -2,6 +2,7 @@ package dev.thalweg.server.http.internal.socket;
 
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.server.Limit;
 import dev.thalweg.server.http.internal.rest.DocumentStorage;
 import dev.thalweg.server.http.internal.rest.Refusal;
 import dev.thalweg.server.storage.DocumentKey;
@@ -78,7 +79,8 @@ public final class MissedMessages {
             int end = knownEnd == UNKNOWN ? stored.existing(key).headSequenceNumber() : knownEnd;
             List<LoggedMessage> page = stored.messages(key, Math.max(after, stored.limits().oldest(key, scopes)),
                     Integer.MAX_VALUE,
-                    Math.clamp(context.limits().maxQueuedBytes() / QUEUED_BYTES_PER_CHARACTER, 1, MAX_CHARACTERS));
+                    Math.clamp(context.limits().getInt(Limit.MAX_QUEUED) / QUEUED_BYTES_PER_CHARACTER, 1,
+                            MAX_CHARACTERS));
             peer.loop().execute(() -> send(first, page, end));
         } catch (Refusal | ProtocolException | StoreException e) {
             SafeLog.of(MissedMessages.class).log(System.Logger.Level.ERROR, "cannot read messages of " + key, e);

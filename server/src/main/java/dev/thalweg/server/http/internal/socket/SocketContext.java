@@ -3,7 +3,7 @@ package dev.thalweg.server.http.internal.socket;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reasons;
 import dev.thalweg.server.FatalErrors;
-import dev.thalweg.server.ServerLimits;
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.TokenCheck;
 import dev.thalweg.server.auth.internal.OpenConnections;
 import dev.thalweg.server.http.internal.quota.Budgets;
@@ -23,7 +23,7 @@ import java.util.function.LongSupplier;
  * @param listeners the open WebSockets for local-first documents
  * @param connections those with a valid token
  */
-public record SocketContext(ServerLimits limits, Budgets budgets, TokenCheck tokens, DocumentHost documents,
+public record SocketContext(ResourceLimits limits, Budgets budgets, TokenCheck tokens, DocumentHost documents,
         DocumentStorage stored, Executor threads, LongSupplier clock, FatalErrors fatal, AtomicInteger open,
         Set<SyncSocket> listeners, OpenConnections connections) {
     /** Runs a task on a thread that may block, and logs an unexpected exception. */

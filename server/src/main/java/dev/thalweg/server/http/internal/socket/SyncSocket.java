@@ -6,7 +6,7 @@ import dev.thalweg.platform.Failure;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.server.Limit;
-import dev.thalweg.server.ServerLimits;
+import dev.thalweg.server.ResourceLimits;
 import dev.thalweg.server.auth.Access;
 import dev.thalweg.server.auth.internal.Credential;
 import dev.thalweg.server.http.internal.connection.Connection;
@@ -56,10 +56,10 @@ public final class SyncSocket {
         this.host = host;
         this.clock = clock;
         this.name = name;
-        ServerLimits limits = context.limits();
-        peer = new SocketPeer(socket, limits.maxQueuedBytes(),
+        ResourceLimits limits = context.limits();
+        peer = new SocketPeer(socket, limits.getInt(Limit.MAX_QUEUED),
                 context.budgets().limits().getInt(Limit.SLOW_READER_TIME), context.fatal(), this::end);
-        bucket = new TokenBucket(limits.messagesPerSecond(), limits.messageBurst(), now());
+        bucket = new TokenBucket(limits.getInt(Limit.MESSAGE_RATE), limits.getInt(Limit.MESSAGE_BURST), now());
         connection = Connection.of(socket);
         context.open().incrementAndGet();
         context.listeners().add(this);
@@ -73,9 +73,9 @@ public final class SyncSocket {
             peer.close(TOO_MUCH, invalid);
             return;
         }
-        peer.after(limits.connectMillis(), () -> {
+        peer.after(limits.getInt(Limit.CONNECT_TIME), () -> {
             if (!joining) {
-                peer.close(TOO_MUCH, "No document was requested within " + limits.connectMillis() + " ms");
+                peer.close(TOO_MUCH, "No document was requested within " + limits.getInt(Limit.CONNECT_TIME) + " ms");
             }
         });
     }
@@ -96,7 +96,7 @@ public final class SyncSocket {
     private boolean admit() {
         if (!closed && !bucket.take(1, now())) {
             peer.close(TOO_MUCH,
-                    "Too many messages: the limit is " + context.limits().messagesPerSecond() + " per second");
+                    "Too many messages: the limit is " + context.limits().getInt(Limit.MESSAGE_RATE) + " per second");
             return false;
         }
         return !closed;
