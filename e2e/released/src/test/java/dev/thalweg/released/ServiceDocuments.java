@@ -12,13 +12,16 @@ import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.dds.gcounter.SharedGCounter;
 import dev.thalweg.dds.gset.SharedGSet;
 import dev.thalweg.dds.map.SharedMap;
+import dev.thalweg.dds.matrix.SharedMatrix;
 import dev.thalweg.dds.ormap.SharedOrMap;
 import dev.thalweg.dds.orset.SharedOrSet;
 import dev.thalweg.dds.pact.PactMap;
 import dev.thalweg.dds.pncounter.SharedPnCounter;
 import dev.thalweg.dds.queue.ConsensusQueue;
 import dev.thalweg.dds.register.ConsensusRegisterCollection;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tasks.TaskManager;
+import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.twophaseset.SharedTwoPhaseSet;
 import dev.thalweg.driver.InsecureTokens;
 import dev.thalweg.driver.ServiceEndpoint;
@@ -54,7 +57,8 @@ final class ServiceDocuments {
             Map.entry("SharedPnCounter", SharedPnCounter.TYPE), Map.entry("SharedOrMap.TALLY", SharedOrMap.TALLY),
             Map.entry("SharedOrMap.REGISTER", SharedOrMap.REGISTER), Map.entry("SharedGCounter", SharedGCounter.TYPE),
             Map.entry("SharedGSet", SharedGSet.TYPE), Map.entry("SharedTwoPhaseSet", SharedTwoPhaseSet.TYPE),
-            Map.entry("SharedOrSet", SharedOrSet.TYPE));
+            Map.entry("SharedOrSet", SharedOrSet.TYPE), Map.entry("SharedString", SharedString.TYPE),
+            Map.entry("SharedMatrix", SharedMatrix.TYPE), Map.entry("SharedTree", SharedTree.TYPE));
 
     private ServiceDocuments() {}
 
