@@ -8,7 +8,6 @@ import { setInitialContent, undo } from "thalweg/prosemirror";
 import { cell, doc, h, list, table } from "./documents.mjs";
 import { assertDocument, deleteBlock, Editor, kinds } from "./replicas.mjs";
 import { openSuggested } from "./suggested.mjs";
-import * as released from "./target/a47e5cbc/prosemirror/index.js";
 
 const [TEA, PIE] = [["Tea", "30"], ["Pie", "7"]];
 const prices = (...rows) => doc(table(...rows), "Net", "End");
@@ -18,12 +17,12 @@ const addOil = (editor) => editor.at("30|").run(addRowAfter).run(next).type("Oil
 const addUnit = (editor) => editor.at("30|").run(addColumnAfter).run(next).type("kg");
 const fillPie = (editor) => editor.at("Pie|").type("12").at("7|").type("500");
 
-async function start(t, open, names = ["ada", "bob"], binding = undefined) {
+async function start(t, open, names = ["ada", "bob"]) {
     let now = 0;
     t.mock.method(Date, "now", () => now += 1000);
     const { options, settle, close } = await open(names, (text) => setInitialContent(text, prices(TEA, PIE)));
     t.after(close);
-    return [new Editor(options[0], { binding }), new Editor(options[1]), settle];
+    return [new Editor(options[0]), new Editor(options[1]), settle];
 }
 
 const scenarios = [
@@ -102,8 +101,8 @@ for (const [kind, open] of Object.entries(kinds)) {
         });
     }
 
-    test(`${kind}: only what is typed in cells has the key, and a release edits it as any text`, async (t) => {
-        const [ada, bob, settle] = await start(t, open, undefined, released);
+    test(`${kind}: only what is typed in cells has the key`, async (t) => {
+        const [ada, bob, settle] = await start(t, open);
         fillPie(bob).at("Net|").type("!");
         assert.deepEqual(bob.text.contents().filter(({ attributes }) => attributes?.$cell).map(({ insert }) => insert), ["12", "500"]);
         await settle();

@@ -7,12 +7,12 @@ import { CommentHighlights } from "thalweg/comments/tiptap";
 import "thalweg/elements";
 import "thalweg/elements.css";
 import { AttachedImages } from "thalweg/images/tiptap";
+import { collaboration as quillCollaboration } from "thalweg/quill";
 import { Suggestions } from "thalweg/suggestions";
 import { SuggestionHighlights } from "thalweg/suggestions/tiptap";
 import { Collaboration } from "thalweg/tiptap";
 import { clauseControls, WordKit } from "thalweg/word/tiptap";
 import { LEASE, select, shown } from "./contracts.mjs";
-import { collaboration as releasedQuill } from "./target/58de32c2-editors/quill.js";
 
 const STYLE = `body { display: grid; grid-template-columns: 2fr 1fr; gap: 12px 24px; font: 16px/1.4 serif }
     header { grid-column: 1 / -1; position: sticky; top: 0; z-index: 1; background: white } .tiptap { padding: 0 24px; border: 1px solid #999 }
@@ -53,11 +53,11 @@ window.select = (pattern) => {
     select(window.editor, pattern);
 };
 
-/** Adds a Quill with the binding of a release, and puts its caret after some words. */
+/** Adds a Quill, and puts its caret after some words. */
 window.quillAfter = (words) => {
     if (!window.quill) {
         window.quill = new Quill(add("div"));
-        releasedQuill(window.quill, { text: window.text, container: window.container, onRemoved() {} });
+        quillCollaboration(window.quill, { text: window.text, container: window.container, onRemoved() {} });
     }
     const shownText = window.quill.getContents().ops.map(({ insert }) => (typeof insert === "string" ? insert : "@")).join("");
     window.quill.setSelection(shownText.indexOf(words) + words.length, 0);

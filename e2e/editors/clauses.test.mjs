@@ -8,7 +8,6 @@ import { Collaboration, toEditorPosition } from "thalweg/tiptap";
 import { clauseControls, clausesOf, WordKit } from "thalweg/word/tiptap";
 import { mount, openContract, valuesOf } from "./clause-editors.mjs";
 import { body, clause, LEASE, note, paragraph, reference, select, shown } from "./contracts.mjs";
-import { Collaboration as ReleasedCollaboration } from "./target/ff267fd4/tiptap/index.js";
 
 const START = "1. Rent / 1.1 Pay monthly^1 despite <3> / 2. Pets / 3. Keys / See <2> and <1.1> / 1 By transfer";
 
@@ -218,20 +217,18 @@ test("an editor without a binding, such as a preview, shows the labels", async (
     assert.equal(shown(await mount(t, [WordKit], ada.getHTML())), START);
 });
 
-for (const [name, binding] of Object.entries({ present: Collaboration, released: ReleasedCollaboration })) {
-    test(`the ${name} binding without the kit keeps what it hides, and its Enter copies no id`, async (t) => {
-        const { ada, bob, settle } = await openContract(t, [...clause("a", 0, "Oak", note("n"), " elm ", reference("b")), ...clause("b", 0, "Ash"), ...body("n", "Fir")], { writer: true });
-        const old = await mount(t, [StarterKit.configure({ undoRedo: false }), binding.configure({ text: bob.text, container: bob.container, onRemoved() {} })]);
-        assert.equal(shown(old), "Oak elm / Ash / Fir");
-        await press(old, "O|ak", "'h, o");
-        await press(old, "el|m", "Enter");
-        await press(old, "|Ash", "Enter");
-        await press(old, "Ash|", "Enter", "'Yew");
-        select(old, "|Ash|").chain().toggleBold().toggleHeading({ level: 2 }).run();
-        assert.equal(await settle(), "1. Oh, oak^1 el / m <2> /  / 2. Ash / Yew / 1 Fir");
-        assert.deepEqual(valuesOf(ada, "$.thalwegId"), ["a", "b"]);
-    });
-}
+test("the binding without the kit keeps what it hides, and its Enter copies no id", async (t) => {
+    const { ada, bob, settle } = await openContract(t, [...clause("a", 0, "Oak", note("n"), " elm ", reference("b")), ...clause("b", 0, "Ash"), ...body("n", "Fir")], { writer: true });
+    const old = await mount(t, [StarterKit.configure({ undoRedo: false }), Collaboration.configure({ text: bob.text, container: bob.container, onRemoved() {} })]);
+    assert.equal(shown(old), "Oak elm / Ash / Fir");
+    await press(old, "O|ak", "'h, o");
+    await press(old, "el|m", "Enter");
+    await press(old, "|Ash", "Enter");
+    await press(old, "Ash|", "Enter", "'Yew");
+    select(old, "|Ash|").chain().toggleBold().toggleHeading({ level: 2 }).run();
+    assert.equal(await settle(), "1. Oh, oak^1 el / m <2> /  / 2. Ash / Yew / 1 Fir");
+    assert.deepEqual(valuesOf(ada, "$.thalwegId"), ["a", "b"]);
+});
 
 test("adding and deleting a note does not compare the characters between it and its body", async (t) => {
     const { ada, settle } = await openContract(t, LEASE);

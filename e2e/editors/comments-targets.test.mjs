@@ -6,7 +6,6 @@ import { JSDOM } from "jsdom";
 import { Comments } from "thalweg/comments";
 import { bindForm } from "thalweg/forms";
 import { SchemaFactory, SharedMap, SharedString, SharedTree, ThalwegClient, TreeViewConfiguration } from "thalweg/app";
-import { Comments as ReleasedComments } from "./target/ff267fd4/comments/index.js";
 
 const FIXTURES = JSON.parse(readFileSync(new URL("../../jvm/src/test/resources/comments.json", import.meta.url), "utf8"));
 const SCHEMA = { initialObjects: { order: SharedTree, settings: SharedMap, text: SharedString, comments: SharedMap } };
@@ -182,23 +181,4 @@ test("invalid targets and mentions change nothing", async (t) => {
         assert.throws(add, { code: "argument", message });
     }
     assert.equal(map.size, 0);
-});
-
-test("a released page leaves threads on targets alone, and keeps mentions when it edits", async (t) => {
-    const { ada, bob, settle } = await pages(t);
-    ada.text.insertText(0, "Some words");
-    const words = new Comments({ container: ada.container, text: ada.text, user: BOB });
-    const id = words.add({ from: 0, to: 4 }, "@Bob Look", { mentions: [BOB] });
-    ada.comments.add({ node: ada.order.items[0] }, "On a row");
-    await settle();
-    const old = new ReleasedComments({ container: bob.container, text: bob.text, user: BOB });
-    assert.deepEqual(old.threads().map(({ quote }) => quote), ["Some"]);
-    const [{ id: first }] = old.thread(id).comments;
-    old.reply(id, "@Bob without a mention");
-    for (const [body, mentions] of [["Please look, @Bob", [BOB]], ["Never mind", undefined]]) {
-        old.edit(id, first, body);
-        await settle();
-        assert.deepEqual(words.thread(id).comments.map((comment) => comment.mentions), [mentions, undefined]);
-    }
-    assert.equal(ada.comments.threads().length, 1);
 });

@@ -7,7 +7,6 @@ import { SharedString, ThalwegClient } from "thalweg/app";
 import * as current from "thalweg/prosemirror";
 import { doc } from "./documents.mjs";
 import { Editor } from "./replicas.mjs";
-import * as released from "./target/a47e5cbc/prosemirror/index.js";
 
 const carets = ({ state }) => state.plugins[0].props.decorations(state).find().filter(({ from, to }) => from === to)
     .map(({ from }) => from).sort((a, b) => a - b);
@@ -38,9 +37,9 @@ async function room(t) {
         containers,
         /** The number of selections that Bob has received. */
         selections: () => sent.selection ?? 0,
-        edit(name, binding = current) {
+        edit(name) {
             const container = containers[name];
-            editors.push(new Editor({ text: container.initialObjects.text, container, user: { name } }, { binding }));
+            editors.push(new Editor({ text: container.initialObjects.text, container, user: { name } }));
             return editors.at(-1);
         },
         pass,
@@ -105,19 +104,17 @@ test("a caret that was placed in offline edits appears after reconnecting", asyn
     assert.deepEqual(carets(bob), [ada.state.selection.head]);
 });
 
-for (const [title, first, second] of [["", current, current], ["to a release: ", current, released], ["from a release: ", released, current]]) {
-    test(`${title}an editor that is opened later shows an idle caret, and follows a typing one`, async (t) => {
-        const { edit, pass } = await room(t);
-        const [ada, eve] = [edit("ada", first).at("one|"), edit("eve", first).at("fo|ur")];
-        await typeSlowly(ada, pass);
-        await pass(5000);
-        const bob = edit("bob", second);
-        await pass(1000);
-        assert.deepEqual(carets(bob), [ada, eve].map(({ state }) => state.selection.head));
-        await typeSlowly(ada, pass);
-        assert.deepEqual(carets(bob), [ada, eve].map(({ state }) => state.selection.head));
-    });
-}
+test("an editor that is opened later shows an idle caret, and follows a typing one", async (t) => {
+    const { edit, pass } = await room(t);
+    const [ada, eve] = [edit("ada").at("one|"), edit("eve").at("fo|ur")];
+    await typeSlowly(ada, pass);
+    await pass(5000);
+    const bob = edit("bob");
+    await pass(1000);
+    assert.deepEqual(carets(bob), [ada, eve].map(({ state }) => state.selection.head));
+    await typeSlowly(ada, pass);
+    assert.deepEqual(carets(bob), [ada, eve].map(({ state }) => state.selection.head));
+});
 
 test("an editor asks once for the cursors that have expired", async (t) => {
     const { edit, pass, selections } = await room(t);

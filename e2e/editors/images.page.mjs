@@ -14,7 +14,6 @@ import { collaboration, redo, undo } from "thalweg/prosemirror";
 import { statusStore } from "thalweg/stores";
 import { Suggestions } from "thalweg/suggestions";
 import { Collaboration } from "thalweg/tiptap";
-import { Collaboration as ReleasedCollaboration } from "./target/ff267fd4/tiptap/index.js";
 
 const add = (name, properties) => document.body.appendChild(Object.assign(document.createElement(name), properties));
 
@@ -24,8 +23,8 @@ function createProseMirror(options, images) {
     return { view: new EditorView(add("div"), { state, attributes: { style: "white-space: pre-wrap" } }) };
 }
 
-/** With `released`, the editor has the binding of an earlier release, which knows no attached images. `image` can be false. */
-window.start = async ({ url, id, token, name, offline, released, plain, image, clean, nonce }) => {
+/** With `unattached`, the editor lacks the extension for attached images. `image` can be false. */
+window.start = async ({ url, id, token, name, offline, unattached, plain, image, clean, nonce }) => {
     const client = new ThalwegClient({ url, tokenProvider: { fetchToken: () => (offline ? new Promise(() => {}) : token) } });
     const container = await client.open(id, { initialObjects: { body: SharedString } }, { store: name });
     const text = container.initialObjects.body;
@@ -37,7 +36,7 @@ window.start = async ({ url, id, token, name, offline, released, plain, image, c
         injectNonce: nonce,
         extensions: [
             StarterKit.configure({ undoRedo: false }), ...image === false ? [] : [Image.configure(image)],
-            ...released ? [ReleasedCollaboration.configure({ text, container })] : [
+            ...unattached ? [Collaboration.configure({ text, container })] : [
                 Collaboration.configure({ text, container, suggestions }),
                 AttachedImages.configure(images),
             ],

@@ -1,4 +1,4 @@
-// What concurrent and remote edits keep: attributes, typing, decorations and drafts. Also with the binding of a release.
+// What concurrent and remote edits keep: attributes, typing, decorations and drafts.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { mock, test } from "node:test";
@@ -11,7 +11,6 @@ import { TextDocument } from "thalweg/local";
 import * as current from "thalweg/prosemirror";
 import { bold, cell, doc, h, item, list, p, quote, schema, styled, table, task, tasks } from "./documents.mjs";
 import { assertDocument, Editor, kinds, mergeWithNext, setAttributes, setContent, setMark } from "./replicas.mjs";
-import * as released from "./target/a47e5cbc/prosemirror/index.js";
 
 // A pause of a busy machine would divide edits into several undo steps.
 let now = 1000;
@@ -31,10 +30,10 @@ const link = (attrs) => p(schema.text("one", [schema.mark("link", attrs)]));
 const sales = table(["north", "10", "20"], ["south", "30", "40"]);
 const mergedSales = (...content) => table([cellWith({ rowspan: 2 }, ...content), "10", "20"], ["30", "40"]);
 
-async function twoEditors(t, open, start, { names = ["ada", "bob"], second, plugins } = {}) {
+async function twoEditors(t, open, start, { names = ["ada", "bob"], plugins } = {}) {
     const { options, settle, close } = await open(names, (text) => current.setInitialContent(text, start));
     t.after(close);
-    return [new Editor(options[0], { plugins }), new Editor(options[1], { binding: second, plugins }), settle];
+    return [new Editor(options[0], { plugins }), new Editor(options[1], { plugins }), settle];
 }
 
 const scenarios = [
@@ -114,32 +113,7 @@ for (const [kind, open] of Object.entries(kinds)) {
                 }
             }
         });
-
-        test(`${kind}: one after the other with a released binding: ${name}`, async (t) => {
-            const [alone] = await twoEditors(t, open, start);
-            [first, second].forEach((edit) => edit(alone));
-            for (const order of [[0, 1], [1, 0]]) {
-                const editors = await twoEditors(t, open, start, { second: released });
-                for (const [i, edit] of [first, second].entries()) {
-                    edit(editors[order[i]]);
-                    await editors[2]();
-                    assertDocument(editors[0].doc, editors[1].doc);
-                }
-                assertDocument(editors[0].doc, alone.doc);
-            }
-        });
     }
-
-    test(`${kind}: a released binding replaces parts, and they stay replaced`, async (t) => {
-        const [ada, bob, settle] = await twoEditors(t, open, doc("one", tasks(plan(false, false))), { second: released });
-        for (const [editor, ...edits] of [[ada, tick("|tests"), style({ color: "red", fontSize: "9px" })],
-            [bob, tick("|tests", false), style({ color: null })], [ada, run("|tests", liftListItem(nodes.taskItem)), style({ fontFamily: "serif" })]]) {
-            edits.forEach((edit) => edit(editor));
-            await settle();
-            assertDocument(ada.doc, bob.doc);
-        }
-        assertDocument(ada.doc, doc(p(styled("one", { fontSize: "9px", fontFamily: "serif" })), tasks(task(false, "release"), task(false, "tests"))));
-    });
 
     test(`${kind}: undo and redo of parts`, async (t) => {
         const start = doc("one", tasks(task(false, "plan"), plan(false, false)));
@@ -162,7 +136,6 @@ for (const [kind, open] of Object.entries(kinds)) {
         bob.type("st");
         await settle();
         [ada, bob].forEach((editor) => assertDocument(editor.doc, doc(mergedSales("north", "south", "west"))));
-        assertDocument(released.readDocument(ada.text, schema), ada.doc);
     });
 
     test(`${kind}: a remote command keeps the decorations and nodes that it keeps locally`, async (t) => {
@@ -262,21 +235,6 @@ for (const [kind, open, { undo, redo }] of [...Object.entries(kinds).map((each) 
             }
         });
     }
-
-    test(`${kind}: a released binding replaces the parts that undo has left`, async (t) => {
-        for (const names of [["ada", "bob"], ["bob", "ada"]]) {
-            const [ada, bob, settle] = await twoEditors(t, open, doc("one"), { names });
-            style({ color: "red" })(ada);
-            style({ fontSize: "9px" })(bob);
-            await settle();
-            undo(ada);
-            await settle();
-            bob.destroy();
-            const { doc: wanted } = style({ fontSize: "20px" })(new Editor(bob.options, { binding: released }));
-            await settle();
-            assertDocument(ada.doc, wanted);
-        }
-    });
 }
 
 test("text that is typed in a coloured word follows a concurrent change of the colour", async (t) => {
@@ -371,15 +329,6 @@ test("the undo of the document does not revert that of an editor", async (t) => 
     ada.at("|closed|").type("").run(current.undo);
     container.undo();
     assert.equal(ada.doc.textContent, "north pier");
-});
-
-test("initial content appears once if a release writes it, too", () => {
-    const content = doc(nested.child(1), table([cell("a", "b")]), tasks(plan(true, false)), p(styled("one", { color: "red" })));
-    const [ada, bob] = [new TextDocument("ada"), new TextDocument("bob")];
-    current.setInitialContent(ada, content);
-    released.setInitialContent(bob, content);
-    ada.merge(bob.encode());
-    assertDocument(current.readDocument(ada, schema), content);
 });
 
 for (const release of ["a47e5cbc", "58de32c2", "6f37161b", "44f21930"]) {

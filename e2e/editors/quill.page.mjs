@@ -10,8 +10,6 @@ import { collaboration, setInitialContent } from "thalweg/quill";
 import { baseOf } from "thalweg/suggestions";
 import * as tiptap from "thalweg/tiptap";
 import { connect, countTasks, countWritesWithoutRepairs, insertBefore, plain, receiveTyping, returnFromOffline, runAll, runSeeds, same, withRights } from "./page-tests.mjs";
-import * as released from "./target/a47e5cbc/quill/index.js";
-import * as released58de32c2 from "./target/58de32c2-editors/quill.js";
 import releasedText from "../released/data/a47e5cbc/editors/quill.json" with { type: "json" };
 
 const Delta = Quill.import("delta");
@@ -119,9 +117,6 @@ const examples = {
     async "suggestions are kept and reported"({ texts }) {
         same(await editSuggestions(texts[0], collaboration), [["suggestions"], `\n${M}1${M}st2ale\n`, "stale"]);
     },
-    async "the release 58de32c2 keeps suggestions, but copies the tag of a block that it splits"({ texts }) {
-        same(await editSuggestions(texts[0], released58de32c2.collaboration), [[], `\n1${M}st2ale\n`, "stale"]);
-    },
     "opening writes nothing"({ texts }) {
         const [quill, written] = open(texts[0], []);
         same([shown(quill), written], [[{ insert: "\n" }], []]);
@@ -203,19 +198,6 @@ const examples = {
         const [quill, written] = open(texts[0], releasedText.stored);
         setInitialContent(texts[1], releasedText.shown);
         same([shown(quill), written, stored(texts[1])], [releasedText.shown, [], releasedText.initial]);
-    },
-    async "this binding and a released one see each other's formats"({ texts, settle }) {
-        setInitialContent(texts[0], [{ insert: "a" }, { insert: "\n", attributes: { list: "unchecked" } }]);
-        await settle();
-        const editors = [edit({ text: texts[0] }), edit({ text: texts[1] }, {}, released.collaboration)];
-        const alone = new Quill(document.body.appendChild(document.createElement("div")));
-        alone.setContents(shown(editors[0]));
-        for (const [user, name, value] of [[0, "color", "#0066cc"], [0, "list", "checked"], [1, "size", "large"], [1, "color", false], [1, "list", "unchecked"],
-            [0, "indent", 1], [0, "size", false], [1, "indent", false], [1, "font", "serif"], [0, "link", "/a"], [0, "link", "/b"], [1, "link", "/a"]]) {
-            [editors[user], alone].forEach((quill) => quill.formatText(0, 2, name, value));
-            await settle();
-            same(editors.map(shown), [shown(alone), shown(alone)], `${name} ${value}`);
-        }
     },
     async "further schemes can be allowed, and what is left out is reported once"({ texts: [text] }) {
         const removals = [];

@@ -1,5 +1,5 @@
-// Three editors run random commands while their messages are delivered in part. With even seeds, one has a smaller schema,
-// and with every third, one has the binding of a release. RichTextReadersIT compares the printed texts with what Java reads.
+// Three editors run random commands while their messages are delivered in part. With even seeds, one has a smaller schema.
+// RichTextReadersIT compares the printed texts with what Java reads.
 // usage: [SEED=first] [RUNS=count] node --preserve-symlinks random.test.mjs
 import assert from "node:assert/strict";
 import { test } from "node:test";
@@ -9,7 +9,6 @@ import * as current from "thalweg/prosemirror";
 import { actions, fillWithInlineImages, near, START } from "./commands.mjs";
 import { generator, printReading, schema } from "./documents.mjs";
 import { Editor, kinds } from "./replicas.mjs";
-import * as released from "./target/a47e5cbc/prosemirror/index.js";
 
 const withoutTables = getSchema([StarterKit]);
 const FIRST = Number(process.env.SEED ?? 1);
@@ -37,7 +36,7 @@ async function play(open, seed, t, inlineImages) {
     const { options, exchange, settle, close } = await open(["ada", "bob", "eve"], inlineImages ? fillWithInlineImages : (text) => current.setInitialContent(text, START));
     t.after(close);
     const editors = options.map((each, i) => new Editor(each,
-        { schema: i === 2 && seed % 2 === 0 ? withoutTables : schema, binding: i === 1 && seed % 3 === 0 ? released : current }));
+        { schema: i === 2 && seed % 2 === 0 ? withoutTables : schema }));
     // Java shows images where they are stored.
     const print = () => inlineImages || printReading(seed, editors[0].text.contents(), editors[0].doc);
     let writes = 0;
@@ -54,7 +53,7 @@ async function play(open, seed, t, inlineImages) {
         editor.select(near(editor.doc, anchor), near(editor.doc, random(3) > 0 ? anchor : anchor + random(12)));
         now += random(2) * 1000;
         let wanted;
-        const all = actions(random, editor.state.schema, editor.binding);
+        const all = actions(random, editor.state.schema, current);
         const command = all[random(all.length)];
         try {
             const dispatch = (tr) => {
@@ -64,7 +63,7 @@ async function play(open, seed, t, inlineImages) {
             command(editor.state, dispatch);
         } catch (error) {
             // Some of ProseMirror's commands fail for some selections.
-            if (command === editor.binding.undo || command === editor.binding.redo || !/Transform|Range|Replace/.test(error.name)) {
+            if (command === current.undo || command === current.redo || !/Transform|Range|Replace/.test(error.name)) {
                 throw error;
             }
             continue;

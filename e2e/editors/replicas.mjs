@@ -14,11 +14,10 @@ export class Editor {
     dispatch = (tr) => this.updateState(this.state.apply(tr));
     #views = [];
 
-    constructor(options, { schema = standard, plugins = [], binding = current } = {}) {
-        this.binding = binding;
+    constructor(options, { schema = standard, plugins = [] } = {}) {
         this.options = options;
         this.text = options.text.collaborative();
-        this.updateState(EditorState.create({ schema, plugins: [binding.collaboration({ ...QUIET, ...options }), tableEditing(), ...plugins] }));
+        this.updateState(EditorState.create({ schema, plugins: [current.collaboration({ ...QUIET, ...options }), tableEditing(), ...plugins] }));
     }
 
     updateState(state) {
@@ -75,7 +74,7 @@ export class Editor {
     /** Checks that the document is valid, and that a new editor would show the same. */
     check() {
         this.doc.check();
-        assertDocument(this.doc, this.binding.readDocument(this.text, this.state.schema, { ...this.options, ...QUIET, withSuggestions: true }));
+        assertDocument(this.doc, current.readDocument(this.text, this.state.schema, { ...this.options, ...QUIET, withSuggestions: true }));
     }
 }
 

@@ -1,4 +1,4 @@
-// Suggestions in editors without a DOM, the fixtures that Java shares, and pages of the release 58de32c2.
+// Suggestions in editors without a DOM, and the fixtures that Java shares.
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
@@ -12,7 +12,6 @@ import { acceptSuggestion, declineSuggestion, selectSuggestion, suggestionsAt } 
 import { bold, doc, h, p, schema } from "./documents.mjs";
 import { assertDocument, Editor } from "./replicas.mjs";
 import { openSuggested } from "./suggested.mjs";
-import * as released from "./target/58de32c2-editors/prosemirror.js";
 
 const MENU = doc("Soup of the day", "Plum tart");
 const DECIDED = "The suggestion was decided or changed in the meantime";
@@ -296,20 +295,18 @@ test("wrong arguments are refused, and change nothing", async (t) => {
     assertDocument(readDocument(text, schema, { withSuggestions: true }), MENU);
 });
 
-for (const [name, binding, reports] of [["a released page", released, []], ["an editor without the option", undefined, ["suggestions"]]]) {
-    test(`${name} shows suggestions as text, and keeps them`, async (t) => {
-        const { ada, bob, settle } = await open(t);
-        const removed = [];
-        const page = new Editor({ text: ada.options.text, onRemoved: (removal) => removed.push(removal.name) }, { binding });
-        bob.at("|Plum|").type("Pear").at("|Soup").run(setBlockType(nodes.heading, { level: 2 }));
-        await settle();
-        assertDocument(page.doc, doc(h(2, "Soup of the day"), "PlumPear tart"));
-        assert.deepEqual(removed, reports);
-        page.at("Pe|ar").type("1").at("Pl|um").type("2").at("Soup| of").run(splitBlock).at("|tart|").run(toggleMark(marks.bold));
-        await settle();
-        assert.deepEqual(bob.listed(), ["bob $.level $block", "bob -Plum +Pear"]);
-        bob.suggestions.declineAll();
-        await settle();
-        assertDocument(page.doc, doc("Soup", h(2, " of the day"), p("Pl2um1 ", bold("tart"))));
-    });
-}
+test("an editor without the option shows suggestions as text, and keeps them", async (t) => {
+    const { ada, bob, settle } = await open(t);
+    const removed = [];
+    const page = new Editor({ text: ada.options.text, onRemoved: (removal) => removed.push(removal.name) });
+    bob.at("|Plum|").type("Pear").at("|Soup").run(setBlockType(nodes.heading, { level: 2 }));
+    await settle();
+    assertDocument(page.doc, doc(h(2, "Soup of the day"), "PlumPear tart"));
+    assert.deepEqual(removed, ["suggestions"]);
+    page.at("Pe|ar").type("1").at("Pl|um").type("2").at("Soup| of").run(splitBlock).at("|tart|").run(toggleMark(marks.bold));
+    await settle();
+    assert.deepEqual(bob.listed(), ["bob $.level $block", "bob -Plum +Pear"]);
+    bob.suggestions.declineAll();
+    await settle();
+    assertDocument(page.doc, doc("Soup", h(2, " of the day"), p("Pl2um1 ", bold("tart"))));
+});

@@ -1,4 +1,4 @@
-// Fluid's client and released modules for RebuiltTreeIT. Each line of the input is a command and the number of a record.
+// Fluid's client and the ES module for RebuiltTreeIT. Each line of the input is a command and the number of a record.
 //   "edit":  each module makes offline edits, of which only that of the name fits the other record
 //   "read":  opens the document anew with each client. Waits until these and all earlier clients show the rest of the line
 //   "send":  connects the offline clients, lets Fluid's client edit, and prints the numbers of unsent edits

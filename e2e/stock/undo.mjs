@@ -1,6 +1,6 @@
-// Fluid's client and a released one edit a text and a matrix in which the current client removes and undoes.
+// Fluid's client and another one edit a text and a matrix in which a third one removes and undoes.
 // Prints the name of each case.
-// usage: node undo.mjs MODULE RELEASED_MODULE PORT FOLDER
+// usage: node undo.mjs MODULE PORT FOLDER
 import "./navigator.mjs";
 import assert from "node:assert/strict";
 import { resolve } from "node:path";
@@ -11,11 +11,11 @@ import { SharedString } from "@fluidframework/sequence/legacy";
 import { TinyliciousClient } from "@fluidframework/tinylicious-client";
 import { WebSocket as webSocket } from "ws";
 
-const [current, earlier, port, folder] = process.argv.slice(2);
+const [module, port, folder] = process.argv.slice(2);
+const thalweg = await import(pathToFileURL(resolve(module)));
 const id = `undo-${crypto.randomUUID()}`;
 
-async function open(module, user, store) {
-  const thalweg = await import(pathToFileURL(resolve(module)));
+async function open(user, store) {
   const client = new thalweg.ThalwegClient({ url: `http://127.0.0.1:${port}`, webSocket, store,
     tokenProvider: new thalweg.InsecureTokenProvider("12345", user) });
   const container = await client.open(id, { initialObjects: { text: thalweg.SharedString, table: thalweg.SharedMatrix } }, {
@@ -29,8 +29,8 @@ async function open(module, user, store) {
   return { client, container, ...container.initialObjects };
 }
 
-const ada = await open(current, "Ada");
-const released = await open(earlier, "Bob");
+const ada = await open("Ada");
+const bob = await open("Bob");
 const fluid = (await new TinyliciousClient({ connection: { port: Number(port), domain: "http://127.0.0.1" } })
   .getContainer(id, { initialObjects: { text: SharedString, table: SharedMatrix } }, "2")).container.initialObjects;
 
@@ -38,8 +38,8 @@ async function allShow(...expected) {
   const show = ({ text, table }) => [text.getText(),
     ...Array.from({ length: table.rowCount }, (_, row) => `${table.getCell(row, 0)} ${table.getCell(row, 1)}`)];
   const differs = (each) => String(show(each)) !== String(expected);
-  for (let i = 0; i < 1000 && ([ada, released, fluid].some(differs) || ada.container.dirty); i++) await sleep(20);
-  for (const each of [ada, released, fluid]) assert.deepEqual(show(each), expected);
+  for (let i = 0; i < 1000 && ([ada, bob, fluid].some(differs) || ada.container.dirty); i++) await sleep(20);
+  for (const each of [ada, bob, fluid]) assert.deepEqual(show(each), expected);
 }
 
 async function removeAll() {
@@ -57,10 +57,10 @@ await removeAll();
 undoAll();
 fluid.text.insertText(3, "never ");
 fluid.table.setCell(0, 0, "rope");
-released.text.replaceText(11, 12, "30");
-released.table.setCell(0, 1, 4);
-await released.container.synced();
-for (let i = 0; i < 1000 && released.table.getCell(0, 0) !== "rope"; i++) await sleep(20);
+bob.text.replaceText(11, 12, "30");
+bob.table.setCell(0, 1, 4);
+await bob.container.synced();
+for (let i = 0; i < 1000 && bob.table.getCell(0, 0) !== "rope"; i++) await sleep(20);
 ada.container.connect();
 await allShow("We never ship in 30 days.", "rope 4");
 console.log("cancelled");
@@ -71,7 +71,7 @@ undoAll();
 await allShow("We never ship in 30 days.", "rope 4");
 console.log("named");
 
-const bea = await open(current, "Bea");
+const bea = await open("Bea");
 bea.table.setCell(0, 1, 4);
 await bea.container.synced();
 // Nobody receives anything until the next timer.
@@ -91,15 +91,15 @@ await allShow("");
 ada.container.disconnect();
 undoAll();
 ada.text.insertText(20, "long ");
-await released.client.restore(id, point);
-for (let i = 0; i < 1000 && (fluid.table.rowCount === 0 || released.table.rowCount === 0); i++) await sleep(20);
+await bob.client.restore(id, point);
+for (let i = 0; i < 1000 && (fluid.table.rowCount === 0 || bob.table.rowCount === 0); i++) await sleep(20);
 fluid.text.removeText(3, 9);
-released.table.setCell(0, 1, 5);
+bob.table.setCell(0, 1, 5);
 ada.container.connect();
 await allShow("We ship in 30 long days.", "rope 5");
 console.log("restored");
 
-const before = await open(earlier, "Cy", folder);
+const before = await open("Cy", folder);
 before.text.removeText(0, 3);
 before.table.removeRows(0, 1);
 await before.container.synced();
@@ -110,14 +110,14 @@ await before.container.close();
 await allShow("ship in 30 long days.");
 ada.text.insertText(20, " or less");
 await ada.container.synced();
-await open(current, "Cy", folder);
+await open("Cy", folder);
 await allShow("We ship in 30 long days or less.", "rope 5");
 console.log("stored");
 
 ada.container.disconnect();
 ada.text.insertText(3, "do ");
 fluid.text.removeText(0, 8);
-for (let i = 0; i < 1000 && released.text.getText().startsWith("We"); i++) await sleep(20);
+for (let i = 0; i < 1000 && bob.text.getText().startsWith("We"); i++) await sleep(20);
 ada.container.connect();
 await allShow("do in 30 long days or less.", "rope 5");
 console.log("resubmitted");

@@ -104,7 +104,7 @@ class ClausesIT {
             ada.keyboard().type("Only ");
             ada.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName("Go to")).click();
             ada.keyboard().type("!");
-            // The Enter of a released Quill copies the number and the id, of which the first counts.
+            // Quill knows no clauses.
             ada.evaluate("() => quillAfter('Keys')");
             ada.keyboard().type("\nLocks");
             ada.evaluate("() => quillAfter('See')");

@@ -167,7 +167,7 @@ class ImagesIT {
     }
 
     @Test
-    void offlineAsASuggestionAndNextToAReleasedPage() throws IOException {
+    void offlineAsASuggestionAndNextToAPageWithoutTheExtension() throws IOException {
         backend.open("lease", TYPE, text -> RichTexts.setMarkdown(text.collaborative(), "Plan")).join().close();
         Page ada = visit();
         Page rita = visit();
@@ -192,10 +192,10 @@ class ImagesIT {
         await("Plan[41]", rita, ada);
         assertThat(errors(rita)).isEmpty();
 
-        // The released page cannot show the image, but keeps it when it moves the paragraph.
+        // A page without the extension cannot show the image, but keeps it when it moves the paragraph.
         rita.reload();
         rita.route("**/_blobs/*", route -> route.fulfill(new Route.FulfillOptions()));
-        open(rita, "lease", "Old", Map.of("image", Map.of("inline", true), "released", true));
+        open(rita, "lease", "Old", Map.of("image", Map.of("inline", true), "unattached", true));
         await("Plan[undefined]", rita);
         rita.locator(".tiptap").click();
         press(rita, "ControlOrMeta+a", "ControlOrMeta+x");
@@ -256,9 +256,9 @@ class ImagesIT {
         open(ada, "minutes", "Ada", Map.of("plain", true));
         await(all, ada, bob);
 
-        // A released page whose schema has no images keeps them, too.
+        // A page whose schema has no images keeps them, too.
         bob.reload();
-        open(bob, "minutes", "Old", Map.of("released", true, "image", false));
+        open(bob, "minutes", "Old", Map.of("unattached", true, "image", false));
         await("No|One|Two", bob);
         press(bob, "A", "Enter");
         await("A|" + all, ada);

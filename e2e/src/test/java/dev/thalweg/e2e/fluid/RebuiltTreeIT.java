@@ -28,21 +28,17 @@ import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.testkit.peers.NpmProject;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-/** Fluid's client and the released ones that have trees follow a rebuild, and load it from the log and from a summary. */
+/** Fluid's client and the ES module follow a rebuild, and load it from the log and from a summary. */
 @Tag("interop")
 class RebuiltTreeIT {
-    private static final Path RELEASED = Path.of(System.getProperty("thalweg.root"), "e2e/released/clients");
+    private static final Path MODULE = Path.of(System.getProperty("thalweg.root"), "web/target/module/thalweg-full.js");
     private static final ContainerSchema OBJECTS = ContainerSchema.builder().object("form", SharedTree.TYPE).build();
 
     record Part(@Identifier String id, String label) {}
@@ -61,13 +57,12 @@ class RebuiltTreeIT {
     private ChildProcess clients;
 
     @Test
-    void allClientsReadAndEditIt(@TempDir Path folder) throws Exception {
+    void allClientsReadAndEditIt() throws Exception {
         try (ThalwegServer server = ThalwegServer.start(ServerOptions.DEFAULT.withAddress("127.0.0.1", 0),
                 new MemoryStore()); JvmPlatform jvm = new JvmPlatform()) {
             String id = create(jvm, server.port());
             try (ChildProcess process = ProcessCommand.of("node", "rebuilt-tree.mjs", String.valueOf(server.port()), id,
-                    unpack("ff267fd4.tar.gz", "thalweg-full.js", folder),
-                    unpack("36d8e4bc-tag.tar.gz", "thalweg-app.js", folder))
+                    MODULE.toString())
                     .folder(NpmProject.install("e2e/stock")).limit(Duration.ofMinutes(2)).startPiped()) {
                 clients = process;
                 ask("read 1 Pump 7 Seal Valve", "read");
@@ -77,7 +72,7 @@ class RebuiltTreeIT {
                 ask("read 2 Pump \"7.5\" Seal Valve", "read");
                 summarize(id);
                 ask("read 2 Pump \"7.5\" Seal Valve", "read");
-                ask("send 2", "2 2");
+                ask("send 2", "2");
                 ask("read 2 Offline1 \"7.5\" Seal Valve Fluid", "read");
 
                 ask("edit 2", "edited");
@@ -85,7 +80,7 @@ class RebuiltTreeIT {
                 rebuild(First.class, new First("Hose", 8, "long", List.of(new Part("a", "Clip"))));
                 summarize(id);
                 ask("read 1 Hose 8 Clip", "read");
-                ask("send 1", "2 2");
+                ask("send 1", "2");
                 summarize(id);
                 ask("read 1 Offline2 8 Clip Fluid", "read");
             }
@@ -133,15 +128,5 @@ class RebuiltTreeIT {
     private void ask(String command, String answer) throws Exception {
         clients.writeLine(command);
         assertThat(clients.readLine()).as(() -> command + "\n" + clients.log()).isEqualTo(answer);
-    }
-
-    private static String unpack(String archive, String module, Path parent) throws IOException {
-        Path folder = Files.createDirectory(parent.resolve(module));
-        ProcessCommand.of("tar", "-xzf", RELEASED.resolve(archive).toString()).folder(folder).run();
-        Files.writeString(folder.resolve("package.json"), "{\"type\":\"module\"}");
-        try (Stream<Path> files = Files.walk(folder)) {
-            return files.filter(file -> file.endsWith(module) && Files.isRegularFile(file)).findFirst().orElseThrow()
-                    .toString();
-        }
     }
 }

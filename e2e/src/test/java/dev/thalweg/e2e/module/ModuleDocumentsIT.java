@@ -111,11 +111,11 @@ class ModuleDocumentsIT {
     }
 
     @Test
-    void fluidsClientAndTheReleasedOneEditWhatIsUndone(@TempDir Path folder) throws Exception {
+    void fluidsClientEditsWhatIsUndone(@TempDir Path folder) throws Exception {
         NpmProject.install("e2e/stock");
         String port = String.valueOf(URI.create(browser.server().address("")).getPort());
         assertThat(ProcessCommand.of("node", "e2e/stock/undo.mjs", "web/target/module/thalweg-full.js",
-                ReleasedClient.unpack(folder).toString(), port, folder.resolve("store").toString()).folder(ROOT).run()
+                port, folder.resolve("store").toString()).folder(ROOT).run()
                 .lines()).containsExactly("cancelled", "named", "crossed", "restored", "stored", "resubmitted");
     }
 

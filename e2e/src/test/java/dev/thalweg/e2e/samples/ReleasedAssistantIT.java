@@ -12,7 +12,6 @@ import com.microsoft.playwright.options.RequestOptions;
 import dev.thalweg.e2e.support.Samples;
 import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.testkit.process.ChildProcess;
-import dev.thalweg.testkit.process.ProcessCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases of the sample "assistant", built with the current libraries, continue with the data of releases. */
+/** The sample "assistant" continues with the data of releases. */
 @Tag("interop")
 class ReleasedAssistantIT {
     private static final String PASSWORD = "only-for-this-test";
@@ -35,7 +34,7 @@ class ReleasedAssistantIT {
     @Tag("gate")
     @Test
     void continuesItsNegotiation() throws Exception {
-        try (ChildProcess sample = buildAndStart("e453ba6a", "e453ba6a")) {
+        try (ChildProcess sample = start("e453ba6a")) {
             String address = sample.awaitLine("Open ");
             Page ada = openContract(address, "e453ba6a");
             checkText(ada);
@@ -57,16 +56,7 @@ class ReleasedAssistantIT {
     @Tag("gate")
     @Test
     void decidesGroupsAndKeepsACommentWithoutAnAudienceInternal() throws Exception {
-        decideGroups("7fbaaf8b");
-    }
-
-    @Test
-    void theSampleWithoutCounterOffersDoesTheSame() throws Exception {
-        decideGroups("44f21930");
-    }
-
-    private void decideGroups(String release) throws Exception {
-        try (ChildProcess sample = buildAndStart(release, "6f37161b")) {
+        try (ChildProcess sample = start("6f37161b")) {
             Page ada = openContract(sample.awaitLine("Open "), "6f37161b");
             assertThat(threadsOf(ada).input()).hasValue("Our limit is June");
             threadsOf(ada).element().getByText("Send ·").click();
@@ -151,16 +141,8 @@ class ReleasedAssistantIT {
                 .setHeader("Accept", "application/json, text/event-stream").setData(call)).text();
     }
 
-    /* The packages are those of the current sample, which saves an installation. */
-    private ChildProcess buildAndStart(String release, String storedBy) throws IOException {
-        Path current = Samples.install("samples/assistant");
-        ReleasedSample sample = ReleasedSample.copy(release, "assistant",
-                ReleasedSample.DATA.resolve(storedBy + "/assistant"), folder);
-        Path packages = Files.createSymbolicLink(folder.resolve("node_modules"), current.resolve("node_modules"));
-        ProcessCommand.of(packages.resolve(".bin/esbuild").toString(), "page/*.html", "page/list.ts",
-                "page/contract.ts", "--bundle", "--format=esm", "--loader:.html=copy", "--preserve-symlinks",
-                "--outdir=dist").folder(folder).run();
-        Files.delete(packages);
-        return sample.start("org.example.assistant.AssistantApplication", PASSWORD);
+    private ChildProcess start(String storedBy) throws IOException {
+        Samples.install("samples/assistant");
+        return ReleasedSample.start("assistant", storedBy, folder, PASSWORD);
     }
 }

@@ -21,12 +21,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Releases of the sample "customers", built with the current libraries, continue with their tables and documents. */
+/** The sample "customers" continues with the tables and documents of releases, and serves the pages of the last one. */
 @Tag("gate")
 class ReleasedCustomersIT {
     private static final String PASSWORD = "only-for-this-test";
@@ -113,7 +115,7 @@ class ReleasedCustomersIT {
     }
 
     @Test
-    void continuesItsInboxFormatsAndTemplateAlsoInPagesOfThatRelease(@TempDir Path folder) throws Exception {
+    void continuesItsInboxFormatsAndTemplateAlsoInPagesOfTheLastRelease(@TempDir Path folder) throws Exception {
         try (ChildProcess sample = start("36d8e4bc", folder)) {
             String address = sample.awaitLine("Open ");
             Page ada = logIn(address);
@@ -126,7 +128,7 @@ class ReleasedCustomersIT {
 
             // A page that was loaded before a deployment asks the new backend for its schema, token and inbox.
             Page bob = browser.blank(new Browser.NewContextOptions());
-            serveReleasedScripts("36d8e4bc", bob, folder);
+            serveReleasedScripts(bob, folder);
             bob.navigate(address + "customers/2");
             control(bob, "Username").fill("bob");
             enter(bob, "Password", PASSWORD);
@@ -179,12 +181,13 @@ class ReleasedCustomersIT {
     }
 
     @Test
-    void pagesOfThatReleaseReadTheContentsAndTheSchemaAsJsonAndTranslateReasons(@TempDir Path folder) throws Exception {
+    void pagesOfTheLastReleaseReadTheContentsAndTheSchemaAsJsonAndTranslateReasons(@TempDir Path folder)
+            throws Exception {
         try (ChildProcess sample = start("4bc8fcc7", folder)) {
             String address = sample.awaitLine("Open ");
             Page ada = logIn(address);
             List<String> requests = new ArrayList<>();
-            serveReleasedScripts("4bc8fcc7", ada, folder);
+            serveReleasedScripts(ada, folder);
             ada.onRequest(request -> requests.add(request.url()));
             ada.reload();
             awaitSaved(ada);
@@ -214,15 +217,55 @@ class ReleasedCustomersIT {
         }
     }
 
+    @Test
+    void bindsTheCopiesOfPagesAndShowsAReturnedChoice(@TempDir Path folder) throws Exception {
+        Path stored = ReleasedSample.DATA.resolve("be4556f3/browser");
+        try (ChildProcess sample = start("be4556f3", folder)) {
+            String address = sample.awaitLine("Open ");
+            Page ada = logIn(address);
+
+            restoreCopy(ada, address, stored.resolve("page.html"), stored.resolve("session-storage.json"));
+            assertThat(ada.locator("[data-thalweg-removing] [name=name]")).hasValue("Mina Patel");
+            assertThat(ada.locator("[name=city]")).hasValue("YK");
+            assertThat(control(ada, "Charity")).isChecked();
+            button(ada, "Save all").click();
+            assertThat(control(ada, "Email")).hasCount(0);
+            awaitSaved(ada);
+
+            restoreCopy(ada, address, stored.resolve("outdated-page.html"), stored.resolve("returned.json"));
+            assertThat(ada.locator("main")).containsText(Pattern.compile("(3|Direct debit) \\(Labels\\)"));
+            assertThat(ada.locator("[data-thalweg-outdated]")).hasCount(0);
+            ada.getByText("Pays monthly").click();
+            ada.keyboard().press("End");
+            ada.keyboard().type(" by cheque");
+            ada.getByText("Dismiss").click();
+            awaitSaved(ada);
+            assertThat(ada.request().get(address + "customers/1").text()).contains("value=\"YK\"", "monthly by cheque");
+            ada.navigate("about:blank");
+        }
+    }
+
+    /* As htmx does with the copy of a page that it has kept in the storage of the tab. */
+    private static void restoreCopy(Page page, String address, Path copy, Path storage) throws IOException {
+        page.navigate(address);
+        page.evaluate("stored => void Object.assign(sessionStorage, JSON.parse(stored))", Files.readString(storage));
+        String html = page.request().get(address + "customers/1").text().replaceFirst("(?s)(?<=<main>).*(?=</main>)",
+                Matcher.quoteReplacement(Files.readString(copy)));
+        page.route(address + "customers/1",
+                route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody(html)),
+                new Page.RouteOptions().setTimes(1));
+        page.navigate(address + "customers/1");
+    }
+
     /* The script runs in each later page, when that has been parsed. */
     private static void changeBeforeBinding(Page page, String script) {
         page.addInitScript("location.protocol === 'http:' && document.addEventListener('readystatechange', () => {"
                 + script + "}, { once: true })");
     }
 
-    private static void serveReleasedScripts(String release, Page page, Path folder) throws IOException {
+    private static void serveReleasedScripts(Page page, Path folder) throws IOException {
         Path files = Files.createDirectory(folder.resolve("scripts"));
-        Path archive = ReleasedSample.DATA.resolveSibling("clients/" + release + "-tag.tar.gz");
+        Path archive = ReleasedSample.DATA.resolveSibling("tag.tar.gz");
         ProcessCommand.of("tar", "-xzf", archive.toString()).folder(files).run();
         page.route("**/webjars/thalweg/**", route -> route.fulfill(new Route.FulfillOptions()
                 .setPath(files.resolve(route.request().url().replaceFirst(".*/webjars/thalweg/", "")))));
@@ -233,8 +276,7 @@ class ReleasedCustomersIT {
         Samples.install("integrations/js");
         // On a busy machine, the first query can exceed its time limit.
         browser.expect("status of 503 ");
-        return ReleasedSample.copy(release, "customers", ReleasedSample.DATA.resolve(release + "/customers"), folder)
-                .start("org.example.customers.CustomersApplication", PASSWORD);
+        return ReleasedSample.start("customers", release, folder, PASSWORD);
     }
 
     private Page logIn(String address) {
