@@ -41,7 +41,7 @@ class CiRunTest {
             write(script, Files.readString(ROOT.resolve(script)));
         }
         for (String command : List.of("dev", "bin/mvn", "tools/scripts/test-demo", "tools/scripts/test-class-paths",
-                "tools/scripts/test-installation")) {
+                "tools/scripts/test-installation", "tools/scripts/test-released")) {
             write(command, STAND_IN);
         }
         for (String program : List.of("tools/scripts/find-java", "bin/apt-get", "bin/kotlinc", "bin/weed", "bin/npm")) {
@@ -100,7 +100,7 @@ class CiRunTest {
     void theLastPartHasAllClassesOfNoOtherPart() throws Exception {
         write("faults", "");
         assertThat(run("full", 0)).doesNotContain("Left out");
-        assertThat(calls()).contains("test-demo ", "test-class-paths ", "test-installation ");
+        assertThat(calls()).contains("test-demo ", "test-class-paths ", "test-installation ", "test-released ");
         for (String option : List.of("-Dtest=", "-Dit.test=")) {
             List<List<String>> parts = calls().stream().filter(call -> call.contains(option))
                     .map(call -> List.of(call.split(option)[1].split(" ")[0].split(","))).toList();

@@ -12,6 +12,7 @@ import dev.thalweg.server.ThalwegServer;
 import dev.thalweg.server.storage.MemoryStore;
 import dev.thalweg.testkit.process.ChildProcess;
 import dev.thalweg.testkit.process.ProcessCommand;
+import dev.thalweg.testkit.process.ReleasedManual;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.FileSystem;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs the programs that the README, the guide to installation and the README of the npm package show. */
 @Tag("interop")
@@ -90,12 +93,14 @@ class ReadmeIT {
         server.close();
     }
 
-    @Test
-    void thePageShowsAClerkWhyTheRuleRejectsALargeOrder() throws Exception {
+    @ParameterizedTest(name = "of the last release: {0}")
+    @ValueSource(booleans = {false, true})
+    void thePageShowsAClerkWhyTheRuleRejectsALargeOrder(boolean released, @TempDir Path manual) throws Exception {
+        String readme = (released ? ReleasedManual.write(manual) : ROOT).resolve("README.md").toString();
         // On a busy machine the first query can exceed its time limit.
         browser.expect("status of 503 ");
         int port = ChildProcess.freePort();
-        try (ChildProcess shop = shop(port).start()) {
+        try (ChildProcess shop = shop(readme, port).start()) {
             shop.awaitLine("Ready");
             Page clerk = logIn(port, "CLERK");
             Page manager = logIn(port, "MANAGER");
@@ -115,7 +120,7 @@ class ReadmeIT {
     }
 
     /** Compiles the README's example, with its properties and its page. */
-    private ProcessCommand shop(int port) throws IOException {
+    private ProcessCommand shop(String readme, int port) throws IOException {
         // The WebJar is empty without these packages.
         Samples.install("integrations/js");
         List<String> libraries = new ArrayList<>(List.of(folder.toString()));
@@ -128,12 +133,12 @@ class ReadmeIT {
         }
         String path = String.join(File.pathSeparator, libraries);
         Path source = Files.writeString(folder.resolve("Shop.java"),
-                SHOP + block("README.md", "java spring") + "}");
+                SHOP + block(readme, "java spring") + "}");
         assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none", "-cp", path, "-d",
                 folder.toString(), source.toString())).isZero();
-        Files.writeString(folder.resolve("application.properties"), block("README.md", "properties"));
+        Files.writeString(folder.resolve("application.properties"), block(readme, "properties"));
         Files.writeString(Files.createDirectory(folder.resolve("static")).resolve("index.html"),
-                block("README.md", "html"));
+                block(readme, "html"));
         return ProcessCommand.java(List.of("-XX:TieredStopAtLevel=1", "-cp", path, "shop.Shop",
                 "--server.address=127.0.0.1", "--server.port=" + port)).folder(folder).limit(Duration.ofMinutes(5));
     }

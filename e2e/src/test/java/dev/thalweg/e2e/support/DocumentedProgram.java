@@ -29,22 +29,27 @@ public record DocumentedProgram(String page, String language, String text) {
 
     /** Returns the programs in one language. */
     public static List<DocumentedProgram> in(String language) throws IOException {
-        return blocks(language, true);
+        return blocks(DOCS, language, true);
+    }
+
+    /** Returns the programs in one language of the manual in another folder than the repository. */
+    public static List<DocumentedProgram> in(Path root, String language) throws IOException {
+        return blocks(root.resolve("docs"), language, true);
     }
 
     /** Returns the blocks in one language that are only a part of a program. */
     public static List<DocumentedProgram> partsIn(String language) throws IOException {
-        return blocks(language, false);
+        return blocks(DOCS, language, false);
     }
 
-    private static List<DocumentedProgram> blocks(String language, boolean complete) throws IOException {
+    private static List<DocumentedProgram> blocks(Path docs, String language, boolean complete) throws IOException {
         List<DocumentedProgram> found = new ArrayList<>();
-        try (Stream<Path> files = Files.walk(DOCS)) {
+        try (Stream<Path> files = Files.walk(docs)) {
             for (Path file : files.filter(DocumentedProgram::isPage).sorted().toList()) {
                 Matcher block = BLOCK.matcher(read(file));
                 while (block.find()) {
                     if (block.group(1).equals(language) && complete == (block.group(2) != null)) {
-                        found.add(new DocumentedProgram(DOCS.relativize(file).toString(), language, block.group(3)));
+                        found.add(new DocumentedProgram(docs.relativize(file).toString(), language, block.group(3)));
                     }
                 }
             }
