@@ -2,7 +2,6 @@ import { defineConfig } from "vitepress";
 import { accessibleTheme } from "./accessibility.ts";
 import { builtFiles } from "./built-files.js";
 import { withDeclarations } from "./declarations.ts";
-import { writeRedirects } from "./redirects.ts";
 import { repositoryLinks } from "./repository.js";
 
 const page = (text, link) => ({ text, link: `/${link}` });
@@ -129,7 +128,6 @@ const sidebar = [
   ]),
   section("Reference", [
     section("APIs", [
-      page("API status", "api-status"),
       page("Versions and platforms", "versions"),
       javadoc,
       page("JavaScript API", "javascript-api"),
@@ -166,7 +164,6 @@ const sidebar = [
     ], true),
     section("About Thalweg", [
       page("Release notes", "release-notes"),
-      page("Upgrade guide", "upgrading"),
       page("Glossary", "glossary"),
       page("Performance", "performance"),
       page("Compatibility with Fluid", "fluid"),
@@ -252,6 +249,5 @@ export default defineConfig({
         : fence(tokens, index, ...others);
     },
   },
-  buildEnd: ({ outDir }) => writeRedirects(outDir),
   vite: { plugins: [accessibleTheme, builtFiles()] },
 });

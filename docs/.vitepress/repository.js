@@ -9,7 +9,6 @@ const ABSOLUTE = /^(?:[a-z][a-z0-9+.-]*:|\/)/i;
 /* Pages of the repository outside the folder docs, by their names on the site. */
 const PAGES = {
   "release-notes": "CHANGELOG.md",
-  "earlier-upgrades": "e2e/released/upgrading.md",
   contributing: "CONTRIBUTING.md",
   vulnerabilities: "SECURITY.md",
   benchmarks: "tools/bench/README.md",

@@ -6,9 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import com.microsoft.playwright.options.WaitUntilState;
 import dev.thalweg.e2e.support.Axe;
 import dev.thalweg.e2e.support.DemoPage;
 import dev.thalweg.e2e.support.StaticServer;
@@ -149,35 +147,10 @@ class DocumentationSiteIT {
                 problems.add(from + " has a link to " + link);
             }
         });
-        moved().forEach((from, to) -> {
-            if (!anchors.containsKey(pathOf(to)) || !leadsSomewhere(to, anchors)) {
-                problems.add(from + " has moved to " + to + ", which does not exist");
-            }
-        });
         assertThat(problems).isEmpty();
         assertThat(anchors).hasSizeGreaterThan(80);
         assertThat(demos).as("the data structures that have a demo").hasSizeGreaterThan(15);
         assertThat(requested).allMatch(url -> url.startsWith(host.address("/")) || url.startsWith("data:"));
-    }
-
-    @Test
-    @Tag("deep")
-    void addressesOfMovedPagesAndSectionsLeadToTheirNewPlace() throws Exception {
-        browser.expect("40[45].* at .*/api/demo/token");
-        Page page = browser.blank(new Browser.NewContextOptions());
-        Map<String, String> moved = moved();
-        assertThat(moved).hasSizeGreaterThan(70);
-        // The other test checks the destinations. Loading each of them here would take minutes.
-        Set<String> loaded = new HashSet<>();
-        page.route(url -> url.endsWith(".html") && !loaded.contains(pathOf(url)),
-                route -> route.fulfill(new Route.FulfillOptions().setContentType("text/html").setBody("")));
-        moved.forEach((from, to) -> {
-            loaded.clear();
-            loaded.add(pathOf(from));
-            page.navigate(from, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
-            PlaywrightAssertions.assertThat(page).hasURL(to);
-            page.navigate("about:blank");
-        });
     }
 
     @Test
@@ -202,18 +175,6 @@ class DocumentationSiteIT {
                 .contains("interface HTMLElementTagNameMap");
         // Another entry point uses this function, but none exports it.
         assertThat(page.locator(".vp-doc").textContent()).doesNotContain("function onColorsChanged", "#private");
-    }
-
-    /** Returns the new addresses of pages and sections by their former ones. */
-    private static Map<String, String> moved() throws Exception {
-        Path file = Path.of(System.getProperty("thalweg.root"), "docs", ".vitepress", "moved.json");
-        JsonObject json = (JsonObject) JsonValue.parse(Files.readString(file));
-        Map<String, String> moved = new LinkedHashMap<>();
-        for (int i = 0; i < json.size(); i++) {
-            String from = json.name(i);
-            moved.put(host.address("/docs/" + from), host.address("/docs/" + json.string(from)));
-        }
-        return moved;
     }
 
     /** Waits until a demo converges; returns the data structures that it shows. */
