@@ -22,7 +22,7 @@ import org.springframework.web.multipart.MultipartFile;
 @RequestMapping("/api")
 record Contracts(ThalwegClient thalweg, Access access) {
     static final WordFiles<Contract> WORD = WordFiles.of(Contract.TYPE, Contract::text)
-            .withComments(Contract::comments).withOriginals().withInternalReviewComments();
+            .withComments(Contract::comments).withOriginals();
 
     record User(String name, boolean staff, List<String> customers) {}
 

@@ -213,7 +213,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
             return new FileReview(settings, client, id, point != null && files.base() == null
                     ? ReturnedFile.read(exports, file, point)
                     : new FileSearch(exports, files, theirs(files), file, false).compare(), sender)
-                    .merge(settings.internalComments());
+                    .merge(true);
         }
     }
 
@@ -241,8 +241,7 @@ record Negotiation(Settings settings, ThalwegClient client, String id) {
     }
 
     private void refuseAdvice(ReturnedFile file) {
-        long internal = !settings.internalComments() || file.commentIds().isEmpty() ? 0
-                : InternalComments.count(client, id, file.commentIds());
+        long internal = file.commentIds().isEmpty() ? 0 : InternalComments.count(client, id, file.commentIds());
         if (internal > 0) {
             throw new IllegalArgumentException("the file was reviewed as one of your own side, and " + internal
                     + " of its comments are internal. If it is from the other side, delete these threads first");

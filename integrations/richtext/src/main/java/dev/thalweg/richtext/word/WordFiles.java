@@ -281,16 +281,20 @@ public final class WordFiles<T> {
      * where only the scope {@code doc:manage} reads them, so the client needs that scope. Clause numbers, references and
      * notes are computed instead of being typed, which an editor must be able to show.
      *
+     * <p>Pass the other side's files to {@link #receive}, and those of your own counsel to {@code review}. That stores
+     * their comments as {@linkplain #withInternalReviewComments internal threads}, so they do not leave with a redline.
+     *
      * <p>If a file exceeds the limit of attachments or a quota, the call fails with the code 413 or 429 before it
      * changes the text. An export still works with a full quota, but its review then needs the properties of the file.
      */
     public WordFiles<T> withOriginals() {
         return new WordFiles<>(type, new Settings(settings.type(), settings.text(), settings.comments(),
-                settings.authors(), settings.suggestions(), settings.template(), true, settings.internalComments()));
+                settings.authors(), settings.suggestions(), settings.template(), true, true));
     }
 
     /**
-     * Returns these files with reviews that keep the comments of a file from the other side. {@code review} stores them
+     * Returns these files with reviews that keep the comments of a file from the other side, as they always do
+     * {@linkplain #withOriginals with originals}. {@code review} stores the comments
      * as {@linkplain dev.thalweg.jvm.comments.InternalThreads internal threads}, also the replies to shared threads. If it
      * cannot, it fails before it changes the text. The suggestions of the file stay visible to all readers, and so do the
      * comments of {@link #create} and {@link #receive}. The latter refuses a file whose comments are internal.

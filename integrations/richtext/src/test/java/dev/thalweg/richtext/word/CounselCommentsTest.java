@@ -16,8 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The comments of our own counsel become internal threads. */
 class CounselCommentsTest extends RedlineFixture {
-    private static final WordFiles<Page> OURS = PLAIN.withInternalReviewComments().withComments(Page::comments)
-            .withOriginals();
+    private static final WordFiles<Page> OURS = PLAIN.withComments(Page::comments).withOriginals();
 
     private static String around(int id, String content) {
         return "<w:commentRangeStart w:id='%d'/>%s<w:commentRangeEnd w:id='%1$d'/>".formatted(id, content);
