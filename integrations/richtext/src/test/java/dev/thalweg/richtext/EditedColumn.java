@@ -62,6 +62,11 @@ final class EditedColumn {
         return write(user, version, null);
     }
 
+    /** Continues with the stored form of the history, as after a restart. */
+    void reload() {
+        history = EditHistory.read(history.toStored());
+    }
+
     private String write(String user, String edited, String remover) {
         String after = export(edited);
         KeptMarkup.Revised revised = markup.restore(value, export, after, boundaries, history, remover);

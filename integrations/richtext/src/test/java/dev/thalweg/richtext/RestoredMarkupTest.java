@@ -28,6 +28,41 @@ class RestoredMarkupTest {
         assertThat(column.set(ADA, first)).isEqualTo(PAGE);
     }
 
+    /** @param steps what the words have become after each burst */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Costs  euros;Costs 9 euros;Costs 95 euros                | Costs <span class=price>95</span> euros
+            Costs 12 euros;Costs 1 euros;Costs  euros;Costs 95 euros | Costs <span class=price>95</span> euros
+            Costs euros;Costs  euros;Costs 95 euros                  | Costs <span class=price>95</span> euros
+            Costs;Costs 95                                           | Costs <span class=price>95</span>
+            Costs euros;It costs euros                               | It costs euros
+            Costs euros;Costs <b>95</b> euros                        | Costs <span class=price><strong>95</strong></span> euros""")
+    void wordsThatAreTypedInThePlaceOfADeletedElementEnterIt(String steps, String expected) {
+        String page = column.export.replace("<p>Costs 120 euros", "<p style='white-space: pre-wrap'>WORDS");
+        for (String words : steps.split(";", -1)) {
+            column.set(ADA, page.replace("WORDS", words));
+        }
+        assertThat(column.value).isEqualTo(PAGE.replace("Costs <span class=price>120</span> euros", expected));
+    }
+
+    @Test
+    void aNewBlockDoesNotGetTheMarkupOfADeletedOne() {
+        column.replace(ADA, "<p>Two years</p>", "");
+        assertThat(column.replace(ADA, "euros</p>", "euros</p><p>Delivery</p>")).doesNotContain("class=c");
+    }
+
+    @Test
+    void aStoredHistoryBringsMarkupBackOnlyInItsPlace() {
+        column.replace(ADA, "Garden", "Pond");
+        column.replace(ADA, "<p>Mind the seal</p>", "");
+        column.replace(BOB, "Pond", "Well");
+        column.reload();
+        assertThat(column.replace(BOB, "years</p>", "years</p><p>Mind the seal</p>")).doesNotContain("class=note");
+        column.replace(BOB, "<p>Mind the seal</p>", "");
+        column.reload();
+        assertThat(column.restore(BOB, first)).isEqualTo(PAGE);
+    }
+
     @Test
     void whatAColleagueHasDoneMeanwhileStays() {
         column.replace(ADA, "<p>Mind the seal</p>", "");

@@ -1,9 +1,12 @@
 package dev.thalweg.richtext.internal.markup;
 
+import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -14,21 +17,23 @@ import org.jspecify.annotations.Nullable;
  * present one, and one burst can be reverted without those that have changed other places. {@link Reversals} chooses these.
  */
 public final class EditHistory {
-    public static final EditHistory EMPTY = new EditHistory(List.of());
+    public static final EditHistory EMPTY = new EditHistory(List.of(), 0);
 
     /* The largest burst does not count, so that "select all" can be undone in a column of any size. */
     private static final int MAX_BYTES = 1_000_000;
     private static final int BURST_OVERHEAD_BYTES = 300;
 
     /**
+     * @param user        empty for a burst that was stored, which counts for every user
      * @param lost        the {@link Terms} that the export no longer has there
      * @param removedTags the {@linkplain EscapedTags#fragile fragile} template tags that the column no longer has
+     * @param hadMarkup   whether the column has lost markup that the export never had
      */
     record Burst(String user, Splice column, Splice export, int earlierExportHash, List<String> lost,
-            Set<String> removedTags) {
+            Set<String> removedTags, boolean hadMarkup) {
         /** @param wanted null for any user */
         boolean isBy(@Nullable String wanted) {
-            return wanted == null || wanted.equals(user);
+            return wanted == null || user.isEmpty() || wanted.equals(user);
         }
 
         long bytes() {
@@ -40,9 +45,42 @@ public final class EditHistory {
 
     /** The oldest is first. */
     final List<Burst> bursts;
+    /* The number of bursts before these. */
+    private final int dropped;
 
-    private EditHistory(List<Burst> bursts) {
+    private EditHistory(List<Burst> bursts, int dropped) {
         this.bursts = bursts;
+        this.dropped = dropped;
+    }
+
+    /** Returns the history with the result of {@link #toStored}, or an empty one if that is incomplete or malformed. */
+    public static EditHistory read(SortedMap<Integer, JsonValue> stored) {
+        List<Burst> bursts = new ArrayList<>();
+        for (JsonValue value : stored.values()) {
+            Burst burst = StoredBursts.read(value);
+            if (burst == null) {
+                return EMPTY;
+            }
+            bursts.add(burst);
+        }
+        return bursts.isEmpty() || stored.lastKey() - stored.firstKey() != bursts.size() - 1 ? EMPTY
+                : new EditHistory(List.copyOf(bursts), stored.firstKey());
+    }
+
+    /** Returns whether a burst has removed markup that only this history can bring back. */
+    public boolean hasMarkup() {
+        return bursts.stream().anyMatch(Burst::hadMarkup);
+    }
+
+    /** Returns the bursts without their users, or none unless it {@link #hasMarkup}. Each keeps its number in later histories. */
+    public SortedMap<Integer, JsonValue> toStored() {
+        SortedMap<Integer, JsonValue> stored = new TreeMap<>();
+        if (hasMarkup()) {
+            for (int i = 0; i < bursts.size(); i++) {
+                stored.put(dropped + i, StoredBursts.write(bursts.get(i)));
+            }
+        }
+        return stored;
     }
 
     public boolean isEmpty() {
@@ -57,9 +95,12 @@ public final class EditHistory {
             removedTags.removeAll(EscapedTags.fragile(newColumn));
         }
         List<Burst> all = new ArrayList<>(bursts);
-        all.add(new Burst(user, Splice.ofWords(KeptMarkup.lines(column), KeptMarkup.lines(newColumn)), export,
-                before.hashCode(), Splice.between(before, after).removed().isEmpty() ? List.of() : Terms.lost(export),
-                Set.copyOf(removedTags)));
+        Splice inColumn = Splice.ofWords(KeptMarkup.lines(column), KeptMarkup.lines(newColumn));
+        List<String> lost = Splice.between(before, after).removed().isEmpty() ? List.of() : Terms.lost(export);
+        Set<String> hidden = new HashSet<>(Terms.lost(inColumn));
+        Terms.lost(export).forEach(hidden::remove);
+        all.add(new Burst(user, inColumn, export, before.hashCode(), lost, Set.copyOf(removedTags),
+                !removedTags.isEmpty() || hidden.stream().anyMatch(term -> term.startsWith("<"))));
         int first = all.size();
         long bytes = 0;
         for (long largest = 0; first > 0; first--) {
@@ -69,7 +110,7 @@ public final class EditHistory {
                 break;
             }
         }
-        return new EditHistory(List.copyOf(all.subList(first, all.size())));
+        return new EditHistory(List.copyOf(all.subList(first, all.size())), dropped + first);
     }
 
     /** Returns the fragile template tags that the column has had, and that a paste could bring back. */

@@ -62,6 +62,19 @@ public final class KeptMarkup {
                 checked(lines, history, revise(lines, lines, before, after, boundaries, rewriter(lines)::edit)));
     }
 
+    /**
+     * Does the same for an edit that has deleted blocks. The exports do not tell these from equal ones.
+     *
+     * @param equalAfter how many of the next blocks repeat the deleted ones
+     */
+    public @Nullable Revised delete(String column, String before, String after, EditHistory history, int equalAfter) {
+        String lines = lines(column);
+        Rewriter rewriter = rewriter(lines);
+        // An excerpt can end before the deleted blocks.
+        return withLineEnds(column, checked(lines, history, revise(lines, lines, before, after, Boundaries.NONE,
+                (parsed, from, to) -> rewriter.deletion(parsed, from, to, equalAfter))));
+    }
+
     /** Does the same for a column that equals its export, and so gets the next one. */
     public static Revised replace(String column, String after, EditHistory history) {
         return new Revised(after, Boundaries.NONE, brokenTag(column, after, history));

@@ -24,15 +24,20 @@ final class Matching {
     private final Map<LocatedBlock, LocatedBlock> lastUsers = new HashMap<>();
 
     static Matching of(ParsedHtml column, ParsedHtml export) {
+        return of(column, export, 0);
+    }
+
+    /** @param equalAfter how many of the blocks after the deleted ones repeat these, and so could be taken for them */
+    static Matching of(ParsedHtml column, ParsedHtml export, int equalAfter) {
         List<LocatedBlock> blocks = export.source.html.isEmpty() ? List.of() : export.blocks;
         LocatedBlock last = column.blocks.getLast();
         boolean endsWithEmptyParagraph = last.units.isEmpty() && last.type.equals("paragraph")
                 && last.content.path.isEmpty();
         return new Matching(column.blocks, export.endsWithSpareParagraph() && !endsWithEmptyParagraph
-                ? blocks.subList(0, blocks.size() - 1) : blocks);
+                ? blocks.subList(0, blocks.size() - 1) : blocks, equalAfter);
     }
 
-    private Matching(List<LocatedBlock> column, List<LocatedBlock> export) {
+    private Matching(List<LocatedBlock> column, List<LocatedBlock> export, int equalAfter) {
         this.export = export;
         List<String> oldTexts = column.stream().map(LocatedBlock::text).toList();
         List<String> newTexts = export.stream().map(LocatedBlock::text).toList();
@@ -43,6 +48,7 @@ final class Matching {
         Diff.matchEqual(oldTexts, newTexts, matching);
         Diff.matchEnds(oldKeys, newKeys, matching);
         Diff.matchEnds(oldTexts, newTexts, matching);
+        moveDeletion(column, matching, equalAfter);
         Map<LocatedBlock, LocatedBlock> starts = new HashMap<>();
         for (int i = 0; i < matching.length; i++) {
             if (matching[i] != Diff.NONE) {
@@ -54,6 +60,23 @@ final class Matching {
             matchContent(column.subList(gap.from(), gap.to()), export.subList(gap.otherFrom(), gap.otherTo()), starts);
         }
         assign(export, starts);
+    }
+
+    /* Comparing finds the last of the places at which a deletion has the same result. */
+    private static void moveDeletion(List<LocatedBlock> column, int[] matching, int blocks) {
+        int from = 0;
+        while (from < matching.length && matching[from] != Diff.NONE) {
+            from++;
+        }
+        int to = from;
+        while (to < matching.length && matching[to] == Diff.NONE) {
+            to++;
+        }
+        for (int i = 0; i < blocks && from > 0 && from < to
+                && column.get(from - 1).text().equals(column.get(to - 1).text()); i++) {
+            matching[--to] = matching[--from];
+            matching[from] = Diff.NONE;
+        }
     }
 
     /** Returns null for a new block. */

@@ -56,12 +56,57 @@ final class Reversals {
         }
         List<Reversal> removals = removals(Terms.lost(edit.inverse()));
         List<Reversal> putBack = inPlace(removals, before, after, edit);
-        if (!putBack.isEmpty()) {
+        if (putBack.stream().anyMatch(each -> bursts.get(each.burst).hadMarkup())) {
             return reverted(putBack, column, true);
         }
-        List<Reversal> pastedElsewhere = removals.stream()
-                .filter(each -> Terms.hasWords(bursts.get(each.burst).lost()) && each.hasTags()).toList();
-        return pastedElsewhere.isEmpty() ? null : reverted(pastedElsewhere, column, false);
+        // Anyone may type the words of a stored burst, long after it.
+        List<Reversal> pastedElsewhere = removals.stream().filter(each -> Terms.hasWords(bursts.get(each.burst).lost())
+                && each.hasTags() && (user == null || !bursts.get(each.burst).user().isEmpty())).toList();
+        if (putBack.isEmpty() && !pastedElsewhere.isEmpty()) {
+            return reverted(pastedElsewhere, column, false);
+        }
+        List<Reversal> retyped = user == null ? List.of() : retyped(before, edit);
+        List<Reversal> chosen = retyped.isEmpty() ? putBack : retyped;
+        return chosen.isEmpty() ? null : reverted(chosen, column, true);
+    }
+
+    /*
+     * Returns the reversal of the burst that has deleted an element inside a block, if an edit types the first words in
+     * its place. They then replace its words, as if the user had typed over these.
+     */
+    private List<Reversal> retyped(String before, Splice edit) {
+        if (!isInBlock(edit) || !onlyInserts(edit)) {
+            return List.of();
+        }
+        for (int i = bursts.size() - 1; i >= Math.max(0, bursts.size() - MAX_UNDONE_BURSTS); i--) {
+            Burst burst = bursts.get(i);
+            if (burst.hadMarkup() && burst.user().equals(user) && isInBlock(burst.export())) {
+                List<Reversal> reversal = new ArrayList<>();
+                addReversal(i, reversal);
+                Splice back = reversal.getFirst().export;
+                if (areNeighbours(before, back, edit) && isInBlock(back) && onlyInserts(back)) {
+                    return reversal;
+                }
+            }
+        }
+        return List.of();
+    }
+
+    /* A deleted word takes one of its spaces along, which the user then types again. */
+    private static boolean areNeighbours(String export, Splice one, Splice other) {
+        return one.touches(other)
+                || export.substring(Math.min(one.end(), other.end()), Math.max(one.at(), other.at())).equals(" ");
+    }
+
+    /* An export has a line for each block. */
+    private static boolean isInBlock(Splice export) {
+        return !export.removed().contains("\n") && !export.inserted().contains("\n");
+    }
+
+    /* Spaces and tags do not count, because the export marks a block in which a deletion has left two spaces. */
+    private static boolean onlyInserts(Splice export) {
+        Splice words = Splice.between(Terms.visible(export.removed()), Terms.visible(export.inserted()));
+        return words.removed().isEmpty() && !words.inserted().isEmpty();
     }
 
     private @Nullable Reverted reverted(List<Reversal> chosen, String column, boolean inPlace) {

@@ -44,6 +44,14 @@ record Rewriter(ColumnFormat format, Pattern tags) {
         return result != null && result.brokenTag == null ? result : write(column, before, export, matching);
     }
 
+    /** For the deletion of blocks that some of the next ones repeat. */
+    @Nullable
+    Result deletion(ParsedHtml column, String before, String after, int equalAfter) {
+        ParsedHtml export = new ParsedHtml(after, format);
+        return Safety.isAmbiguous(column.source.document) ? null
+                : write(column, before, export, Matching.of(column, export, equalAfter));
+    }
+
     /* A matching is stored in the units of its export, so each version of the column needs an export of its own. */
     private @Nullable Result write(ParsedHtml column, String before, String after) {
         ParsedHtml export = new ParsedHtml(after, format);

@@ -39,6 +39,11 @@ final class Terms {
         return terms.stream().filter(Terms::isWord).toList();
     }
 
+    /** Returns the characters of an export that are neither white space nor in a tag. */
+    static String visible(String html) {
+        return String.join("", words(of(html)));
+    }
+
     static Map<String, Integer> counts(List<String> terms) {
         Map<String, Integer> counts = new HashMap<>();
         terms.forEach(term -> counts.merge(term, 1, Integer::sum));

@@ -36,7 +36,8 @@
  * {@code ColumnLimits}.
  *
  * <p>If a burst <b>brings back</b> what its user has removed, {@code Reversals} first reverts that removal in the column.
- * The steps then find the content with its markup. The restore of a version does the same for the removals of all users.
+ * The steps then find the content with its markup. The restore of a version does the same for the removals of all users,
+ * and so does typing in the place of a deleted element, whose words are then replaced.
  *
  * <h2>Terms</h2>
  *
@@ -62,7 +63,8 @@
  *
  * <p>Clients write the text, so they could write any attribute, including a handler or a class that covers the page. Editors
  * also drop what their schema lacks, and each would need an extension. Markup that stays in the column needs no new format,
- * and other code can change it. The price is that an edit must be found by comparison, which cannot tell equal blocks apart.
+ * and other code can change it. The price is that an edit must be found by comparison, which tells equal blocks apart only
+ * if it is told where a deletion was.
  */
 @NullMarked
 package dev.thalweg.richtext.internal.markup;
