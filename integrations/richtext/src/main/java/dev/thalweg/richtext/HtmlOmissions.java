@@ -21,6 +21,8 @@ final class HtmlOmissions {
     /* What programs write for themselves: conditions of Word, and the bounds of a selection. */
     private static final Pattern GENERATED = Pattern
             .compile("\\s*+(?:\\[if |\\[endif|(?:Start|End)Fragment|\\?xml|\\z)");
+    /* The elements that are left out although a page shows an image or words for them. */
+    private static final String SHOWN = "svg, select, input[value]:not([type=hidden], [type=checkbox], [type=radio])";
     private static final Pattern TAG_START = Pattern.compile("</?[a-zA-Z]");
 
     private final Input input;
@@ -35,7 +37,7 @@ final class HtmlOmissions {
         // The parser drops a tag that the input ends in.
         var unfinished = TAG_START.matcher(html);
         if (unfinished.find(html.lastIndexOf('>') + 1)) {
-            input.omit("element", html.substring(unfinished.start()).strip());
+            input.omit("element", html.substring(unfinished.start()).strip(), true);
         }
     }
 
@@ -45,7 +47,7 @@ final class HtmlOmissions {
                 && !element.nameIs("input");
         if (!empty && !element.nameIs("style") && !element.nameIs("xml") && !element.hasClass("ql-ui")
                 && !element.hasClass("ql-cursor")) {
-            input.omit(element.nameIs("svg") ? "image" : "element", element.outerHtml());
+            input.omit(element.nameIs("svg") ? "image" : "element", element.outerHtml(), element.is(SHOWN));
         }
     }
 

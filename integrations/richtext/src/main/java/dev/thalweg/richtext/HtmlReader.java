@@ -306,7 +306,7 @@ final class HtmlReader {
                 part.runs.forEach(run -> title.text(run.isMarker() ? run.label() : run.text(), run.marks(), true));
             }
             if (parts.stream().anyMatch(part -> part.isAtom() || part.runs.stream().anyMatch(Run::isMarker))) {
-                input.omit("element", summary.outerHtml());
+                input.omit("element", summary.outerHtml(), summary.selectFirst("img") != null);
             }
             trace.merge(parts);
             parts.clear();

@@ -34,10 +34,13 @@ final class Input {
     /** The containers of the next block. */
     final List<Container> path = new ArrayList<>();
     final Set<Omission> omissions = new LinkedHashSet<>();
+    /** Those of them that are images, or words that the input shows. */
+    final Set<Omission> losses = new LinkedHashSet<>();
     /** The length of the images that the input embeds. */
     long images;
     private long textLength;
     private long expandedLength;
+    private long memory;
 
     Input(Schema schema, InputLimits limits) {
         this(schema, limits, Source.DOCUMENT);
@@ -69,6 +72,8 @@ final class Input {
         textLength += runs.stream().mapToLong(run -> run.text().length()).sum();
         limits.checkLength(textLength);
         expand(InputLimits.expandedLength(block));
+        memory += InputLimits.memory(block);
+        limits.checkMemory(memory);
     }
 
     void expand(long length) {
@@ -77,7 +82,15 @@ final class Input {
     }
 
     void omit(String kind, String content) {
-        omissions.add(new Omission(kind, content));
+        omit(kind, content, kind.equals("image"));
+    }
+
+    void omit(String kind, String content, boolean isLoss) {
+        Omission omission = new Omission(kind, content);
+        omissions.add(omission);
+        if (isLoss) {
+            losses.add(omission);
+        }
     }
 
     /** Reports a link or an image. An embedded file would make the report as large as the input. */

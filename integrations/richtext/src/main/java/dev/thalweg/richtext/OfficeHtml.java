@@ -41,7 +41,7 @@ final class OfficeHtml {
         for (Element comment : comments) {
             // One inside another was removed with that.
             if (comment.ownerDocument() != null) {
-                input.omit("comment", comment.text());
+                input.omit("comment", comment.text(), true);
                 comment.remove();
             }
         }

@@ -1,5 +1,6 @@
 package dev.thalweg.richtext;
 
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.richtext.internal.Block;
 import dev.thalweg.richtext.internal.BlockReader;
 import dev.thalweg.richtext.internal.InputLimits;
@@ -84,6 +85,7 @@ public final class RichTextFormat {
     public static final RichTextFormat JSON = new RichTextFormat(Format.JSON, new Schema(Set.of(), true),
             InputLimits.STANDARD);
 
+    private static final int MAX_SHOWN_LOSS = 100;
     private static final Pattern SCHEME = Pattern.compile("[a-z][a-z0-9+.-]*");
     private static final Set<String> SCRIPT_SCHEMES = Set.of("javascript", "vbscript", "data");
 
@@ -214,7 +216,7 @@ public final class RichTextFormat {
      * @throws IllegalArgumentException if the input exceeds a limit, or is malformed JSON
      */
     public List<Omission> set(CollaborativeText text, String document) {
-        return revise(text, null, document);
+        return revise(text, null, document, true);
     }
 
     /**
@@ -226,12 +228,13 @@ public final class RichTextFormat {
      * @throws IllegalArgumentException if a version exceeds a limit, or is malformed JSON
      */
     public List<Omission> set(CollaborativeText text, String original, String revised) {
-        return revise(text, Objects.requireNonNull(original, "original"), revised);
+        return revise(text, Objects.requireNonNull(original, "original"), revised, true);
     }
 
-    private record Version(List<Block> blocks, List<Omission> omissions) {}
+    private record Version(List<Block> blocks, List<Omission> omissions, Set<Omission> losses) {}
 
-    private List<Omission> revise(CollaborativeText text, @Nullable String original, String revised) {
+    /** @param acceptsLosses whether the text may lack words or images that the revised version adds */
+    List<Omission> revise(CollaborativeText text, @Nullable String original, String revised, boolean acceptsLosses) {
         if (text.readOnly()) {
             throw new IllegalStateException("the text is read-only");
         }
@@ -244,6 +247,14 @@ public final class RichTextFormat {
         // The format omits the same things from both versions, so they are no differences and stay stored.
         Version before = original == null ? read(format.write(stored), allowed, InputLimits.NONE)
                 : read(original, allowed, stored);
+        for (Omission loss : after.losses()) {
+            if (!acceptsLosses && !before.losses().contains(loss)) {
+                String shown = loss.content().substring(0, Math.min(loss.content().length(), MAX_SHOWN_LOSS));
+                throw new IllegalArgumentException("the text cannot keep the " + loss.kind() + " "
+                        + JsonValue.of(shown).toJson()
+                        + ". RichTextFormat.set leaves such content out, and returns it");
+            }
+        }
         ExportedLabels versions = new ExportedLabels(format, before.blocks(), after.blocks(), stored);
         List<TextEdit> edits = EditWriter.write(contents, stored,
                 new Revision(format, versions.original, versions.revised, stored).plan());
@@ -268,6 +279,6 @@ public final class RichTextFormat {
 
     private Version read(String source, Schema allowed, InputLimits bounds) {
         Input input = new Input(allowed, bounds, origin);
-        return new Version(format.read(source, input), List.copyOf(input.omissions));
+        return new Version(format.read(source, input), List.copyOf(input.omissions), input.losses);
     }
 }

@@ -6,6 +6,7 @@ import dev.thalweg.richtext.internal.BlockReader;
 import dev.thalweg.richtext.internal.Schema;
 import dev.thalweg.text.CollaborativeText;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -23,10 +24,13 @@ import java.util.stream.Collectors;
  * They also keep what the format cannot express, unless its block is deleted. They throw an
  * {@link IllegalArgumentException} and change nothing if the input has more than 1,000,000 characters, 100,000 blocks,
  * 64 levels of containers or 256 levels of HTML elements, and an {@link IllegalStateException} if the text is read-only.
- * Embedded images have a limit of their own, and a larger text raises the limits to twice its size.
+ * Embedded images have a limit of their own. A heap below 1 GB can lower the number of blocks, and a larger
+ * text raises the limits to twice its size.
  *
- * <p>These methods log a warning if they cannot keep something of the input. {@link RichTextFormat} returns what that
- * was, reads and writes ProseMirror's JSON, and can allow further URL schemes.
+ * <p>They also throw an {@link IllegalArgumentException} and change nothing if the text would lack an image of the input,
+ * such as one with a {@code cid:} URL, or words that it shows, such as a margin comment. They log a warning if they leave
+ * out anything else. {@link RichTextFormat} accepts all of that and returns it, reads and writes ProseMirror's JSON, and can
+ * allow further URL schemes.
  */
 public final class RichTexts {
     private RichTexts() {}
@@ -81,9 +85,9 @@ public final class RichTexts {
         return AttachedImages.in(new ShownText(text.contents(), Editing.DIRECT).contents());
     }
 
-    /** Makes the text equal to an HTML document or fragment. Scripts, styles and unsafe URLs are left out. */
+    /** Makes the text equal to an HTML document or fragment. Scripts, styles and unsafe links are left out. */
     public static void setHtml(CollaborativeText text, String html) {
-        log(RichTextFormat.HTML.set(text, html));
+        log(RichTextFormat.HTML.revise(text, null, html, false));
     }
 
     /**
@@ -91,12 +95,12 @@ public final class RichTexts {
      * {@link #setMarkdown(CollaborativeText, String, String)}.
      */
     public static void setHtml(CollaborativeText text, String original, String revised) {
-        log(RichTextFormat.HTML.set(text, original, revised));
+        log(RichTextFormat.HTML.revise(text, Objects.requireNonNull(original, "original"), revised, false));
     }
 
     /** Makes the text equal to a document in Markdown. */
     public static void setMarkdown(CollaborativeText text, String markdown) {
-        log(RichTextFormat.MARKDOWN.set(text, markdown));
+        log(RichTextFormat.MARKDOWN.revise(text, null, markdown, false));
     }
 
     /**
@@ -107,7 +111,7 @@ public final class RichTexts {
      * @param revised  your version of it
      */
     public static void setMarkdown(CollaborativeText text, String original, String revised) {
-        log(RichTextFormat.MARKDOWN.set(text, original, revised));
+        log(RichTextFormat.MARKDOWN.revise(text, Objects.requireNonNull(original, "original"), revised, false));
     }
 
     /** Begins to add Markdown in chunks at the end of the text. */

@@ -176,12 +176,12 @@ class FormatsTest {
 
     @Test
     void scriptsAndUnsafeUrlsAreNotStored() {
-        assertThat(RichTexts.toHtml(html("""
+        RichTextFormat.HTML.set(text, """
                 <p onclick="go()">a<script>go()</script><style>p{}</style><svg><text>x</text></svg> \
-                <a href=" Java&#9;Script:go()">b</a> <img src="data:image/svg+xml,x" onerror="go()" alt="c">""")))
-                .isEqualTo("<p>a b <img alt=\"c\"></p>\n");
-        assertThat(markdown("[a](javascript:go()) <vbscript:go> ![b](file:///c.png)").contents().toString())
-                .doesNotContain("link", "src");
+                <a href=" Java&#9;Script:go()">b</a> <img src="data:image/svg+xml,x" onerror="go()" alt="c">""");
+        assertThat(RichTexts.toHtml(text)).isEqualTo("<p>a b <img alt=\"c\"></p>\n");
+        RichTextFormat.MARKDOWN.set(text, "[a](javascript:go()) <vbscript:go> ![b](file:///c.png)");
+        assertThat(text.contents().toString()).doesNotContain("link", "src");
     }
 
     @Test

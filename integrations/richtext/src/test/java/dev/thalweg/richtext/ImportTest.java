@@ -216,6 +216,21 @@ class ImportTest {
     }
 
     @Test
+    void settingATextRefusesToLoseWordsOrImages() {
+        RichTexts.setHtml(text, "<p onclick=go()>Plan<script>go()</script><!--draft--> <abbr>B</abbr></p>");
+        for (String html : List.of("<p>Map <img src='cid:map'>", "<svg><circle/></svg>", "<p>If a <b then stop",
+                "<p>Size <select><option>Large</select>", "<p>Rent<div class=msocomtxt>Too high</div>")) {
+            assertThatIllegalArgumentException().isThrownBy(() -> RichTexts.setHtml(text, html))
+                    .withMessageContaining("RichTextFormat.set");
+        }
+        assertThatIllegalArgumentException().isThrownBy(() -> RichTexts.setMarkdown(text, "Plan B", "![](cid:map)"))
+                .withMessageContaining("the image \"cid:map\"");
+        assertThat(RichTexts.toPlainText(text)).isEqualTo("Plan B");
+        RichTexts.setMarkdown(text, "Plan B\n\n![](cid:map)", "Plan C\n\n![](cid:map)");
+        assertThat(RichTexts.toPlainText(text)).isEqualTo("Plan C");
+    }
+
+    @Test
     void bareUrlsBecomeLinks() {
         assertThat(kept(MARKDOWN, "See https://example.org/a_b, www.example.org or `https://example.org`.", HTML))
                 .isEqualTo("""

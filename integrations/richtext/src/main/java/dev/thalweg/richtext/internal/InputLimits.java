@@ -12,17 +12,24 @@ import java.util.regex.Pattern;
  * @param length         of the input without embedded images
  * @param images         the length of all embedded images
  * @param expandedLength with marks repeated for each run of text, and containers for each block
+ * @param memory         the estimated bytes for editing and storing the blocks
  */
-public record InputLimits(long length, long images, long blocks, long expandedLength) {
-    public static final InputLimits STANDARD = new InputLimits(1_000_000, 64_000_000, 100_000, 16_000_000);
+public record InputLimits(long length, long images, long blocks, long expandedLength, long memory) {
+    public static final InputLimits STANDARD = new InputLimits(1_000_000, 64_000_000, 100_000, 16_000_000,
+            Runtime.getRuntime().maxMemory());
     /** For what is stored already. */
     public static final InputLimits NONE = new InputLimits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE,
-            Long.MAX_VALUE);
+            Long.MAX_VALUE, Long.MAX_VALUE);
 
     public static final int MAX_ELEMENT_DEPTH = 256;
     private static final int MAX_MEMBERS = 1_000;
     /** About the stored length of an entry of {@code $in}. */
     public static final int ENTRY_LENGTH = 32;
+    /* Bytes of the heap, with an embedded service that applies and stores the edit. */
+    private static final int PER_BLOCK = 3_500;
+    private static final int PER_RUN = 2_000;
+    private static final int PER_CONTAINER = 1_000;
+    private static final int MEGABYTE = 1 << 20;
     private static final Pattern IMAGE = Pattern.compile("data:image/[\\w.+-]{1,20};base64,[A-Za-z0-9+/=]*+");
 
     /** Returns limits under which a text can be set to its export, and can grow to twice that size. */
@@ -32,7 +39,8 @@ public record InputLimits(long length, long images, long blocks, long expandedLe
         // Markdown becomes HTML first, which is longer.
         return new InputLimits(Math.max(length, 2 * (export.length() - embedded)), Math.max(images, 2 * embedded),
                 Math.max(blocks, 2L * stored.size()),
-                Math.max(expandedLength, Math.max(2 * expanded, 16 * (export.length() - embedded))));
+                Math.max(expandedLength, Math.max(2 * expanded, 16 * (export.length() - embedded))),
+                Math.max(memory, stored.stream().mapToLong(InputLimits::memory).sum()));
     }
 
     public static long imageLength(String input) {
@@ -52,6 +60,10 @@ public record InputLimits(long length, long images, long blocks, long expandedLe
             length += run.text().length() + length(run.marks());
         }
         return length;
+    }
+
+    public static long memory(Block block) {
+        return PER_BLOCK + (long) PER_RUN * block.runs.size() + (long) PER_CONTAINER * block.path.size();
     }
 
     private static long length(JsonValue value) {
@@ -79,6 +91,10 @@ public record InputLimits(long length, long images, long blocks, long expandedLe
 
     public void checkExpandedLength(long count) {
         check(count, expandedLength, "characters with its links and containers repeated");
+    }
+
+    public void checkMemory(long bytes) {
+        check(Math.ceilDiv(bytes, MEGABYTE), Math.ceilDiv(memory, MEGABYTE), "MB of blocks in memory");
     }
 
     public static void checkDepth(int depth) {
