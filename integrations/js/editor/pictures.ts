@@ -2,7 +2,7 @@
 
 import { Extension } from "@tiptap/core";
 import type { EditorMessages } from "../elements/messages/editor.js";
-import { imageType, NO_BYTES } from "../images/files.js";
+import { NO_BYTES, typeOf } from "../images/files.js";
 import { attachedImages, type ImageOptions } from "../images/prosemirror.js";
 import { Policy } from "../internal/safe.js";
 import { uploaders } from "../internal/uploads.js";
@@ -15,8 +15,6 @@ export type Upload = NonNullable<EditorProperties["upload"]> | string;
 
 /* A file's type comes from its name, so it counts only for formats that imageType does not know, such as SVG. */
 const OTHER_FORMAT = /^image\/(?!(?:png|jpeg|gif|webp|avif)$)/;
-
-const typeOf = async (picture: Blob) => imageType(new Uint8Array(await picture.slice(0, 12).arrayBuffer()));
 
 /* A picture in pasted HTML has neither a name nor a type. */
 async function asFile(picture: Blob): Promise<File> {

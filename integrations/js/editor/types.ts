@@ -28,6 +28,9 @@ export interface EditorProperties {
      * user sees the message of an error. Without this function, users cannot add picture files. Pictures that pasted HTML names by such
      * a URL keep it.
      *
+     * A JPEG, PNG, WebP or AVIF file comes without its metadata, such as the place of a photo, as from `cleanImage`. Other formats are
+     * passed on unchanged.
+     *
      * Instead of the function, the attribute `upload` can have a URL of the page's origin, or of that of `setBackend`. The element posts each
      * picture there as the part `file`, with the CSRF token of the Spring Boot starter. The response has the status 201 and a `Location`; users see reasons for
      * 401, 403, 413 and 415. The attribute does not set this property, which wins.

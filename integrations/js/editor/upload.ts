@@ -18,10 +18,14 @@ export async function post(address: string, file: File, texts: EditorMessages): 
     if (!isOwn && !isOfBackend(address)) {
         throw new TypeError(`the attribute upload must be a URL of ${pageOrigin()}, or of the origin that setBackend has got, was ${address}`);
     }
+    const failed = (error: unknown) => {
+        // A request to another origin fails in the same way if CORS refuses it.
+        throw error instanceof TypeError && (isOwn || !navigator.onLine) ? new Refusal(texts.editorNoConnection) : error;
+    };
     const body = new FormData();
-    Object.entries(isOwn ? await csrfParameters() : {}).forEach(([name, value]) => body.append(name, value));
+    Object.entries(isOwn ? await csrfParameters().catch(failed) : {}).forEach(([name, value]) => body.append(name, value));
     body.append("file", file);
-    const response = await send(address, { method: "POST", body, headers: FROM_SCRIPT, mode: isOwn ? "same-origin" : "cors", redirect: "manual" });
+    const response = await send(address, { method: "POST", body, headers: FROM_SCRIPT, mode: isOwn ? "same-origin" : "cors", redirect: "manual" }).catch(failed);
     const [reason, location] = [reasonFor(response, texts), response.headers.get("Location")];
     if (reason !== undefined) {
         throw new Refusal(reason);

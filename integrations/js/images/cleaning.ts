@@ -1,6 +1,6 @@
 // Removes the metadata of images, and shrinks them.
 
-import { imageType, UNKNOWN_FORMAT } from "./files.js";
+import { typeOf, UNKNOWN_FORMAT } from "./files.js";
 
 export interface CleanOptions {
     /** The largest width and height in pixels. A larger image is scaled down. By default, it keeps its size. */
@@ -61,12 +61,12 @@ export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOption
     if (!(maxSide >= 1)) {
         throw Object.assign(new RangeError(`maxSide must be at least 1, was ${maxSide}`), { code: "argument" });
     }
-    const type = imageType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
+    const type = await typeOf(file);
     if (!type) {
         throw new TypeError(UNKNOWN_FORMAT);
     }
     const content = contentOf(type, new Uint8Array(await file.arrayBuffer()));
-    if (content === "animation") {
+    if (content === "animation" || content === "plain" && maxSide === Infinity) {
         return file;
     }
     // Decoding applies the orientation in the metadata.
@@ -77,6 +77,17 @@ export async function cleanImage(file: Blob, { maxSide = Infinity }: CleanOption
     } finally {
         bitmap.close();
     }
+}
+
+/** Returns a picture as {@link cleanImage} does, with the name that it has. Other formats, such as SVG, are returned unchanged. */
+export async function withoutMetadata(file: Blob): Promise<Blob> {
+    const clean = await typeOf(file) ? await cleanImage(file) : file;
+    if (clean === file || !(file instanceof File)) {
+        return clean;
+    }
+    // Servers take the format from the name, and a browser that cannot write a format writes PNG.
+    const name = clean.type === await typeOf(file) ? file.name : file.name.replace(/(\.\w+)?$/, clean.type.replace("image/", "."));
+    return new File([clean], name, { type: clean.type });
 }
 
 function drawn(bitmap: ImageBitmap, scale: number, type: string): Promise<Blob> {

@@ -14,6 +14,8 @@ export function imageType(bytes: Uint8Array): string | undefined {
     return found && `image/${found[0]}`;
 }
 
+export const typeOf = async (file: Blob): Promise<string | undefined> => imageType(new Uint8Array(await file.slice(0, 12).arrayBuffer()));
+
 export function toDataUrl(bytes: Uint8Array): string | undefined {
     const type = imageType(bytes);
     let binary = "";

@@ -14,6 +14,7 @@ import { rememberFile } from "../stores/files.js";
 import { fullQuota } from "../stores/quota.js";
 import { workOf } from "../stores/work.js";
 import type { Container } from "../thalweg.js";
+import { withoutMetadata } from "./cleaning.js";
 import { completeCopy, contentOf, embedImages, lateFile, PATH } from "./copies.js";
 import { Display, handleOf, isAttachment } from "./display.js";
 import { fromDataUrl, imageType, NO_BYTES, UNKNOWN_FORMAT } from "./files.js";
@@ -25,8 +26,8 @@ export interface ImageOptions {
     /** The size of the largest image, by default 10,000,000 bytes. */
     readonly maxBytes?: number | undefined;
     /**
-     * Returns what is uploaded for a file. Pass `cleanImage` of `thalweg/images`, which removes the location of a photo. By
-     * default, readers get all bytes of the file. `maxBytes` applies to the result.
+     * Returns what is uploaded for a file. The default is `cleanImage` of `thalweg/images`, which removes the location of a photo.
+     * With `(file) => file`, readers get all its bytes. `maxBytes` applies to the result.
      */
     readonly prepare?: ((file: Blob) => Blob | Promise<Blob>) | undefined;
     /** Is called for each image that was not added, with a message for the user. The default logs on the console. */
@@ -207,10 +208,10 @@ function imagePlugin(options: ImageOptions, seen: boolean): Plugin {
 
     async function upload(given: Blob): Promise<string> {
         const original = await contentOf(given);
+        const file = await (prepare ?? withoutMetadata)(original);
         if (uploader) {
-            return uploader.upload(original);
+            return uploader.upload(file);
         }
-        const file = prepare ? await prepare(original) : original;
         if (file.size > maxBytes) {
             throw new RangeError(`it has ${file.size} bytes, and the limit is ${maxBytes}`);
         }

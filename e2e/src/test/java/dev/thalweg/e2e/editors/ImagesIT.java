@@ -456,6 +456,18 @@ class ImagesIT {
     }
 
     @Test
+    void aPhotoLosesItsLocationAndKeepsItsSize() throws IOException {
+        Page ada = visit();
+        open(ada, "field", "Ada", Map.of());
+        choose(ada, new FilePayload("photo.jpg", "image/jpeg", photo(400, 200, new byte[0])));
+        await("[200]", ada);
+        try (SharedDocument<SharedString> field = backend.openExisting("field", TYPE).join()) {
+            byte[] stored = field.readBlob(new Handle(attachments(ada, "field").getFirst())).join();
+            assertThat(new String(stored, ISO_8859_1)).doesNotContain("Exif", PLACE);
+        }
+    }
+
+    @Test
     void aCleanedPhotoIsUprightSmallAndWithoutItsMetadata() throws IOException {
         Page ada = visit();
         open(ada, "site", "Ada", Map.of("clean", Map.of("maxSide", 100)));
