@@ -17,12 +17,21 @@ final class Copies {
 
     private record Range(int to, int count) {}
 
-    /** Records that {@code copy} was inserted to restore {@code unit}. */
-    void add(int unit, int copy) {
-        put(sources, copy, unit);
-        int original = find(originals, unit);
-        put(originals, copy, original);
-        put(latest, original, copy);
+    /** Records that consecutive units from {@code copy} on were inserted to restore those from {@code unit} on. */
+    void add(int unit, int copy, int count) {
+        put(sources, copy, unit, count);
+        for (int done = 0; done < count;) {
+            int original = find(originals, unit + done);
+            int length = Math.min(count - done, extent(originals, unit + done));
+            put(originals, copy + done, original, length);
+            put(latest, original, copy + done, length);
+            done += length;
+        }
+    }
+
+    /** Returns how many units from one on have consecutive {@link #latest} copies. There may be more. */
+    int alike(int unit) {
+        return Math.min(extent(originals, unit), extent(latest, find(originals, unit)));
     }
 
     /** Returns the latest copy of a unit, or the unit itself if it was never copied. */
@@ -41,26 +50,23 @@ final class Copies {
     /*
      * A restored unit is inserted before all deleted units at its position, including those that were to its left. So
      * units that were restored after the step may stand before this unit's position but belong after it. What counts is
-     * the order at the time of the step.
+     * the order at the time of the step. Units that were first inserted after the step follow their left neighbour.
      */
     int place(UnitHistory units, int unit, int position, int step, int near) {
         int high = position;
-        while (high > 0 && belongsAfter(units, high - 1, unit, step)) {
-            high--;
-            if (position - high >= near) {
-                return placeInOrder(units, unit, high, step);
+        for (int checked = 0; checked < near; checked++) {
+            int earlier = lastOld(units, high - 1, step);
+            if (!belongsAfter(units, earlier, unit, step)) {
+                return high;
             }
+            high = earlier;
         }
-        return high;
-    }
-
-    private int placeInOrder(UnitHistory units, int unit, int position, int step) {
         int low = 0;
-        int high = position;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (belongsAfter(units, middle, unit, step)) {
-                high = middle;
+            int earlier = lastOld(units, middle, step);
+            if (belongsAfter(units, earlier, unit, step)) {
+                high = earlier;
             } else {
                 low = middle + 1;
             }
@@ -68,7 +74,25 @@ final class Copies {
         return high;
     }
 
+    /* Returns the last position up to one whose unit, or its original, is older than a step, or -1. */
+    private int lastOld(UnitHistory units, int position, int step) {
+        int at = position;
+        while (at >= 0) {
+            int here = units.unitAt(at);
+            if (before(here, step) < step) {
+                break;
+            }
+            Map.Entry<Integer, Range> copied = sources.floorEntry(here);
+            int first = Math.max(step, copied == null ? 0 : copied.getKey() + copied.getValue().count());
+            at -= 1 + Math.max(0, Math.min(here - first, units.consecutiveBefore(at)));
+        }
+        return at;
+    }
+
     private boolean belongsAfter(UnitHistory units, int position, int unit, int step) {
+        if (position < 0) {
+            return false;
+        }
         int here = units.unitAt(position);
         int then = before(here, step);
         return then != here && units.isBefore(unit, then);
@@ -95,33 +119,36 @@ final class Copies {
         return unit - from < range.count() ? range.to() + (unit - from) : unit;
     }
 
-    private static void put(NavigableMap<Integer, Range> ranges, int unit, int to) {
+    /* Returns how many units from one on have consecutive counterparts. */
+    private static int extent(NavigableMap<Integer, Range> ranges, int unit) {
         Map.Entry<Integer, Range> entry = ranges.floorEntry(unit);
-        if (entry != null) {
+        int rest = entry == null ? 0 : entry.getKey() + entry.getValue().count() - unit;
+        if (rest > 0) {
+            return rest;
+        }
+        Map.Entry<Integer, Range> next = ranges.ceilingEntry(unit);
+        return next == null ? Integer.MAX_VALUE : next.getKey() - unit;
+    }
+
+    private static void put(NavigableMap<Integer, Range> ranges, int unit, int to, int count) {
+        int end = unit + count;
+        Map.Entry<Integer, Range> entry = ranges.floorEntry(end - 1);
+        for (; entry != null; entry = ranges.floorEntry(end - 1)) {
             int from = entry.getKey();
             Range range = entry.getValue();
-            int offset = unit - from;
-            if (offset < range.count()) {
-                ranges.remove(from);
-                if (offset > 0) {
-                    ranges.put(from, new Range(range.to(), offset));
-                }
-                int rest = range.count() - offset - 1;
-                if (rest > 0) {
-                    int restTo = range.to() + offset + 1;
-                    ranges.put(unit + 1, new Range(restTo, rest));
-                }
+            if (from + range.count() > end) {
+                ranges.put(end, new Range(range.to() + end - from, from + range.count() - end));
             }
-            Map.Entry<Integer, Range> before = ranges.floorEntry(unit);
-            if (before != null) {
-                int start = before.getKey();
-                Range left = before.getValue();
-                if (start + left.count() == unit && left.to() + left.count() == to) {
-                    ranges.put(start, new Range(left.to(), left.count() + 1));
-                    return;
-                }
+            if (from >= unit) {
+                ranges.remove(from);
+            } else if (from + range.count() >= unit && range.to() + unit - from == to) {
+                ranges.put(from, new Range(range.to(), end - from));
+                return;
+            } else {
+                ranges.put(from, new Range(range.to(), Math.min(range.count(), unit - from)));
+                break;
             }
         }
-        ranges.put(unit, new Range(to, 1));
+        ranges.put(unit, new Range(to, count));
     }
 }

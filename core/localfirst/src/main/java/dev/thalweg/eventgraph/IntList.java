@@ -59,6 +59,22 @@ final class IntList {
         size += other.size;
     }
 
+    /** Adds consecutive values. */
+    void addRange(int first, int count) {
+        for (int i = 0; i < count; i++) {
+            add(first + i);
+        }
+    }
+
+    /** Returns how many values are consecutive from an index on, up to a limit. */
+    int consecutive(int at, int limit) {
+        int count = 1;
+        while (count < limit && at + count < size && items[at + count] == items[at] + count) {
+            count++;
+        }
+        return count;
+    }
+
     int pop() {
         return items[--size];
     }
@@ -83,7 +99,13 @@ final class IntList {
     }
 
     void sort() {
-        Arrays.sort(items, 0, size);
+        // Most lists are sorted already, which the sort of browser programs does not notice.
+        for (int i = 1; i < size; i++) {
+            if (items[i - 1] > items[i]) {
+                Arrays.sort(items, 0, size);
+                return;
+            }
+        }
     }
 
     /** Returns the number of values below {@code value}, which is its insertion point. The list must be sorted. */

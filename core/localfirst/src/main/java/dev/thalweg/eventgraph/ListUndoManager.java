@@ -45,12 +45,6 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
         return List.of();
     }
 
-    /* An edit that a newer edit of another agent hides has no visible effect. */
-    @Override
-    boolean isSeen(List<ListChange> change) {
-        return !change.isEmpty();
-    }
-
     @Override
     void forgetBefore(int event) {
         document.forgetReplaced(event);
@@ -254,7 +248,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
         for (Reversal plan : back) {
             int place = document.eventAt(plan.place);
             int position = positionOfCopy(place, step);
-            copies.add(place, document.graph().size());
+            copies.add(place, document.graph().size(), 1);
             document.add(position,
                     new ListSlot.Place(document.eventOf(plan.element), document.slot(plan.valueSource).value(),
                             document.eventOf(plan.place, true)));
@@ -264,7 +258,7 @@ public final class ListUndoManager extends UndoManager<List<ListChange>> {
                 if (!plan.restores) {
                     document.addReplaced(plan.element);
                 }
-                copies.add(document.eventAt(elements.placeSlot(plan.element)), document.graph().size());
+                copies.add(document.eventAt(elements.placeSlot(plan.element)), document.graph().size(), 1);
                 document.addValue(plan.element, document.slot(plan.value).value(),
                         document.eventOf(isValue(plan.value) ? plan.value : plan.element, true));
                 document.remove(plan.away.toArray());

@@ -285,7 +285,7 @@ final class MarkIndex {
     }
 
     /** Returns the pending changes in any order. */
-    List<Changed> changesSoFar() {
+    private List<Changed> changesSoFar() {
         List<Changed> changes = new ArrayList<>();
         for (Boundary boundary : changed) {
             Map<String, Integer> before = boundary.before;

@@ -268,12 +268,6 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
         catchUp();
     }
 
-    /** Returns whether visible properties have changed since the last returned change. */
-    boolean isChanged() {
-        catchUp();
-        return !index.changesSoFar().isEmpty();
-    }
-
     /** Returns the copies that all undo managers of this text share, and starts to record replaced marks. */
     Copies copies() {
         if (restored == null) {
@@ -440,6 +434,12 @@ public final class RichText extends AbstractEventDocument<RichChange> implements
     public RichChange redo(TextUndoManager manager) {
         catchUp();
         return observed(settle(manager.redo()), true);
+    }
+
+    /** Reverts edits with a manager created for this text, see {@link TextUndoManager#rollBack}. */
+    public RichChange rollBack(TextUndoManager manager, int savepoint) {
+        catchUp();
+        return observed(settle(manager.rollBack(savepoint)), true);
     }
 
     /** Returns the text without marks. */

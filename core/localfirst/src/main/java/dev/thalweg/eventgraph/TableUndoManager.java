@@ -40,12 +40,6 @@ public final class TableUndoManager extends UndoManager<List<RowChange>> {
         return List.of();
     }
 
-    /* An edit that a newer edit of another agent hides has no visible effect. */
-    @Override
-    boolean isSeen(List<RowChange> change) {
-        return !change.isEmpty();
-    }
-
     @Override
     List<RowChange> revert(Step step) {
         /* By table, row and event: whether to undo the event. */

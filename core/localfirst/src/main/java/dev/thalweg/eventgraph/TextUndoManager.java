@@ -50,12 +50,6 @@ public final class TextUndoManager extends UndoManager<TextChange> {
         return TextChange.NONE;
     }
 
-    /* A mark on deleted text has no visible effect. */
-    @Override
-    boolean isSeen(TextChange change) {
-        return !change.isEmpty() || marks != null && marks.isChanged();
-    }
-
     @Override
     void forgetBefore(int event) {
         if (marks != null) {
@@ -65,38 +59,12 @@ public final class TextUndoManager extends UndoManager<TextChange> {
 
     @Override
     TextChange revert(Step step) {
-        UnitHistory units = history.units();
-        OperationLog log = document.log();
         IntList inserted = new IntList();
         IntList deleted = new IntList();
         IntList marked = new IntList();
-        for (int number = step.from(); number < step.to(); number++) {
-            int event = event(number);
-            switch (log.kind(log.find(event))) {
-                case OperationLog.INSERT -> inserted.add(event);
-                case OperationLog.MARK -> marked.add(event);
-                default -> deleted.add(units.unitOf(event));
-            }
-        }
-        inserted.sort();
-        IntList away = new IntList();
-        for (int i = 0; i < inserted.size(); i++) {
-            int unit = copies.latest(inserted.get(i));
-            if (units.isVisible(unit)) {
-                away.add(unit);
-            }
-        }
-        away.sort();
-        IntList back = new IntList();
-        for (int i = 0; i < deleted.size(); i++) {
-            int unit = deleted.get(i);
-            int at = inserted.lowerBound(unit);
-            boolean own = at < inserted.size() && inserted.get(at) == unit;
-            if (!own && !units.isVisible(copies.latest(unit)) && units.deletions(unit) == 1) {
-                back.add(unit);
-            }
-        }
-        back.sort();
+        collect(step, inserted, deleted, marked);
+        IntList away = visibleCopies(inserted);
+        IntList back = restorable(deleted);
         // Deletions first: they do not affect the positions of restored text.
         Splices done = new Splices(false);
         delete(away, done);
@@ -110,6 +78,65 @@ public final class TextUndoManager extends UndoManager<TextChange> {
             marks.copyMarks(originals, fresh);
         }
         return TextChange.of(done, document.chars().chars());
+    }
+
+    /* Finds the units and the marks of a step, in ascending order. Units that it has inserted itself are not `deleted`. */
+    private void collect(Step step, IntList inserted, IntList deleted, IntList marked) {
+        UnitHistory units = history.units();
+        OperationLog log = document.log();
+        EventGraph graph = document.graph();
+        int first = event(step.from());
+        for (int number = step.from(); number < step.to();) {
+            int event = event(number);
+            int run = log.find(event);
+            int end = Math.min(event + step.to() - number,
+                    Math.min(log.lv(run) + log.length(run), graph.end(graph.runAt(event))));
+            number += end - event;
+            for (byte kind = log.kind(run); event < end; event++) {
+                if (kind == OperationLog.INSERT) {
+                    inserted.add(event);
+                } else if (kind == OperationLog.MARK) {
+                    marked.add(event);
+                } else if (units.deletedBy(event) < first || !inserted.has(units.deletedBy(event))) {
+                    deleted.add(units.deletedBy(event));
+                }
+            }
+        }
+        deleted.sort();
+    }
+
+    /* Returns the latest copies of those units that the text has, in ascending order. */
+    private IntList visibleCopies(IntList all) {
+        UnitHistory units = history.units();
+        IntList visible = new IntList();
+        for (int i = 0; i < all.size();) {
+            int copy = copies.latest(all.get(i));
+            int count = all.consecutive(i, Math.min(copies.alike(all.get(i)), units.alike(copy)));
+            if (units.isVisible(copy)) {
+                visible.addRange(copy, count);
+            }
+            i += count;
+        }
+        visible.sort();
+        return visible;
+    }
+
+    /* Returns the units that are not back yet, and that no other agent has deleted, too. */
+    private IntList restorable(IntList deleted) {
+        UnitHistory units = history.units();
+        IntList back = new IntList();
+        for (int i = 0; i < deleted.size();) {
+            int unit = deleted.get(i);
+            int copy = copies.latest(unit);
+            boolean wanted = units.deletions(unit) == 1 && !units.isVisible(copy);
+            int count = deleted.consecutive(i,
+                    Math.min(copies.alike(unit), Math.min(units.alike(unit), units.alike(copy))));
+            if (wanted) {
+                back.addRange(unit, count);
+            }
+            i += count;
+        }
+        return back;
     }
 
     /*
@@ -142,11 +169,7 @@ public final class TextUndoManager extends UndoManager<TextChange> {
     private void restore(IntList back, int step, IntList originals, IntList fresh, Splices done) {
         UnitHistory units = history.units();
         TextChange change = history.change(back, new IntList(), (unit, at) -> copies.place(units, unit, at, step, 1),
-                (unit, count) -> {
-                    for (int i = 0; i < count; i++) {
-                        originals.add(unit + i);
-                    }
-                });
+                originals::addRange);
         if (splitsPair(change)) {
             originals.clear();
             return;
@@ -161,9 +184,11 @@ public final class TextUndoManager extends UndoManager<TextChange> {
                 document.insertUnchecked(position, insert.text());
                 done.insert(position, document.chars().length() - count, count);
                 position += count;
-                for (int i = 0; i < count; i++) {
-                    copies.add(originals.get(fresh.size()), event + i);
-                    fresh.add(event + i);
+                for (int end = event + count; event < end;) {
+                    int alike = originals.consecutive(fresh.size(), end - event);
+                    copies.add(originals.get(fresh.size()), event, alike);
+                    fresh.addRange(event, alike);
+                    event += alike;
                 }
             }
         }

@@ -7,7 +7,7 @@ import java.util.ArrayDeque;
  * edit, which other replicas receive like any other.
  *
  * <p>Edits of other agents are never undone. If they have changed what a step did, only the rest of the step is undone;
- * a step with nothing left is skipped.
+ * the undo of a step with nothing left returns an empty change, and the next call undoes the step before it.
  *
  * @param <C> the type of a change
  */
@@ -58,7 +58,7 @@ public abstract sealed class UndoManager<C> permits TextUndoManager, ListUndoMan
     }
 
     /**
-     * Undoes the latest step that still has an effect.
+     * Undoes what is left of the latest step.
      *
      * @return how the document changed
      */
@@ -77,11 +77,23 @@ public abstract sealed class UndoManager<C> permits TextUndoManager, ListUndoMan
         return revert(redo, undo);
     }
 
-    private C revert(ArrayDeque<Step> from, ArrayDeque<Step> to) {
-        C change = none();
-        while (!isSeen(change) && !from.isEmpty()) {
-            change = revert(from.removeLast());
+    /** Returns a point to which {@link #rollBack} can return. */
+    public final int savepoint() {
+        return store.ownEvents();
+    }
+
+    /** Reverts the edits since a {@link #savepoint}. They become no step, and what could be redone still can. */
+    public final C rollBack(int savepoint) {
+        C change = savepoint < store.ownEvents() ? revert(new Step(savepoint, store.ownEvents())) : none();
+        if (captured >= savepoint) {
+            undo.removeIf(step -> step.from() >= savepoint);
+            captured = store.ownEvents();
         }
+        return change;
+    }
+
+    private C revert(ArrayDeque<Step> from, ArrayDeque<Step> to) {
+        C change = from.isEmpty() ? none() : revert(from.removeLast());
         if (store.ownEvents() > captured) {
             to.addLast(new Step(captured, store.ownEvents()));
             captured = store.ownEvents();
@@ -92,11 +104,6 @@ public abstract sealed class UndoManager<C> permits TextUndoManager, ListUndoMan
     /** Returns the local version of one of the replica's own events. */
     final int event(int number) {
         return store.graph().find(store.graph().agents().find(store.agent()), number);
-    }
-
-    /** Returns whether a reverted step had a visible effect; otherwise the next step is reverted, too. */
-    boolean isSeen(C change) {
-        return store.ownEvents() > captured;
     }
 
     /** Returns an empty change. */

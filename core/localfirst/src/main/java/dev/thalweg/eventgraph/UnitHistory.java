@@ -103,6 +103,23 @@ final class UnitHistory {
         };
     }
 
+    /** Returns the unit of an event that is a deletion. */
+    int deletedBy(int event) {
+        return spans.target(event);
+    }
+
+    /** Returns how many units from one on are neighbours with the same state. There may be more. */
+    int alike(int unit) {
+        spans.toId(unit);
+        return spans.length() - spans.offset;
+    }
+
+    /** Returns how many units before the one at a position are its neighbours with consecutive ids. There may be more. */
+    int consecutiveBefore(int position) {
+        spans.toUnit(SpanTree.EFFECT, position);
+        return spans.offset;
+    }
+
     /**
      * Computes the difference between two versions. Takes time in proportion to the events that only one of them has.
      */
@@ -177,12 +194,7 @@ final class UnitHistory {
         int i = 0;
         while (i < units.size()) {
             int unit = units.get(i);
-            spans.toId(unit);
-            int room = spans.length() - spans.offset;
-            int count = 1;
-            while (count < room && i + count < units.size() && units.get(i + count) == unit + count) {
-                count++;
-            }
+            int count = units.consecutive(i, alike(unit));
             pieces.add(new Piece(unit, count, insert));
             i += count;
         }

@@ -102,9 +102,9 @@ class ListUndoTest {
         exchange();
         undo.undo();
         assertThat(exchange()).isEqualTo("[\"1\", \"two\", \"bob's\", \"b\", \"c\", \"3\", \"d\"]");
+        assertThat(undo.undo()).as("a step without remaining effect").isEmpty();
         undo.undo();
-        assertThat(exchange()).as("a step without remaining effect is skipped")
-                .isEqualTo("[\"two\", \"bob's\", \"b\", \"c\", \"3\", \"d\"]");
+        assertThat(exchange()).isEqualTo("[\"two\", \"bob's\", \"b\", \"c\", \"3\", \"d\"]");
     }
 
     @Test

@@ -185,7 +185,7 @@ class RichTextTest {
     }
 
     @Test
-    void undoSkipsMarksOnDeletedText() throws ProtocolException {
+    void theUndoOfAMarkOnDeletedTextChangesNothing() throws ProtocolException {
         RichText ann = text("ann", "a word");
         RichText bob = copy("bob", ann);
         TextUndoManager undo = new TextUndoManager(ann);
@@ -195,6 +195,7 @@ class RichTextTest {
         bob.delete(2, 4);
         merge(ann, bob);
         shows(ann, "[{'insert':'not a '}]");
+        assertThat(ann.undo(undo).edits()).isEmpty();
         assertThat(ann.undo(undo).toJson()).isEqualTo(JsonValue.parse("[{\"delete\":4}]"));
         assertThat(undo.canUndo()).isFalse();
         ann.redo(undo);

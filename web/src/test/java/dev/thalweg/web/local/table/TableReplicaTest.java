@@ -82,6 +82,7 @@ class TableReplicaTest {
         connectToService();
         b.update("north-levee", "gate", text("ajar"));
         connectToService();
+        assertThat(a.undo(false).changes()).isEmpty();
         TableReplica.Step step = a.undo(false);
         assertThat(step.changes()).singleElement().isInstanceOf(RowChange.InsertRow.class);
         assertThat(a.isPending("spillway", "")).isTrue();
