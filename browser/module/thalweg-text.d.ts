@@ -91,7 +91,10 @@ export class TextUndo {
     readonly canRedo: boolean;
     /** Ends the current step: later edits are undone separately. */
     stopCapturing(): void;
-    /** Undoes the latest step that still has an effect, and returns whether there was one. */
+    /**
+     * Undoes the latest step, and returns whether that had an effect. It has none if other edits have removed or replaced all
+     * that the step did. The step is then dropped, and the next call undoes the one before it.
+     */
     undo(): boolean;
     /** Redoes the step that was undone last, and returns whether the text has changed. */
     redo(): boolean;

@@ -55,10 +55,3 @@ test("a counter-offer that was typed in an editor gives its words, whichever is 
         assert.deepEqual(writer.listed(), []);
     }
 });
-
-test("known failure: a reviewer who withdraws an offer leaves its counter-offer beside the original words", async (t) => {
-    const { writer, reviewer, offer, settle } = await negotiate(t);
-    reviewer.suggestions.decline(offer);
-    await settle();
-    assert.deepEqual(writer.listed(), ["bo +60"]);
-});

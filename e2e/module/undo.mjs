@@ -47,7 +47,10 @@ await shows("Buy milk. Call the bank.");
 assert.deepEqual([votes.value, ada.document.canUndo], [0, false]);
 ada.document.redo();
 await shows("Buy milk.", "Call the bank.");
-assert.throws(() => new UndoRedoStackManager(ada.document).track(votes), { code: "state", message: /undoAll/ });
+const ofVotes = new UndoRedoStackManager(ada.document);
+ofVotes.track(votes);
+votes.increment(5);
+assert.deepEqual([ofVotes.undoOperation().done, votes.value], [1, 1]);
 console.log("handles");
 
 const text = ada.text(0).collaborative();

@@ -10,6 +10,7 @@ import { h, setAttributes } from "../elements/dom.js";
 import { en, type EditorMessages } from "../elements/messages/editor.js";
 import { announce } from "../internal/adapters.js";
 import { suggesters } from "../internal/suggested.js";
+import { UNDO_REFUSED } from "../internal/undo.js";
 import { same, type Unsubscribe } from "../stores/store.js";
 import { SuggestionHighlights } from "../suggestions/tiptap.js";
 import type { SharedString } from "../thalweg-string.js";
@@ -112,6 +113,10 @@ export class EditorElement extends BaseElement implements EditorProperties {
         const { view } = editor;
         const key = [container.id, name];
         this.#running = { editor, toolbar };
+        element.addEventListener(UNDO_REFUSED, (event) => {
+            event.preventDefault();
+            toolbar.report((event as CustomEvent<{ redo: boolean }>).detail.redo ? this.#texts.editorRedoRefused : this.#texts.editorUndoRefused);
+        });
         this.role ??= "group";
         this.render();
         this.replaceChildren(toolbar.element, element);

@@ -15,7 +15,7 @@ import { hash } from "./hash.js";
 import { textClassOf } from "./hooks.js";
 import type { ContentOptions, Policy } from "./safe.js";
 import { hasSuggestionKeys, type Adopted, type Suggester } from "./suggested.js";
-import { UndoSteps } from "./undo.js";
+import { UNDO_REFUSED, UndoSteps } from "./undo.js";
 
 const NAVIGATION = /^(?:Arrow|Page|Home$|End$)/;
 
@@ -359,7 +359,7 @@ export class TextBinding {
             this.#striking = true;
         }
         const origin = undoable ? this : this.#unrecorded;
-        this.#steps.record(undoable ? stored : [], false, () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
+        this.#steps.record(undoable ? stored : [], () => (this.suggester ? this.suggester.write(stored, origin) : this.text.apply(stored, { origin })));
         if (correction.length > 0 && !this.#composition.hasDraft && !this.#hiding) {
             this.#showDelayed();
         }
@@ -401,11 +401,21 @@ export class TextBinding {
     }
 
     undo(): boolean {
-        return this.canUndo && this.#steps.revert(false);
+        return this.canUndo && this.#revert(false);
     }
 
     redo(): boolean {
-        return this.canRedo && this.#steps.revert(true);
+        return this.canRedo && this.#revert(true);
+    }
+
+    #revert(redo: boolean): boolean {
+        const changed = this.#steps.revert(redo);
+        const { dom } = this.editor;
+        const view = (dom as Partial<Element>).ownerDocument?.defaultView;
+        if (!changed && view) {
+            dom.dispatchEvent(new view.CustomEvent(UNDO_REFUSED, { bubbles: true, composed: true, cancelable: true, detail: { redo } }));
+        }
+        return changed;
     }
 
     /** Tells other users of the selection if they cannot derive it. Call it when that changes in an editor with the focus; it only starts a timer. */

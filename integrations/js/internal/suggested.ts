@@ -20,13 +20,13 @@ export interface Translation {
 /** The steps of one editor, which are undone by suggestions. */
 export interface SuggestingUndo {
     /** Adds edits that are about to be applied. */
-    record(stored: readonly Edit[], isDecision?: boolean): void;
+    record(stored: readonly Edit[], decideAgain?: () => Adopted): void;
     /** Follows a change that is no step. */
     follow(edits: readonly Edit[]): void;
     stopCapturing(): void;
     clear(): void;
     canRevert(again: boolean): boolean;
-    /** Undoes, or with `again` redoes, the latest step that still has an effect. Returns whether there was one. */
+    /** Undoes, or with `again` redoes, the latest step, and returns whether that had an effect. Otherwise it drops the step. */
     revert(again: boolean, origin: unknown): boolean;
 }
 
@@ -34,7 +34,8 @@ export interface SuggestingUndo {
 export interface Adopted {
     /** What it changes. */
     readonly edits: readonly Edit[];
-    readonly isDecision: boolean;
+    /** For a decision, returns the same one on the suggestions as they are now. */
+    readonly decideAgain?: () => Adopted;
     write(origin: unknown): void;
 }
 

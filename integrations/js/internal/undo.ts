@@ -4,6 +4,9 @@ import type { CollaborativeText, Edit, TextUndo } from "../thalweg-local.js";
 import type { TextSelection } from "./cursors.js";
 import type { Adopted, Suggester, SuggestingUndo } from "./suggested.js";
 
+/** The event of an editor whose latest step has been removed or replaced by other edits. A listener that tells the user cancels it. */
+export const UNDO_REFUSED = "thalweg-undo-refused";
+
 const UNDO_PAUSE_MILLIS = 500;
 
 interface Editor {
@@ -67,9 +70,9 @@ export class UndoSteps {
     }
 
     /** Adds edits to the present step, and calls `write` to apply them. */
-    record(edits: readonly Edit[], isDecision: boolean, write: () => void): void {
+    record(edits: readonly Edit[], write: () => void, decideAgain?: Adopted["decideAgain"]): void {
         try {
-            this.#history?.record(edits, isDecision);
+            this.#history?.record(edits, decideAgain);
             write();
         } catch (error) {
             // The steps may no longer fit the text.
@@ -82,7 +85,7 @@ export class UndoSteps {
     adopt(step: Adopted | undefined): void {
         this.stopCapturing();
         if (step) {
-            this.record(step.edits, step.isDecision, () => step.write(this.#adopted));
+            this.record(step.edits, () => step.write(this.#adopted), step.decideAgain);
             this.stopCapturing();
             this.#suggester!.revertLatest = (again) => this.revert(again, false);
         }

@@ -4,7 +4,7 @@
 import { NO_ATTRIBUTES, type Span } from "../internal/blocks.js";
 import { consumed, transformEdits } from "../internal/edits.js";
 import { sameJson } from "../internal/json.js";
-import type { SuggestingUndo, Translation } from "../internal/suggested.js";
+import type { Adopted, SuggestingUndo, Translation } from "../internal/suggested.js";
 import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { isStruck, markOfKind } from "./inherited.js";
 import { DELETION, marksOf, valueOf, withChanges, type Mark } from "./tags.js";
@@ -23,7 +23,9 @@ export type Reversal =
 interface Step {
     /** They apply to the text after all later steps have been reverted. */
     edits: Reversal[];
-    readonly isDecision: boolean;
+    /** The suggestions that it has begun or continued. */
+    readonly ids: Set<string>;
+    readonly decideAgain: Adopted["decideAgain"];
 }
 
 const sizeOf = (edit: Reversal) => ("insert" in edit ? edit.insert.length : consumed(edit));
@@ -194,9 +196,13 @@ function follow(steps: readonly Step[], change: readonly Edit[]): void {
     }
 }
 
+const idsIn = (edits: readonly Edit[]): string[] => edits.flatMap((edit) => marksOf("attributes" in edit ? edit.attributes : undefined)).map(({ tag }) => tag.id);
+
 /** How steps are reverted. */
 export interface Reverter {
-    translate(edits: readonly Reversal[], isDecision: boolean): Translation;
+    /** Returns whether the user may still withdraw or change their part of a suggestion. */
+    canChange(id: string): boolean;
+    translate(edits: readonly Edit[], isDecision: boolean): Translation;
     write(stored: readonly Edit[], isDecision: boolean, origin: unknown): void;
 }
 
@@ -207,7 +213,7 @@ export class History implements SuggestingUndo {
 
     constructor(private readonly text: CollaborativeText, private readonly reverter: Reverter) {}
 
-    record(stored: readonly Edit[], isDecision = false): void {
+    record(stored: readonly Edit[], decideAgain?: Adopted["decideAgain"]): void {
         const edits = inverseOf(this.text, stored);
         if (edits.every(isPlain)) {
             return;
@@ -215,11 +221,17 @@ export class History implements SuggestingUndo {
         const last = this.#capturing ? this.#undo.at(-1) : undefined;
         if (last) {
             last.edits = compose(edits, last.edits);
+            idsIn(stored).forEach((id) => last.ids.add(id));
         } else {
-            this.#undo.splice(0, this.#undo.push({ edits, isDecision }) - MAX_STEPS);
+            this.#undo.splice(0, this.#undo.push({ edits, ids: new Set(idsIn(stored)), decideAgain }) - MAX_STEPS);
         }
         this.#redo.length = 0;
         this.#capturing = true;
+        if (last?.edits.every(isPlain)) {
+            // The user has deleted all that they have typed in this step.
+            this.#undo.pop();
+            this.#capturing = false;
+        }
     }
 
     follow(edits: readonly Edit[]): void {
@@ -242,16 +254,29 @@ export class History implements SuggestingUndo {
     revert(again: boolean, origin: unknown): boolean {
         const [from, to] = again ? [this.#redo, this.#undo] : [this.#undo, this.#redo];
         this.#capturing = false;
-        for (let step = from.pop(); step; step = from.pop()) {
-            const { stored, correction } = this.reverter.translate(step.edits, step.isDecision);
-            follow(from, correction);
-            const edits = inverseOf(this.text, stored);
-            if (!edits.every(isPlain)) {
-                to.push({ edits, isDecision: step.isDecision });
-                this.reverter.write(stored, step.isDecision, origin);
-                return true;
-            }
+        const step = from.pop();
+        if (!step) {
+            return false;
         }
-        return false;
+        const { ids, decideAgain } = step;
+        const edits = step.edits.filter((edit) => !("lost" in edit));
+        const isRefused = !decideAgain && (edits.length < step.edits.length || ![...ids].every((id) => this.reverter.canChange(id)));
+        const decision = again ? decideAgain?.() : undefined;
+        // The remaining steps expect the text to have these edits.
+        const { stored, correction } = isRefused || again && decideAgain
+            ? { stored: decision?.edits ?? [], correction: compose(inverseOf(this.text, edits), decision?.edits ?? []) }
+            : this.reverter.translate(edits, decideAgain !== undefined);
+        follow(from, correction);
+        const inverse = inverseOf(this.text, stored);
+        if (inverse.every(isPlain)) {
+            return false;
+        }
+        to.push({ edits: inverse, ids: new Set(idsIn(stored)), decideAgain });
+        if (decision) {
+            decision.write(origin);
+        } else {
+            this.reverter.write(stored, decideAgain !== undefined, origin);
+        }
+        return true;
     }
 }

@@ -11,7 +11,7 @@ import type { CollaborativeText, Edit } from "../thalweg-local.js";
 import type { SharedString } from "../thalweg-string.js";
 import { CounterOffers } from "./counter-offers.js";
 import { extendedOffer, isCounterOffer } from "./countering.js";
-import { decide } from "./decisions.js";
+import { decide, type Decision } from "./decisions.js";
 import { deletedOffer, direct } from "./direct.js";
 import { History } from "./history.js";
 import type { SuggestedFormat, SuggestedNode, Suggestion } from "./listing.js";
@@ -20,7 +20,7 @@ import { identitiesOf, runsOf } from "./shared.js";
 import { isFormattable } from "./tags.js";
 import { startThread, threadOf } from "./threads.js";
 import { translate, translateReversal } from "./translate.js";
-import { requirePending, writeSuggested } from "./writing.js";
+import { requirePending, writeReversal, writeSuggested } from "./writing.js";
 
 export { acceptedOf, baseOf } from "./tags.js";
 export type { Author, SuggestedFormat, SuggestedNode, Suggestion, TextRange };
@@ -173,10 +173,19 @@ export class Suggestions {
         return this.#user !== undefined && (this.canEdit || this.#may("canSuggest"));
     }
 
-    /** Returns whether a suggestion is pending, and the user may decline it: with {@link canEdit}, or as its author. */
+    /**
+     * Returns whether a suggestion is pending, and the user may decline it: with {@link canEdit}, or as its author unless a counter-offer
+     * relies on its deletion.
+     */
     canDecline(id: string): boolean {
         const author = this.#runs.authorOf(id);
-        return author !== undefined && (this.canEdit || this.canSuggest && author === this.#user!.id);
+        return author !== undefined && (this.canEdit || this.canSuggest && author === this.#user!.id && !this.#isCountered(id));
+    }
+
+    /* Without the deletion of this replacement, a counter-offer of another user would add its words to the original ones. */
+    #isCountered(id: string): boolean {
+        const successors = new CounterOffers(this.#runs.around(id)).successors(new Set([id]));
+        return successors.get(id)?.some(({ author }) => author !== this.#user!.id) === true;
     }
 
     /**
@@ -274,7 +283,7 @@ export class Suggestions {
             throw invalid(`the attribute ${JSON.stringify(key)} cannot be suggested`);
         }
         const { id, stored } = translate(this.#text, edits, this.#user!);
-        this.#adopt({ edits: stored, isDecision: false, write: (origin) => this.#container.edit(() => this.#writeSuggested(stored, origin)) });
+        this.#adopt({ edits: stored, write: (origin) => this.#container.edit(() => this.#writeSuggested(stored, origin)) });
         return id;
     }
 
@@ -298,7 +307,7 @@ export class Suggestions {
         return [...found].slice(1);
     }
 
-    /** Declines suggestions, like {@link accept}. Users who may only suggest can decline their own. */
+    /** Declines suggestions, like {@link accept}. Users who may only suggest can decline their own, as {@link canDecline} says. */
     decline(ids: string | readonly string[], options?: DecisionOptions): number {
         return this.#decide(ids, false, options?.alone);
     }
@@ -322,21 +331,38 @@ export class Suggestions {
         if (!this.canEdit && (accept || !this.canSuggest)) {
             throw refused(`this client may not ${accept ? "accept" : "decline"} suggestions, or the document is closed`);
         }
+        const chosen = new Set(ids);
         // A user who may only suggest cannot write the tags of others.
-        const { steps, marks } = decide(this.#text.contents(), new Set(ids), accept, alone || !this.canEdit);
+        const decideNow = () => decide(this.#text.contents(), chosen, accept, alone || !this.canEdit);
+        const decision = decideNow();
+        const { marks } = decision;
         const foreign = this.canEdit ? undefined : marks.find(({ tag }) => tag.author !== this.#user!.id);
         if (foreign) {
             throw refused(`this client may decline only its own suggestions, but ${foreign.tag.id} is by ${foreign.tag.author}`);
         }
+        const countered = this.canEdit ? undefined : ids.find((id) => this.#isCountered(id));
+        if (countered) {
+            throw refused(`this client may not decline ${countered}, because it has a counter-offer`);
+        }
         if (marks.length > 0) {
-            this.#write(steps);
+            this.#adopt(this.#stepOf(decision, decideNow));
         }
         return new Set(marks.filter(({ pending }) => pending).map(({ tag }) => tag.id)).size;
     }
 
-    #write(steps: readonly (readonly Edit[])[]): void {
-        const write = (origin: unknown) => this.#container.edit(() => steps.forEach((edits) => this.#text.apply(edits, { origin })));
-        this.#adopt({ edits: steps.at(-1)!, isDecision: true, write });
+    /* A redo decides again, because the suggestions may have changed since the undo. */
+    #stepOf({ steps }: Decision, decideNow: () => Decision): Adopted {
+        const unwritten = [steps];
+        const passes = () => unwritten.pop() ?? decideNow().steps;
+        return {
+            edits: steps.at(-1)!,
+            decideAgain: () => this.#stepOf(decideNow(), decideNow),
+            write: (origin) => {
+                // This internal option of JsCollaborativeText replaces the edits.
+                const options = { origin, "thalweg.passes": passes };
+                this.#container.edit(() => this.#text.apply([], options));
+            },
+        };
     }
 
     /* The editor that was opened last can undo the step. */
@@ -352,18 +378,18 @@ export class Suggestions {
     /* A user who may decide also takes a decision back directly. */
     #history(): History {
         const text = this.#text;
-        const strikes = (id: string) => this.list().some((each) => each.id === id && each.deleted !== "");
         return new History(text, {
-            translate: (edits, isDecision) => (isDecision && this.canEdit ? { stored: edits.filter((edit) => !("lost" in edit)), correction: [] }
-                : translateReversal(text, edits, this.#user!, this.canEdit, strikes)),
-            write: (stored, isDecision, origin) => {
+            canChange: (id) => this.#runs.authorOf(id) !== undefined && !this.#isCountered(id),
+            translate: (edits, isDecision) => (isDecision && this.canEdit ? { stored: edits, correction: [] }
+                : translateReversal(text, edits, this.#user!, this.canEdit)),
+            write: (stored, isDecision, origin) => this.#container.edit(() => {
                 if (isDecision && this.canEdit) {
                     requirePending(text, stored, origin, ({ pending }) => pending);
                     text.apply(stored, { origin });
                 } else {
-                    this.#writeSuggested(stored, origin);
+                    writeReversal(text, this.#user!.id, stored, origin);
                 }
-            },
+            }),
         });
     }
 

@@ -10,8 +10,7 @@ import type { Attributes, CollaborativeText, Edit } from "../thalweg-local.js";
 import { continuedTag, liftingFormats } from "./continuing.js";
 import { cellsOf, crossingsOf, isBlockMarker } from "./crossings.js";
 import { keepingCell } from "./direct.js";
-import type { Reversal } from "./history.js";
-import { isStruck, markOfKind } from "./inherited.js";
+import { isStruck } from "./inherited.js";
 import {
     declined, DELETION, FORMAT, INSERTION, marksOf, pendingFormats, valueOf, wholeKey, withChanges, withoutTags, type Mark, type Tag,
 } from "./tags.js";
@@ -90,22 +89,12 @@ class Translator implements Translation {
         return this.#correction.slice(0, this.#correction.findLastIndex((edit) => !("retain" in edit) || edit.attributes) + 1);
     }
 
-    insert(span: Span): void {
-        this.insertTagged(this.#tagged(span));
-    }
-
-    #tagged({ insert, attributes }: Span): Span {
-        return { insert, attributes: { ...withoutTags(attributes), [INSERTION]: this.tag } };
+    insert({ insert, attributes }: Span): void {
+        this.insertTagged({ insert, attributes: { ...withoutTags(attributes), [INSERTION]: this.tag } });
     }
 
     insertTagged(span: Span): void {
         this.#inserted.push({ stored: span, correction: { retain: span.insert.length } });
-    }
-
-    /** Inserts something that the edits do not. */
-    add(span: Span): void {
-        const stored = this.#tagged(span);
-        this.#inserted.push({ stored, correction: stored });
     }
 
     /** Leaves out something that the edits insert. */
@@ -227,30 +216,21 @@ function isSuggested(before: Attributes, after: Attributes, author: string): boo
 }
 
 /**
- * Returns what to store for an undo or redo. What is no longer a pending suggestion of the author is reverted by a new one.
+ * Returns what to store for an undo or redo. What is no pending suggestion of the author is reverted by a new one.
  *
  * @param canEdit whether the author may write the tags of others again
- * @param strikes tells whether a suggestion still has struck characters
  */
-export function translateReversal(text: CollaborativeText, edits: readonly Reversal[], author: Author, canEdit: boolean,
-    strikes: (id: string) => boolean): Translation {
+export function translateReversal(text: CollaborativeText, edits: readonly Edit[], author: Author, canEdit: boolean): Translation {
     const translator = new Translator(newTag(author));
     const retagged = (attributes: Attributes = NO_ATTRIBUTES): Attributes => ({
         ...attributes,
         ...Object.fromEntries(marksOf(attributes).map(({ key, tag }) =>
             [key, tag.author === author.id ? { ...attributes[key] as Attributes, name: author.name } : canEdit ? attributes[key]! : null])),
     });
-    // Accepting these would have kept their new words.
-    const removed = new Set(edits.map((edit) => ("wasInserted" in edit ? markOfKind(edit.lost?.attributes, "insertion")?.tag.id : undefined)));
     let position = 0;
     for (const edit of edits) {
         if ("insert" in edit) {
-            if (edit.lost) {
-                // Otherwise a user has deleted or moved these characters, and has not accepted their deletion.
-                if (!edit.wasInserted && !marksOf(edit.lost.attributes).some(({ kind, tag }) => kind === "deletion" && (strikes(tag.id) || removed.has(tag.id)))) {
-                    translator.add(edit.lost);
-                }
-            } else if (has(edit.attributes, "insertion", author.id)) {
+            if (has(edit.attributes, "insertion", author.id)) {
                 translator.insertTagged({ insert: edit.insert, attributes: withChanges({}, retagged(edit.attributes)) });
             } else {
                 translator[isStruck(edit.attributes) ? "omit" : "insert"](edit);

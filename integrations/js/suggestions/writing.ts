@@ -54,6 +54,14 @@ export function requirePending(text: CollaborativeText, edits: readonly Edit[], 
     }
 }
 
+/** Applies an undo or a redo, which must be one batch. The service rejects it if a suggestion of the author is decided meanwhile. */
+export function writeReversal(text: CollaborativeText, author: string, stored: readonly Edit[], origin: unknown): void {
+    const isOwn = ({ tag, pending }: Mark) => pending && tag.author === author;
+    requirePending(text, stored, origin, isOwn);
+    text.apply(stored, { origin });
+    requirePending(text, stored.flatMap((edit) => ("insert" in edit ? { retain: edit.insert.length, attributes: {} } : "delete" in edit ? [] : edit)), origin, isOwn);
+}
+
 /** Applies the translation of suggested edits. */
 export function writeSuggested({ text, author, canEdit, endBatch }: Writer, stored: readonly Edit[], origin: unknown): void {
     // The removal of an own insertion is rejected if that was accepted meanwhile. So it is struck first, in a batch of its own.

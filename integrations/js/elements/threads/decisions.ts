@@ -54,7 +54,7 @@ function decideIn(suggestions: Suggestions, change: () => unknown, changed: () =
     const [suggester, before] = [suggesters.get(suggestions)!, suggestions.list()];
     const history = suggester.editors.size === 0 ? suggester.undoManager() : undefined;
     const record = (step?: Adopted) => {
-        history!.record(step!.edits, true);
+        history!.record(step!.edits, step!.decideAgain);
         step!.write(undefined);
         suggester.revertLatest = (again) => history!.revert(again, undefined);
     };
@@ -72,15 +72,7 @@ function decideIn(suggestions: Suggestions, change: () => unknown, changed: () =
     return {
         decided: without(before, suggestions.list()),
         canUndo,
-        undo() {
-            const [pending, hasReverted] = [suggestions.list(), revert!(false)];
-            const isBack = without(suggestions.list(), pending).length > 0;
-            // An undo skips a step whose words are gone, and reverts an earlier one.
-            if (hasReverted && !isBack) {
-                revert!(true);
-            }
-            return isBack;
-        },
+        undo: () => revert!(false),
         release: suggester.text.on("changed", ({ edits, local }) => {
             history?.follow(edits);
             if (history && local) {

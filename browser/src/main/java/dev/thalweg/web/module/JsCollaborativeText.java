@@ -6,6 +6,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.TextEdit;
 import dev.thalweg.text.TextUndo;
+import dev.thalweg.text.internal.AbstractText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -68,6 +69,25 @@ final class JsCollaborativeText {
 
     @JSExport
     public void apply(JSObject edits, JSObject options) {
+        Origin origin = origin(Js.member(options, "origin"));
+        // Only thalweg/suggestions passes this option, for decisions.
+        JSObject passes = Js.member(options, "thalweg.passes");
+        if (Js.missing(passes)) {
+            text.apply(edits(edits), origin);
+        } else {
+            ((AbstractText) text).applyRepeatable(() -> passes(result(passes)), origin);
+        }
+    }
+
+    private static List<List<TextEdit>> passes(JSObject passes) {
+        List<List<TextEdit>> read = new ArrayList<>();
+        for (int i = 0; i < Js.length(passes); i++) {
+            read.add(edits(Js.element(passes, i)));
+        }
+        return read;
+    }
+
+    private static List<TextEdit> edits(JSObject edits) {
         if (!isArray(edits)) {
             throw new IllegalArgumentException("edits must be an array, was " + Js.shown(edits));
         }
@@ -75,7 +95,7 @@ final class JsCollaborativeText {
         for (int i = 0; i < Js.length(edits); i++) {
             read.add(edit(Js.element(edits, i)));
         }
-        text.apply(read, origin(Js.member(options, "origin")));
+        return read;
     }
 
     private static @Nullable Origin origin(JSObject value) {
@@ -225,6 +245,9 @@ final class JsCollaborativeText {
 
     @JSBody(params = {"event", "origin"}, script = "event['origin'] = origin;")
     private static native void setOrigin(JSObject event, JSObject origin);
+
+    @JSBody(params = "task", script = "return task();")
+    private static native JSObject result(JSObject task);
 
     @JSBody(params = {"listener", "event"}, script = "listener(event);")
     private static native void call(JSObject listener, JSObject event);

@@ -15,7 +15,6 @@ import org.teavm.jso.JSProperty;
 /** The JavaScript class {@code UndoRedoStackManager}: undo and redo of this client's edits. */
 @JSClass(name = "UndoRedoStackManager")
 public final class JsUndo {
-    private final JsContainer document;
     private final UndoRedoStackManager manager;
     private final JsListeners listeners = new JsListeners();
 
@@ -26,9 +25,8 @@ public final class JsUndo {
         if (!(container instanceof JsContainer tracked)) {
             throw new IllegalArgumentException("container must be a Container");
         }
-        document = tracked;
         long steps = Js.missing(limit) ? UndoRedoStackManager.STEPS : Js.whole(limit, "limit");
-        manager = new UndoRedoStackManager(document.container(), (int) Math.min(steps, Integer.MAX_VALUE));
+        manager = new UndoRedoStackManager(tracked.container(), (int) Math.min(steps, Integer.MAX_VALUE));
     }
 
     @JSExport
@@ -82,11 +80,6 @@ public final class JsUndo {
     }
 
     private Subscription tracked(Object structure) {
-        if (structure instanceof JsChannel<?> channel && document.records(channel.object())) {
-            throw new IllegalStateException(
-                    "the document records the edits of " + channel.getId() + " itself: use its undo() and redo(),"
-                            + " which cover all data structures with the option undoAll");
-        }
         Subscription tracked = structure instanceof JsChannel<?> channel ? Structures.track(manager, channel.object())
                 : null;
         if (tracked == null) {
@@ -96,7 +89,7 @@ public final class JsUndo {
         return tracked;
     }
 
-    private static JSObject describe(UndoOutcome outcome) {
+    static JSObject describe(UndoOutcome outcome) {
         List<JsonValue> skipped = new ArrayList<>();
         for (UndoOutcome.Skipped part : outcome.skipped()) {
             skipped.add(Plain.object().put("id", part.channelId()).put("what", part.what())

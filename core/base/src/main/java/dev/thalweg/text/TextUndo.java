@@ -5,8 +5,8 @@ package dev.thalweg.text;
  * are one step, and the last 100 steps are kept. What others have written stays. An undo is an ordinary edit, whose
  * origin is this manager.
  *
- * <p>In a service document whose undo covers all data structures, the steps are those of the document: this manager
- * also undoes edits of other structures, and its steps stay when it is closed.
+ * <p>In a service document with the option {@code undoAll}, the steps are those of the document: this manager also
+ * undoes edits of other structures, and its steps stay when it is closed.
  */
 public interface TextUndo extends AutoCloseable {
     /** Returns whether there is a step to undo. */
@@ -19,7 +19,8 @@ public interface TextUndo extends AutoCloseable {
     void stopCapturing();
 
     /**
-     * Undoes the latest step that still has an effect, and returns whether there was one.
+     * Undoes the latest step, and returns whether that had an effect. It has none if other edits have removed or replaced
+     * all that the step did. The step is then dropped, and the next call undoes the one before it.
      *
      * @throws IllegalStateException if the text is read-only
      */

@@ -14,7 +14,7 @@ final class MatrixTracker extends Tracker<MatrixOperation> {
     @Override
     PendingEdit record(MatrixOperation operation) {
         return operation.reverts() ? new PendingEdit()
-                : new PendingPart(manager.step(), new MatrixPart(operation.revertible()));
+                : new PendingPart(step(), new MatrixPart(operation.revertible()));
     }
 
     private final class MatrixPart extends RevertiblePart<Revertible> {

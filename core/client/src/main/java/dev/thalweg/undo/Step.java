@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** A group of edits that are undone together: a single edit, a transaction, or a run of typing. */
+/** A group of edits that are undone together: a call, a transaction, or a run of typing. */
 final class Step {
     final int transaction;
     final List<Part> parts = new ArrayList<>();
-    /** What the edits of an editor must have in common to join this step, or null if none can. */
+    /** What the edits of an editor or a call must have in common to join this step, or null if none can. */
     @Nullable
     Object group;
     /** Whether the step is a restore of the document. */

@@ -7,14 +7,21 @@ import dev.thalweg.text.internal.DocumentUndo;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Records the edits of a string, and lets its editors use the stacks of the manager. */
+/** Records the edits of a string, in the steps of its editors. These can also use the stacks of the manager. */
 final class StringTracker extends Tracker<StringOperation> implements DocumentUndo {
+    private final boolean shared;
     /* Whether the next operation is an edit with an origin, and its group. */
     private boolean fromEditor;
     private @Nullable Object group;
 
-    StringTracker(UndoRedoStackManager manager, SharedString string) {
+    StringTracker(UndoRedoStackManager manager, SharedString string, boolean shared) {
         super(manager, string);
+        this.shared = shared;
+    }
+
+    @Override
+    public boolean isShared() {
+        return shared;
     }
 
     @Override
@@ -25,7 +32,7 @@ final class StringTracker extends Tracker<StringOperation> implements DocumentUn
         if ((grouped && group == null) || operation.movesAnchor() || currentEdit.context().editorUndoes()) {
             return new PendingEdit();
         }
-        Step step = grouped && group != null ? manager.step(group) : manager.step();
+        Step step = grouped && group != null ? manager.step(group) : step();
         return new PendingPart(step, new StringPart(operation.revertible()));
     }
 

@@ -95,6 +95,12 @@ abstract class Tracker<O> implements OperationObserver<O>, WithdrawalObserver {
         return true;
     }
 
+    /** Returns the step for the operation that is being made. */
+    final Step step() {
+        Object call = currentEdit.call();
+        return call == null || manager.inTransaction() ? manager.step() : manager.step(call);
+    }
+
     /** Adds an operation of a restore to the step of that, before it is applied. */
     @SuppressWarnings("unchecked") // The channel passes its own operations.
     void recordRestore(Object edit) {

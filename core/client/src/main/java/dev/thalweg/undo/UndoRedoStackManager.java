@@ -21,16 +21,17 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Undo and redo for this client's edits of the tracked DDSes. Each edit is a step, and so is each
+ * Undo and redo for this client's edits of the tracked DDSes. Each call that edits is a step, and so is each
  * {@link Container#runTransaction transaction} as a whole. A new step clears the redo stack, unless it
  * is rolled back. An edit that the service rejects leaves the stacks, and so does one whose undo or redo it rejects.
  *
  * <p>Undo affects only this client's edits. It restores the value that would exist without the edit, including
  * concurrent remote writes that were not visible. A value that another client has written since is not changed, and
- * {@link UndoOutcome} reports it as skipped. If another client writes a value while its undo or redo is pending, that
+ * {@link UndoOutcome} reports it as skipped. A step of which all is skipped leaves the stacks. If another client writes a value while its undo or redo is pending, that
  * write stays, unless the redone write was pending itself. Undo and redo are ordinary edits: they apply optimistically, are
  * sent as one batch, and are resubmitted after a reconnect.
  *
@@ -91,10 +92,8 @@ public final class UndoRedoStackManager {
     }
 
     /**
-     * Records this client's edits of a map until the subscription is cancelled.
-     *
-     * @throws IllegalStateException if the map is already tracked, by this or another manager; this applies to all
-     *                               channels
+     * Records this client's edits of a map until the subscription is cancelled. A manager that has recorded them so far,
+     * such as that of the document, no longer does. This applies to all channels.
      */
     public Subscription track(SharedMap map) {
         return tracked(new MapTracker(this, map));
@@ -125,7 +124,7 @@ public final class UndoRedoStackManager {
 
     /** Records this client's edits of a string and of its intervals. */
     public Subscription track(SharedString string) {
-        return tracked(new StringTracker(this, string));
+        return track(string, false);
     }
 
     /**
@@ -134,12 +133,18 @@ public final class UndoRedoStackManager {
      * them records that origin.
      */
     public Subscription trackWithEditors(SharedString string) {
-        StringTracker tracker = new StringTracker(this, string);
-        Subscription observing = string.driver().observe(tracker);
-        string.shareUndo(tracker);
+        return track(string, true);
+    }
+
+    private Subscription track(SharedString string, boolean withEditors) {
+        StringTracker tracker = new StringTracker(this, string, withEditors);
         return tracked(tracker, () -> {
-            observing.cancel();
-            string.shareUndo(null);
+            Subscription observing = string.driver().observe(tracker);
+            string.shareUndo(tracker);
+            return () -> {
+                observing.cancel();
+                string.shareUndo(null);
+            };
         });
     }
 
@@ -165,7 +170,7 @@ public final class UndoRedoStackManager {
      */
     public Subscription track(SharedTree tree) {
         TreeTracker tracker = new TreeTracker(this, tree);
-        return tracked(tracker, tracker.start());
+        return tracked(tracker, tracker::start);
     }
 
     /** Returns whether there is a step to undo. */
@@ -254,7 +259,7 @@ public final class UndoRedoStackManager {
         return container.transaction() != 0;
     }
 
-    /** Returns the step for an edit of an editor: the latest one if that has the same group and nothing was undone. */
+    /** Returns the step for an edit of an editor or a call: the latest one if that has the same group and nothing was undone. */
     Step step(Object group) {
         Step latest = undo.peekLast();
         Step step = latest != null && group.equals(latest.group) && redo.isEmpty() ? latest : step();
@@ -396,16 +401,19 @@ public final class UndoRedoStackManager {
         List<Runnable> back = new ArrayList<>();
         List<Skipped> skipped = new ArrayList<>();
         int stepsBefore = steps;
+        int parts = step.parts.size();
         boolean done = false;
         try {
             container.runTransaction(() -> apply(step, revert, back, skipped));
             done = true;
         } finally {
             applying = null;
-            if (done) {
+            if (done && skipped.size() < parts) {
                 step.undone = revert;
                 step.group = null;
                 to.addLast(step);
+            } else if (done) {
+                step.forget();
             } else {
                 for (int i = back.size() - 1; i >= 0; i--) {
                     back.get(i).run();
@@ -414,7 +422,7 @@ public final class UndoRedoStackManager {
             }
             tell();
         }
-        UndoOutcome outcome = new UndoOutcome(step.parts.size() - skipped.size(), skipped);
+        UndoOutcome outcome = new UndoOutcome(parts - skipped.size(), skipped);
         if (revert && steps != stepsBefore) {
             // A listener has submitted an edit, which clears the redo stack like any new step.
             forget(redo);
@@ -477,17 +485,23 @@ public final class UndoRedoStackManager {
     }
 
     private static <O> Subscription tracked(Tracker<O> tracker) {
-        return tracked(tracker, tracker.channel.driver().observe(tracker));
+        return tracked(tracker, () -> tracker.channel.driver().observe(tracker));
     }
 
-    private static Subscription tracked(Tracker<?> tracker, Subscription subscription) {
+    private static Subscription tracked(Tracker<?> tracker, Supplier<Subscription> start) {
+        if (tracker.currentEdit.recording != null) {
+            tracker.currentEdit.recording.cancel();
+        }
+        Subscription observing = start.get();
         tracker.restores.recordWith(tracker::recordRestore);
-        return () -> {
+        Subscription recording = () -> {
             if (!tracker.closed) {
+                tracker.closed = true;
                 tracker.restores.recordWith(null);
+                observing.cancel();
             }
-            tracker.closed = true;
-            subscription.cancel();
         };
+        tracker.currentEdit.recording = recording;
+        return recording;
     }
 }

@@ -236,7 +236,9 @@ class UndoMixedRandomTest {
                 if (step == null) {
                     return;
                 }
-                to.addLast(step);
+                if (outcome.done() > 0) {
+                    to.addLast(step);
+                }
                 for (Added one : step) {
                     boolean left = outcome.skipped().stream().anyMatch(
                             skipped -> skipped.channelId().equals(sums.id()) && skipped.what().equals(one.what));

@@ -382,7 +382,6 @@ class UndoTest {
         UndoRedoStackManager stack = new UndoRedoStackManager(mine, 2);
         SharedMap map = mine.object("map", SharedMap.TYPE);
         Subscription tracking = stack.track(map);
-        assertThatThrownBy(() -> undo.track(map)).isInstanceOf(IllegalStateException.class);
         for (int i = 0; i < 4; i++) {
             map.set("a", of(i));
         }

@@ -113,6 +113,19 @@ class EditorElementIT {
     }
 
     @Test
+    void saysWhyAnUndoIsImpossible() {
+        open(SHORT);
+        caretBehind("motor");
+        page.keyboard().type("bike");
+        awaitHtml(SHORT.replace("motor", "motorbike"));
+        document.edit(text -> RichTexts.setHtml(text.collaborative(), SHORT));
+        assertThat(text(page)).not().containsText("bike");
+        press("ControlOrMeta+z");
+        assertThat(alert()).containsText("Your last change cannot be undone");
+        assertThat(tool("Undo")).isDisabled();
+    }
+
+    @Test
     void theToolbarFormatsAndShowsWhatIsActive() {
         open(SHORT);
         assertThat(tool("Undo")).isDisabled();
@@ -249,7 +262,7 @@ class EditorElementIT {
 
     @Test
     void theAttributeUploadPostsOnlyToTheOwnOrigin() {
-        browser.expect("the attribute upload must be a URL of|status of 401");
+        browser.expect("the attribute upload must be a URL of|status of 401|ERR_FAILED");
         open(SHORT);
         List<String> posted = new ArrayList<>();
         page.route("**/thalweg/csrf", route -> route.fulfill(new Route.FulfillOptions().setBody("{\"_csrf\":\"7\"}")));
@@ -273,6 +286,10 @@ class EditorElementIT {
         assertThat(alert()).containsText("You are no longer logged in.");
         transfer("paste", "");
         await(html -> html.contains("<img src=\"/pictures/posted.png\">"));
+
+        page.route("**/thalweg/csrf", Route::abort);
+        transfer("paste", "");
+        assertThat(alert()).containsText("There is no connection.");
     }
 
     @Test

@@ -61,7 +61,7 @@ class SuggestionsIT {
     @ParameterizedTest
     @ValueSource(strings = {
         "suggestions", "suggestions-editing", "suggestions-review", "suggestions-keys", "extensions", "undone-cells",
-        "suggestions-countering", "cells",
+        "suggestions-countering", "suggestions-undo", "cells",
         "catching-up", "counter-offers", "imported-text"
     })
     void inNode(String test) throws IOException {

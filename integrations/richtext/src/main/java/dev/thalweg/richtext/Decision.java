@@ -30,28 +30,40 @@ enum Decision {
 
     /** Decides on suggestions in one operation, and returns how many of them were pending. */
     int apply(SharedString text, Set<String> given) {
-        List<TextEdit> contents = text.collaborative().contents();
-        CounterOffers counterOffers = new CounterOffers(contents);
-        // A user who may only suggest cannot write the tags of others.
-        boolean handsOver = this == DECLINE && !(ChannelDriver.host(text) instanceof UserHost host && !host.mayEdit());
-        Set<String> pending = apply(text, contents, this == ACCEPT ? counterOffers.withOffers(given) : given,
-                handsOver ? counterOffers.successors(given) : Map.of());
-        return (int) given.stream().filter(pending::contains).count();
+        return apply(text, given, false);
     }
 
     /** Like {@link #apply(SharedString, Set)}, but without regard to offers and counter-offers. */
     int applyAlone(SharedString text, Set<String> ids) {
-        return apply(text, text.collaborative().contents(), ids, Map.of()).size();
+        return apply(text, ids, true);
     }
 
-    private Set<String> apply(SharedString text, List<TextEdit> contents, Set<String> ids,
-            Map<String, List<JsonObject>> successors) {
+    /* A redo decides again, because the suggestions may have changed since the undo. */
+    private int apply(SharedString text, Set<String> given, boolean alone) {
         if (text.collaborative().readOnly()) {
             throw new IllegalStateException("the text is read-only");
         }
+        Set<String> pending = new HashSet<>();
+        text.repeatableOperation(() -> {
+            List<TextEdit> contents = text.collaborative().contents();
+            if (alone) {
+                return operation(contents, given, Map.of(), pending);
+            }
+            CounterOffers counterOffers = new CounterOffers(contents);
+            // A user who may only suggest cannot write the tags of others.
+            boolean handsOver = this == DECLINE
+                    && !(ChannelDriver.host(text) instanceof UserHost host && !host.mayEdit());
+            return operation(contents, this == ACCEPT ? counterOffers.withOffers(given) : given,
+                    handsOver ? counterOffers.successors(given) : Map.of(), pending);
+        });
+        return (int) given.stream().filter(pending::contains).count();
+    }
+
+    /** @param pending receives the ids of the suggestions that are pending */
+    private List<StringEdit> operation(List<TextEdit> contents, Set<String> ids,
+            Map<String, List<JsonObject>> successors, Set<String> pending) {
         List<StringEdit> operation = new ArrayList<>();
         List<StringEdit> results = new ArrayList<>();
-        Set<String> pending = new HashSet<>();
         Map<String, JsonObject> values = decided(contents, ids, RANDOM.nextInt(2, DecisionChecksum.MODULUS));
         int end = 0;
         for (TextEdit edit : contents) {
@@ -74,8 +86,7 @@ enum Decision {
         }
         // From the end, so that no removal moves a later range.
         operation.addAll(results.reversed());
-        text.groupOperation(operation);
-        return pending;
+        return operation;
     }
 
     /** Returns the value of the key with which a decision names each suggestion. */

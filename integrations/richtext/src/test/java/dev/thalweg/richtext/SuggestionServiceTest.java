@@ -172,6 +172,20 @@ class SuggestionServiceTest {
         assertThat(markdown()).isEqualTo("an [em](/b) by the **lake** here\n");
     }
 
+    @Test
+    void aRedoDecidesOnASuggestionThatWasWithdrawnAndMadeAgain() {
+        suggest();
+        ada.edit(text -> decide(text, true));
+        assertThat(ada.undo()).isTrue();
+        point();
+        assertThat(List.of(bob.undo(), bob.redo())).containsOnly(true);
+        point();
+        assertThat(ada.redo()).isTrue();
+        point();
+        assertThat(markdown()).isEqualTo(REVISED);
+        assertThat(ada.<List<String>>read(SuggestionServiceTest::ids)).isEmpty();
+    }
+
     @ParameterizedTest
     @CsvSource({"true, true", "false, true", "true, false", "false, false"})
     void theUndoOfARestoreLeavesOneVersionOfAReplacement(boolean accepted, boolean decidedAgain) {

@@ -156,6 +156,8 @@ final class UndoSteps {
                 all().forEach(other -> other.disturbed.addAll(entry.edit.touched));
             }
         }
+        // The product drops a step that it has skipped as a whole.
+        matches.forEach(entry -> entry.uncertain |= change.before.entries.equals(after.entries));
         (redo ? done : undone).addAll(matches);
     }
 

@@ -252,7 +252,7 @@ abstract class CollaborativeTextContract {
     }
 
     @Test
-    void undoSkipsStepsWithoutEffect() {
+    void theUndoOfAStepWithoutEffectLeavesTheStepBeforeIt() {
         TextUndo undo = ada.undoManager(List.of(EDITOR));
         apply(ada, new Insert("a"));
         undo.stopCapturing();
@@ -260,8 +260,27 @@ abstract class CollaborativeTextContract {
         exchange();
         apply(ben, new Delete(1));
         exchange();
+        assertThat(List.of(undo.undo(), undo.canRedo())).containsOnly(false);
+        assertThat(plain(ada)).isEqualTo("a");
         assertThat(undo.undo()).isTrue();
         assertThat(ada.length()).isZero();
+    }
+
+    @Test
+    void overtypedCharactersReturnInTheirOrderBesideTheTypingOfOthers() {
+        share(new Insert("<abc"));
+        TextUndo undo = ada.undoManager(List.of(EDITOR));
+        for (int at = 1; at <= 3; at++) {
+            apply(ada, new Retain(at), new Insert("x"), new Delete(1));
+            undo.stopCapturing();
+        }
+        for (String added : List.of("1", "2", "3")) {
+            undo.undo();
+            exchange();
+            apply(ben, new Retain(ben.length()), new Insert(added));
+            exchange();
+        }
+        assertThat(plain(ada)).isEqualTo("<abc123");
     }
 
     @Test

@@ -38,6 +38,12 @@ public abstract class AbstractText implements CollaborativeText {
 
     private record Recorded(List<@Nullable Object> origins, UndoStacks undo) {}
 
+    /** Makes edits, like {@link #write}. */
+    protected interface Writing {
+        @Nullable
+        UndoPart write(boolean revertible);
+    }
+
     /** Creates a text without listeners. */
     protected AbstractText() {}
 
@@ -60,9 +66,15 @@ public abstract class AbstractText implements CollaborativeText {
     /** Runs edits. No code of the application may run before they have ended; it may run afterwards. */
     protected abstract void withoutListeners(Runnable edits);
 
-    /** Returns the undo stack that this text shares with its document, or null if it shares none. */
+    /** Returns the undo stack of the document, or null if none records this text. */
     protected @Nullable DocumentUndo documentUndo() {
         return null;
+    }
+
+    /** Returns that stack if the undo managers of this text use it. */
+    final @Nullable DocumentUndo sharedUndo() {
+        DocumentUndo document = documentUndo();
+        return document != null && document.isShared() ? document : null;
     }
 
     @Override
@@ -79,20 +91,33 @@ public abstract class AbstractText implements CollaborativeText {
     @Override
     public final void apply(List<TextEdit> edits, @Nullable Object origin) {
         List<TextEdit> valid = check(edits);
+        applyWith(origin, revertible -> valid.isEmpty() ? null : write(valid, revertible));
+    }
+
+    /**
+     * Applies consecutive lists of edits as one operation, whose redo asks for them again. Only the text of a service
+     * document can do that.
+     */
+    public void applyRepeatable(Supplier<List<List<TextEdit>>> passes, @Nullable Object origin) {
+        throw new UnsupportedOperationException();
+    }
+
+    /** Makes edits that are one event, and adds them to the undo steps of their origin. */
+    protected final void applyWith(@Nullable Object origin, Writing writing) {
         UndoStacks undo = undoFor(origin);
-        DocumentUndo shared = documentUndo();
-        edit(origin, () -> {
-            if (shared != null && (origin != null || undo != null)) {
-                shared.record(undo == null ? null : undo.group(), () -> write(valid, false));
-                return;
-            }
-            UndoPart part = valid.isEmpty() ? null : write(valid, undo != null);
+        DocumentUndo document = documentUndo();
+        boolean shared = sharedUndo() != null;
+        Runnable write = () -> {
+            UndoPart part = writing.write(undo != null && !shared);
             if (part != null && undo != null && isEdited()) {
                 undo.add(part, null);
             } else if (part != null) {
                 part.discard();
             }
-        });
+        };
+        boolean ofEditor = undo != null || shared && origin != null;
+        edit(origin, document == null || !ofEditor ? write
+                : () -> document.record(undo == null ? null : undo.group(), write));
     }
 
     @Override
@@ -139,7 +164,7 @@ public abstract class AbstractText implements CollaborativeText {
      * @param step consecutive changes with the same object are one step
      */
     protected final void recordStep(Object step, Supplier<UndoPart> part) {
-        if (documentUndo() == null) {
+        if (sharedUndo() == null) {
             recorded.forEach(each -> each.undo().add(part.get(), step));
         }
     }

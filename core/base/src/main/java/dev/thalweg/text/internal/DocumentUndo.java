@@ -2,8 +2,11 @@ package dev.thalweg.text.internal;
 
 import org.jspecify.annotations.Nullable;
 
-/** The undo stack of a whole document. The undo managers of its texts use it in place of their own steps. */
+/** The undo stack of a whole document. */
 public interface DocumentUndo {
+    /** Returns whether the undo managers of the text use this stack in place of their own steps. */
+    boolean isShared();
+
     /**
      * Runs one edit of the text. In a transaction, it always belongs to the step of that.
      *

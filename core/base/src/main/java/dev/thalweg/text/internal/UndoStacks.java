@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The steps of a {@link TextUndo}, unless its text has a {@link DocumentUndo}. */
+/** The steps of a {@link TextUndo}, unless its text shares a {@link DocumentUndo}. */
 final class UndoStacks implements TextUndo {
     private static final int MAX_STEPS = 100;
 
@@ -116,16 +116,16 @@ final class UndoStacks implements TextUndo {
 
     private boolean canRevert(boolean again) {
         forgetRolledBack(true);
-        DocumentUndo shared = text.documentUndo();
+        DocumentUndo shared = text.sharedUndo();
         return shared != null ? !closed && shared.canRevert(again) : !(again ? redo : undo).isEmpty();
     }
 
     private boolean revert(boolean again) {
-        DocumentUndo shared = text.documentUndo();
+        DocumentUndo shared = text.sharedUndo();
         boolean[] done = {false};
         boolean edited = text.edit(this, () -> {
-            capturing = false;
-            while (canRevert(again) && !done[0] && !text.isEdited()) {
+            stopCapturing();
+            if (canRevert(again)) {
                 if (shared != null) {
                     done[0] = shared.revert(again);
                 } else {

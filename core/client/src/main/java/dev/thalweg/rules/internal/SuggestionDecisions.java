@@ -29,7 +29,6 @@ public final class SuggestionDecisions {
     /** Characters that a decision names. */
     private record Named(JsonObject attributes, int length) {}
 
-    private final boolean concurrent;
     private final List<Sequence> strings = new ArrayList<>(1);
     /* For each value of the key, the characters that the batch has given it, by their position. */
     private final Map<JsonObject, Map<Integer, Named>> named = new HashMap<>();
@@ -37,9 +36,7 @@ public final class SuggestionDecisions {
     private final List<JsonObject> restored = new ArrayList<>(0);
     private boolean outdated;
 
-    private SuggestionDecisions(boolean concurrent) {
-        this.concurrent = concurrent;
-    }
+    private SuggestionDecisions() {}
 
     /** Starts to watch a batch that has not been applied, or returns null if it decides on no suggestion. */
     public static @Nullable SuggestionDecisions watch(Replica.Batch batch) {
@@ -47,7 +44,7 @@ public final class SuggestionDecisions {
         for (Replica.Operation operation : batch.operations()) {
             Sequence string = decides(operation.edit()) ? EditedStrings.of(batch.replica(), operation) : null;
             if (string != null) {
-                decisions = decisions == null ? new SuggestionDecisions(batch.concurrent()) : decisions;
+                decisions = decisions == null ? new SuggestionDecisions() : decisions;
                 decisions.strings.add(string);
                 string.inspector = decisions::inspect;
             }
@@ -103,13 +100,10 @@ public final class SuggestionDecisions {
         return false;
     }
 
-    /*
-     * A redo repeats the length and the checksum of the first decision. They do not count if its author has seen all that
-     * has happened since.
-     */
+    /* An undo repeats the length and the checksum of its decision, which do not count then. */
     private boolean hasChanged(JsonObject decided, Map<Integer, Named> byPosition) {
         String id = SuggestionKeys.id(decided);
-        if (!concurrent || restored.stream().anyMatch(written -> SuggestionKeys.hasTag(written, id))) {
+        if (restored.stream().anyMatch(written -> SuggestionKeys.hasTag(written, id))) {
             return false;
         }
         JsonArray given = decided.get("checksum") instanceof JsonArray array && array.size() > 0 ? array : null;

@@ -1,7 +1,13 @@
 package dev.thalweg.dds.internal;
 
-/** Has the {@link EditContext} of one data structure while an edit is made. */
+import dev.thalweg.platform.Subscription;
+import org.jspecify.annotations.Nullable;
+
+/** Has the {@link EditContext} of one data structure while an edit is made, and connects that edit to undo. */
 public final class CurrentEdit {
+    /** That of the undo manager which records the edits. */
+    public @Nullable Subscription recording;
+    private @Nullable Object call;
     private EditContext context = EditContext.ORDINARY;
     /* A count, so that each of several nested calls can tell whether it has grown. */
     private int keptValues;
@@ -22,6 +28,22 @@ public final class CurrentEdit {
             context = previous;
         }
         return keptValues != keptBefore;
+    }
+
+    /** Returns what the operations of the running call have in common, or null if that makes only one. */
+    public @Nullable Object call() {
+        return call;
+    }
+
+    /** Makes edits that are one undo step. They are no transaction, because the size of a batch is limited. */
+    public void inOneStep(Runnable edits) {
+        Object outer = call;
+        call = outer == null ? new Object() : outer;
+        try {
+            edits.run();
+        } finally {
+            call = outer;
+        }
     }
 
     /** Submits one operation in the present context, but with a value of {@link EditContext#undoes}. */

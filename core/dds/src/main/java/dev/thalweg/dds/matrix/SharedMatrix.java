@@ -92,8 +92,8 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
 
     /**
      * Sets a rectangle of cells, row by row. Its last row may be incomplete. Each cell is an operation of its own;
-     * listeners are notified after all of them. If a value is too large to be sent, those before it have been set,
-     * unless the call is in a transaction.
+     * they are one undo step, and listeners are notified after all of them. If a value is too large to be sent, those
+     * before it have been set, unless the call is in a transaction.
      *
      * @param width  the number of its columns
      * @param values null clears a cell
@@ -191,11 +191,11 @@ public final class SharedMatrix extends SharedObject<MatrixOperation, MatrixEven
         return new MatrixOperation(row, col, value, kernel.firstWriterWins());
     }
 
-    /** Runs edits, and notifies listeners afterwards. */
+    /** Runs edits as one undo step, and notifies listeners afterwards. */
     void withoutListeners(Runnable edits) {
         kernel.events.hold();
         try {
-            edits.run();
+            ChannelDriver.currentEdit(this).inOneStep(edits);
         } finally {
             kernel.events.release();
             tell(kernel.events.take());

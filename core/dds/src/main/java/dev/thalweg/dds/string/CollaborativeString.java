@@ -16,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link SharedString} as a collaborative text. */
@@ -92,7 +93,33 @@ final class CollaborativeString extends AbstractText {
 
     @Override
     protected @Nullable UndoPart write(List<TextEdit> edits, boolean revertible) {
+        List<StringEdit> group = group(List.of(edits));
+        if (revertible) {
+            return new Part(string, string.revertibleOperation(group), false);
+        }
+        string.groupOperation(group);
+        return null;
+    }
+
+    @Override
+    public void applyRepeatable(Supplier<List<List<TextEdit>>> passes, @Nullable Object origin) {
+        applyWith(origin, revertible -> {
+            StringOperation operation = string.repeatable(() -> group(passes.get()));
+            if (revertible) {
+                return new Part(string, string.sendRevertible(operation), false);
+            }
+            string.send(operation);
+            return null;
+        });
+    }
+
+    private static List<StringEdit> group(List<List<TextEdit>> passes) {
         List<StringEdit> group = new ArrayList<>();
+        passes.forEach(edits -> add(edits, group));
+        return group;
+    }
+
+    private static void add(List<TextEdit> edits, List<StringEdit> group) {
         int position = 0;
         for (TextEdit edit : edits) {
             switch (edit) {
@@ -107,11 +134,6 @@ final class CollaborativeString extends AbstractText {
                 case TextEdit.Delete delete -> group.add(new StringEdit.Remove(position, position + delete.length()));
             }
         }
-        if (revertible) {
-            return new Part(string, string.revertibleOperation(group), false);
-        }
-        string.groupOperation(group);
-        return null;
     }
 
     private static void insert(int position, String text, JsonObject attributes, List<StringEdit> group) {

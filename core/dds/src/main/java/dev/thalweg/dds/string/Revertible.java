@@ -5,6 +5,7 @@ import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.sequence.internal.Tracked;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,6 +18,12 @@ public final class Revertible {
     @Nullable
     IntervalUndo interval;
     boolean rolledBack;
+    /** The edits of a {@linkplain SharedString#repeatableOperation repeatable operation}, if this is one. */
+    @Nullable
+    Supplier<List<StringEdit>> repeat;
+    /** The same if this is the undo of one. */
+    @Nullable
+    Supplier<List<StringEdit>> redo;
     private final Undoable undoable;
 
     Revertible(SharedString string) {
@@ -45,6 +52,7 @@ public final class Revertible {
     public void discard() {
         edits.forEach(Tracked::release);
         edits.clear();
+        redo = null;
         if (interval != null) {
             interval.release();
             interval = null;

@@ -17,6 +17,7 @@ import dev.thalweg.text.CollaborativeText;
 import dev.thalweg.text.internal.DocumentUndo;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +86,7 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         return collaborative;
     }
 
-    /** Sets the stack that the undo managers of {@link #collaborative} use, or null for their own. It is not API. */
+    /** Sets the stack of the document that records this string, or null. It is not API. */
     public void shareUndo(@Nullable DocumentUndo undo) {
         documentUndo = undo;
     }
@@ -163,8 +164,8 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
     }
 
     /**
-     * Inserts text behind a range and then removes the range. As in Fluid, these are two operations; listeners are
-     * notified after both.
+     * Inserts text behind a range and then removes the range. As in Fluid, these are two operations. They are
+     * one undo step, and listeners are notified after both.
      */
     public void replaceText(int start, int end, String text, JsonObject properties) {
         requireRange(start, end, getLength());
@@ -174,11 +175,11 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
         });
     }
 
-    /** Runs edits, and notifies listeners afterwards. */
+    /** Runs edits as one undo step, and notifies listeners afterwards. */
     void withoutListeners(Runnable edits) {
         kernel.events.hold();
         try {
-            edits.run();
+            ChannelDriver.currentEdit(this).inOneStep(edits);
         } finally {
             kernel.events.release();
             tell(kernel.events.end(true));
@@ -243,7 +244,24 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
 
     /** The same as {@link #groupOperation}, and returns the means to revert it. */
     public Revertible revertibleOperation(List<StringEdit> edits) {
-        StringOperation operation = group(edits);
+        return sendRevertible(group(edits));
+    }
+
+    /**
+     * The same as {@link #groupOperation}, but a redo asks for the edits again, because they depend on what the string has
+     * then. It is not API.
+     */
+    public void repeatableOperation(Supplier<List<StringEdit>> edits) {
+        send(repeatable(edits));
+    }
+
+    StringOperation repeatable(Supplier<List<StringEdit>> edits) {
+        StringOperation operation = group(edits.get());
+        operation.repeat = edits;
+        return operation;
+    }
+
+    Revertible sendRevertible(StringOperation operation) {
         Revertible revertible = operation.revertible();
         send(operation);
         return revertible;
@@ -342,10 +360,15 @@ public final class SharedString extends SharedObject<StringOperation, StringEven
 
     @Nullable
     Revertible revert(Revertible revertible) {
+        if (revertible.redo != null) {
+            StringOperation again = repeatable(revertible.redo);
+            return again.edits.isEmpty() ? null : sendRevertible(again);
+        }
         IntervalUndo interval = revertible.interval;
         StringOperation operation = operation(new ArrayList<>(),
                 interval == null ? null : interval.inverse(kernel.intervals(), getLength()));
         Revertible redo = operation.revertible();
+        redo.redo = revertible.repeat;
         operation.reverts = revertible;
         kernel.revert(revertible.edits, operation);
         boolean empty = operation.edits.isEmpty() && operation.interval == null;

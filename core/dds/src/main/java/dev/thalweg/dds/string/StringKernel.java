@@ -35,7 +35,9 @@ import dev.thalweg.json.ProtocolException;
 import dev.thalweg.storage.SummaryNode;
 import dev.thalweg.text.internal.AuthorNames;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -351,6 +353,8 @@ final class StringKernel
         return new SequenceWithdrawal<>(this, events) {
             /* What reverts the pending edits of intervals, newest first. */
             private final List<IntervalUndo> undos = new ArrayList<>();
+            /* The redo of a suggestion needs its undo. Otherwise it would suggest accepted words once more. */
+            private final Set<JsonValue> suggestions = new HashSet<>();
 
             @Override
             protected List<StringEvent> setAside(StringOperation operation) {
@@ -370,6 +374,7 @@ final class StringKernel
                         undos.get(i).skip(lost);
                     }
                 }
+                suggestions.addAll(operation.namedSuggestions());
                 discarding(operation.stamps);
                 super.discard(operation);
             }
@@ -380,6 +385,11 @@ final class StringKernel
                 for (int i = 0; edit != null && i < removed.size(); i++) {
                     IntervalEdit lost = removed.get(i).interval;
                     if (lost != null && lost.kind() == IntervalEdit.Kind.ADD && lost.id().equals(edit.id())) {
+                        return null;
+                    }
+                }
+                for (JsonValue named : operation.namedSuggestions()) {
+                    if (suggestions.contains(named)) {
                         return null;
                     }
                 }

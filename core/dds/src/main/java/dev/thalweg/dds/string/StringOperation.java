@@ -5,7 +5,10 @@ import dev.thalweg.dds.sequence.internal.SequenceEdit;
 import dev.thalweg.dds.sequence.internal.Stamp;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
+import dev.thalweg.text.internal.SuggestionKeys;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An operation on a {@link SharedString}: edits of its content, or one edit of an interval. */
@@ -36,6 +39,9 @@ public final class StringOperation implements ChannelOperation {
     /** What it undoes or redoes. */
     @Nullable
     Revertible reverts;
+    /** See {@link SharedString#repeatableOperation}. */
+    @Nullable
+    Supplier<List<StringEdit>> repeat;
 
     StringOperation(List<SequenceEdit> edits, @Nullable IntervalEdit interval) {
         this.edits = edits;
@@ -73,6 +79,18 @@ public final class StringOperation implements ChannelOperation {
                 && interval.label().startsWith("part:");
     }
 
+    /** Returns the values with which it names suggestions, for the service to check that these are unchanged. */
+    List<JsonValue> namedSuggestions() {
+        List<JsonValue> named = new ArrayList<>();
+        for (SequenceEdit edit : edits) {
+            if (edit instanceof SequenceEdit.Annotate annotate
+                    && annotate.values().get(SuggestionKeys.DECIDED) instanceof JsonObject value) {
+                named.add(value);
+            }
+        }
+        return named;
+    }
+
     /**
      * Returns the means to revert this operation. For undo managers, which must call it first during
      * {@link dev.thalweg.dds.OperationObserver#making}.
@@ -85,6 +103,7 @@ public final class StringOperation implements ChannelOperation {
                 throw new IllegalStateException("only a local operation can be recorded, before it is applied");
             }
             revertible = new Revertible(string);
+            revertible.repeat = repeat;
         }
         return revertible;
     }
