@@ -17,6 +17,7 @@ import dev.thalweg.replication.Topics;
 import dev.thalweg.replication.data.DataOptions;
 import dev.thalweg.replication.data.DataType;
 import dev.thalweg.replication.data.DistributedData;
+import dev.thalweg.replication.eventsourcing.EntityKind;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
@@ -35,6 +36,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.net.ServerSocketFactory;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -60,11 +62,11 @@ public final class ReplicaNode implements AutoCloseable {
             TcpOptions.DEFAULT.queueBytes(), TcpOptions.DEFAULT.silenceMillis(), TcpOptions.DEFAULT.retryMillis(),
             1_000);
     private static final String ENTITY = "entity:";
-    private static final int MAX_ENTITY_ID = Topics.MAX_NAME - ENTITY.length();
     /* For how long close() waits for the journal and other nodes. */
     private static final double CLOSE_MILLIS = 5_000;
     /* When it is logged that a new entity still waits for other nodes. */
     private static final double HINT_MILLIS = 5_000;
+    private static final int STREAMS_PER_PAGE = 1000;
 
     private final JvmPlatform platform;
     private final Platform strict;
@@ -77,6 +79,8 @@ public final class ReplicaNode implements AutoCloseable {
     /* What is open, and the callbacks of what is being opened, by name. Used on the node's thread only. */
     private final Map<String, Part<?>> parts = new HashMap<>();
     private final Map<String, Outcome<?>> opening = new HashMap<>();
+    private final Map<String, Kind<?, ?, ?>> kinds = new HashMap<>();
+    private final CompletableFuture<Boolean> wasEmpty = new CompletableFuture<>();
     private final CheckedEntities checked = new CheckedEntities();
     private final CompletableFuture<@Nullable Void> closed = new CompletableFuture<>();
     private volatile boolean closing;
@@ -96,6 +100,28 @@ public final class ReplicaNode implements AutoCloseable {
         self = messenger.self();
         topics = new Topics(messenger);
         log = new ReplicaNodeLog(self, strict.timers());
+        findOwnStream("");
+    }
+
+    /* The name of each stream ends with that of its node. */
+    private void findOwnStream(String after) {
+        journal.streams("", after, STREAMS_PER_PAGE, new Outcome<>() {
+            @Override
+            public void succeeded(List<String> names) {
+                boolean found = names.stream().anyMatch(name -> name.endsWith(":" + self));
+                if (found || names.size() < STREAMS_PER_PAGE) {
+                    wasEmpty.complete(!found);
+                } else {
+                    findOwnStream(names.getLast());
+                }
+            }
+
+            /* Only a kind without a log asks, and to join is always safe. */
+            @Override
+            public void failed(Failure failure) {
+                wasEmpty.complete(true);
+            }
+        });
     }
 
     /**
@@ -246,7 +272,7 @@ public final class ReplicaNode implements AutoCloseable {
                 opened -> DistributedData.open(new DistributedData.Parameters(topics.topic("data"), membership,
                         strict.timers(), strict.ids(), all, journal, key -> true, DataOptions.DEFAULT, log::report),
                         opened),
-                data -> {
+                (DistributedData data) -> {
                     Part<DistributedData> part = new Part<>(name, data, data::flush, data::close);
                     var unused = data.subscribe((key, event) -> part.changed());
                     return part;
@@ -254,52 +280,157 @@ public final class ReplicaNode implements AutoCloseable {
     }
 
     /**
-     * Opens an event-sourced entity. When this node opens it for the first time, this takes until all other nodes have
-     * opened it, too.
+     * Declares a kind of event-sourced entities: those whose ids start with a prefix. Declare it on all nodes. They then open
+     * and close the entities by themselves, and a new id needs no other node.
      *
-     * <p>After a restart, its commands wait until the other nodes have answered, but at most until 1.3 seconds after
-     * the opening. They do not wait again if the entity is closed and opened, unless its journal has changed or 100,000
-     * other entities were closed meanwhile.
+     * <p>If the node has started with an empty folder, this takes until all other nodes have declared the kind, and this one
+     * has their events. Otherwise it takes at most 1.3 seconds longer than reading the folder.
+     *
+     * @param prefix    such as {@code cart-}
+     * @param behaviour the same on all nodes
+     * @return fails with an {@link IllegalStateException} if another kind or an open entity could have the same ids
+     */
+    public <C, E, S> CompletableFuture<Shared<EntityKind<C, E, S>>> entities(String prefix,
+            EventSourced<C, E, S> behaviour) {
+        var with = new EntityKind.Parameters(prefix, topics, membership, strict.timers(), strict.ids(), journal,
+                EntityOptions.DEFAULT, log::report);
+        String name = "the kind " + prefix + " of node " + self;
+        hintLater(name);
+        return open(name, opened -> {
+            requireNoOverlap(prefix);
+            Kind<C, E, S> kind = new Kind<>(behaviour, new CompletableFuture<>());
+            kinds.put(prefix, kind);
+            var unused = wasEmpty.thenAccept(joins -> EntityKind.open(behaviour, with, joins, new Outcome<>() {
+                @Override
+                public void succeeded(EntityKind<C, E, S> entities) {
+                    opened.succeeded(entities);
+                    kind.opened.complete(entities);
+                }
+
+                @Override
+                public void failed(Failure failure) {
+                    kinds.remove(prefix);
+                    opened.failed(failure);
+                    kind.opened.completeExceptionally(new ServiceException(failure));
+                }
+            }));
+        }, (EntityKind<C, E, S> kind) -> {
+            Part<EntityKind<C, E, S>> part = new Part<>(name, kind, kind::flush, () -> {
+                kinds.remove(prefix);
+                kind.close();
+            });
+            var unused = kind.subscribe(new EntityKind.Listener() {
+                @Override
+                public void stored() {
+                    part.changed();
+                }
+
+                @Override
+                public void closed(Failure reason) {
+                    part.end(reason);
+                }
+            });
+            return part;
+        });
+    }
+
+    private void requireNoOverlap(String prefix) {
+        for (String other : kinds.keySet()) {
+            if (other.startsWith(prefix) || prefix.startsWith(other)) {
+                throw new IllegalStateException("the kinds " + other + " and " + prefix + " could have the same ids");
+            }
+        }
+        Stream.concat(parts.keySet().stream(), opening.keySet().stream())
+                .filter(name -> name.startsWith("entity " + prefix)).findAny().ifPresent(name -> {
+                    throw new IllegalStateException(name + " is open, so declare the kind " + prefix + " before it");
+                });
+    }
+
+    /**
+     * Opens an event-sourced entity. If its id belongs to a {@linkplain #entities kind}, this only keeps it open until the
+     * result is closed.
+     *
+     * <p>Any other entity exchanges events only while it is open. When this node opens it for the first time, this takes
+     * until all other nodes have opened it, too. After a restart, its commands wait until the other nodes have answered, but
+     * at most until 1.3 seconds after the opening. They do not wait again if the entity is closed and opened, unless its
+     * journal has changed or 100,000 other entities were closed meanwhile.
      *
      * @param id        the same on all nodes, 1 to 248 bytes in UTF-8
-     * @param behaviour the same on all nodes
+     * @param behaviour the same on all nodes, and of the same class as that of its kind
      * @return fails with an {@link IllegalStateException} if it is open already, and with a {@link ServiceException} if
      *         its events cannot be read
      */
     public <C, E, S> CompletableFuture<Shared<ReplicatedEntity<C, E, S>>> entity(String id,
             EventSourced<C, E, S> behaviour) {
         int length = Utf8.encode(id).length;
-        if (length == 0 || length > MAX_ENTITY_ID) {
-            throw new IllegalArgumentException("the id of an entity must have 1 to " + MAX_ENTITY_ID
+        if (length == 0 || length > EntityKind.MAX_ID) {
+            throw new IllegalArgumentException("the id of an entity must have 1 to " + EntityKind.MAX_ID
                     + " bytes, this one has " + length);
         }
         String name = "entity " + id + " of node " + self;
+        hintLater(name);
+        return open(name, opened -> hold(id, behaviour, opened), (EntityKind.Held<C, E, S> held) -> {
+            ReplicatedEntity<C, E, S> entity = held.entity();
+            List<Subscription> subscriptions = new ArrayList<>(List.of(held.subscription()));
+            Part<ReplicatedEntity<C, E, S>> part = new Part<>(name, entity, entity::flush,
+                    () -> subscriptions.forEach(Subscription::cancel));
+            subscriptions.add(entity.subscribe(new ReplicatedEntity.Listener<>() {
+                @Override
+                public void changed(S state) {
+                    part.changed();
+                }
+
+                @Override
+                public void closed(Failure reason) {
+                    part.end(closing ? null : reason);
+                }
+            }));
+            return part;
+        });
+    }
+
+    private <C, E, S> void hold(String id, EventSourced<C, E, S> behaviour, Outcome<EntityKind.Held<C, E, S>> opened) {
+        for (Map.Entry<String, Kind<?, ?, ?>> kind : kinds.entrySet()) {
+            if (id.startsWith(kind.getKey())) {
+                kind.getValue().as(behaviour).hold(id, opened);
+                return;
+            }
+        }
+        ReplicatedEntity.open(behaviour, new ReplicatedEntity.Parameters(id, topics.topic(ENTITY + id), membership,
+                strict.timers(), strict.ids(), journal, EntityOptions.DEFAULT, log::report), checked,
+                Outcome.then(opened, entity -> opened.succeeded(new EntityKind.Held<>(entity, entity::close))));
+    }
+
+    /** A kind that is open or being opened. */
+    private record Kind<C, E, S>(EventSourced<C, E, S> behaviour, CompletableFuture<EntityKind<C, E, S>> opened) {
+        @SuppressWarnings("unchecked") // behaviours of one class have the same types
+        <D, F, T> Kind<D, F, T> as(EventSourced<D, F, T> other) {
+            if (other.getClass() != behaviour.getClass()) {
+                throw new IllegalArgumentException("the entity belongs to a kind with the behaviour "
+                        + behaviour.getClass().getName() + ", not " + other.getClass().getName());
+            }
+            return (Kind<D, F, T>) this;
+        }
+
+        void hold(String id, Outcome<EntityKind.Held<C, E, S>> outcome) {
+            var unused = opened.thenAccept(kind -> kind.hold(id, outcome)).exceptionally(error -> {
+                Throwable cause = Objects.requireNonNullElse(error.getCause(), error);
+                outcome.failed(Failure.permanent(0, String.valueOf(cause.getMessage())));
+                return null;
+            });
+        }
+    }
+
+    private void hintLater(String name) {
         strict.timers().schedule(HINT_MILLIS, () -> {
             if (opening.containsKey(name)) {
                 LOG.log(System.Logger.Level.INFO, "{0} waits until all other nodes have opened it, too", name);
             }
         });
-        return open(name, opened -> ReplicatedEntity.open(behaviour, new ReplicatedEntity.Parameters(id,
-                topics.topic(ENTITY + id), membership, strict.timers(), strict.ids(), journal, EntityOptions.DEFAULT,
-                log::report), checked, opened), entity -> {
-                    Part<ReplicatedEntity<C, E, S>> part = new Part<>(name, entity, entity::flush, entity::close);
-                    var unused = entity.subscribe(new ReplicatedEntity.Listener<>() {
-                        @Override
-                        public void changed(S state) {
-                            part.changed();
-                        }
-
-                        @Override
-                        public void closed(Failure reason) {
-                            part.end(reason);
-                        }
-                    });
-                    return part;
-                });
     }
 
-    private <T> CompletableFuture<Shared<T>> open(String name, Consumer<Outcome<T>> opener,
-            Function<T, Part<T>> sharing) {
+    private <V, T> CompletableFuture<Shared<T>> open(String name, Consumer<Outcome<V>> opener,
+            Function<V, Part<T>> sharing) {
         requireOpen();
         return platform.ask(outcome -> {
             requireOpen();
@@ -310,7 +441,7 @@ public final class ReplicaNode implements AutoCloseable {
             try {
                 opener.accept(new Outcome<>() {
                     @Override
-                    public void succeeded(T value) {
+                    public void succeeded(V value) {
                         Part<T> part = sharing.apply(value);
                         if (opening.remove(name, outcome)) {
                             parts.put(name, part);
@@ -379,7 +510,7 @@ public final class ReplicaNode implements AutoCloseable {
         platform.close();
     }
 
-    /** The store or an entity. */
+    /** The store, a kind or an entity. */
     private final class Part<T> extends Shared<T> {
         private final Consumer<Outcome<@Nullable Void>> flushing;
         private final Runnable closer;

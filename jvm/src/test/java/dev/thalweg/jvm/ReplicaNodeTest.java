@@ -242,6 +242,34 @@ class ReplicaNodeTest {
 
     @Tag("slow")
     @Test
+    void entitiesOfAKindOpenWhileOtherNodesAreDown() {
+        nodes.remove("weir");
+        ReplicaNode river = open("river");
+        var declaring = river.entities("tally-", new Count());
+        var early = river.entity("tally-1", new Count());
+        try (ReplicaNode mill = open("mill")) {
+            mill.entities("tally-", new Count()).join();
+            declaring.join();
+        }
+        assertThat(early.join().<Integer>ask((entity, answer) -> entity.command(5, answer)).join()).isEqualTo(5);
+        early.join().close();
+        assertThat(declaring.join().<Integer>ask((kind, answer) -> kind.command("tally-1", 2, answer)).join())
+                .isEqualTo(7);
+        assertFails(river.entities("tally", new Count()), IllegalStateException.class,
+                "the kinds tally- and tally could have the same ids");
+        // A folder with data needs no other node for a new kind.
+        river.close();
+        river = open("river");
+        assertThat(river.entities("other-", new Count())).succeedsWithin(LIMIT);
+        river.entities("tally-", new Count()).join();
+
+        var there = open("mill").entities("tally-", new Count()).join();
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(
+                there.<Integer>ask((kind, answer) -> kind.state("tally-1", answer)).join()).isEqualTo(7));
+    }
+
+    @Tag("slow")
+    @Test
     void closingCompletesEverythingPending() {
         ReplicaNode river = open("river");
         Shared<DistributedData> store = store(river);

@@ -35,6 +35,11 @@ public final class Subscribers<L> {
         };
     }
 
+    /** Returns whether there are no listeners. */
+    public boolean isEmpty() {
+        return all.isEmpty();
+    }
+
     /**
      * Adds a call for each current listener to a queue.
      *

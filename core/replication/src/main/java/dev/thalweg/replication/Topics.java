@@ -17,6 +17,14 @@ public final class Topics {
 
     private final Messenger carrier;
     private final Map<String, Subscribers<Messenger.Listener>> byName = new HashMap<>();
+    private final Subscribers<TopicListener> forOthers = new Subscribers<>();
+
+    /** Receives the messages of many topics. */
+    @FunctionalInterface
+    public interface TopicListener {
+        /** Called for each message. */
+        void received(String topic, String node, byte[] message);
+    }
 
     /**
      * Creates topics.
@@ -27,6 +35,11 @@ public final class Topics {
         this.carrier = carrier;
         // The subscription is never cancelled: it lasts as long as the carrier.
         Subscription unused = carrier.listen(this::received);
+    }
+
+    /** Returns the name of this node. */
+    public String self() {
+        return carrier.self();
     }
 
     /**
@@ -40,7 +53,6 @@ public final class Topics {
             throw new IllegalArgumentException(
                     "a topic name must have 1 to " + MAX_NAME + " bytes, " + name + " has " + encoded.length);
         }
-        Subscribers<Messenger.Listener> listeners = byName.computeIfAbsent(name, any -> new Subscribers<>());
         return new Messenger() {
             @Override
             public String self() {
@@ -58,9 +70,21 @@ public final class Topics {
 
             @Override
             public Subscription listen(Listener listener) {
-                return listeners.add(listener);
+                Subscribers<Messenger.Listener> listeners = byName.computeIfAbsent(name, any -> new Subscribers<>());
+                Subscription subscription = listeners.add(listener);
+                return () -> {
+                    subscription.cancel();
+                    if (listeners.isEmpty()) {
+                        byName.remove(name, listeners);
+                    }
+                };
             }
         };
+    }
+
+    /** Adds a listener for all topics that have no listener of their own. */
+    public Subscription listenToOthers(TopicListener listener) {
+        return forOthers.add(listener);
     }
 
     private void received(String node, byte[] message) {
@@ -70,14 +94,16 @@ public final class Topics {
         }
         byte[] name = new byte[length];
         System.arraycopy(message, 1, name, 0, length);
-        Subscribers<Messenger.Listener> listeners = byName.get(Utf8.decode(name));
-        if (listeners == null) {
-            return;
-        }
+        String topic = Utf8.decode(name);
+        Subscribers<Messenger.Listener> listeners = byName.get(topic);
         byte[] rest = new byte[message.length - 1 - length];
         System.arraycopy(message, 1 + length, rest, 0, rest.length);
         Queue<Runnable> calls = new ArrayDeque<>();
-        listeners.queue(calls, listener -> listener.received(node, rest));
+        if (listeners == null) {
+            forOthers.queue(calls, listener -> listener.received(topic, node, rest));
+        } else {
+            listeners.queue(calls, listener -> listener.received(node, rest));
+        }
         Subscribers.run(calls);
     }
 }

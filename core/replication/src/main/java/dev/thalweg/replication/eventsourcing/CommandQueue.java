@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
 /** Runs commands one after another. Each caller receives exactly one result, also when the queue is closed. */
 final class CommandQueue {
     private final ArrayDeque<Command<?>> waiting = new ArrayDeque<>();
+    private final ArrayDeque<Command<?>> urgent = new ArrayDeque<>();
     private @Nullable Command<?> running;
+    private boolean held;
     private boolean starting;
     private @Nullable Failure closed;
 
@@ -65,6 +67,30 @@ final class CommandQueue {
         next();
     }
 
+    /** Runs a task before the waiting commands, also while they are held. */
+    <T extends @Nullable Object> void addFirst(Consumer<Outcome<T>> task, Outcome<T> caller) {
+        if (closed != null) {
+            caller.failed(closed);
+            return;
+        }
+        urgent.add(new Command<>(task, caller));
+        next();
+    }
+
+    /** Sets whether commands wait. */
+    void hold(boolean holds) {
+        held = holds;
+        next();
+    }
+
+    boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
+    boolean isHeld() {
+        return held;
+    }
+
     /** Returns whether a command has started and has no result yet. */
     boolean isRunning() {
         return running != null;
@@ -87,7 +113,9 @@ final class CommandQueue {
             return;
         }
         closed = reason;
-        List<Command<?>> all = new ArrayList<>(waiting);
+        List<Command<?>> all = new ArrayList<>(urgent);
+        all.addAll(waiting);
+        urgent.clear();
         waiting.clear();
         Command<?> first = running;
         if (first != null) {
@@ -103,8 +131,8 @@ final class CommandQueue {
         starting = true;
         ThrowableCollector errors = new ThrowableCollector();
         try {
-            while (running == null && closed == null && !waiting.isEmpty()) {
-                Command<?> command = waiting.remove();
+            while (running == null && closed == null && (!urgent.isEmpty() || !held && !waiting.isEmpty())) {
+                Command<?> command = urgent.isEmpty() ? waiting.remove() : urgent.remove();
                 running = command;
                 errors.execute(command, Command::start);
             }

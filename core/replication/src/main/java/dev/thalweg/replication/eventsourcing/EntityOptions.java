@@ -7,7 +7,8 @@ package dev.thalweg.replication.eventsourcing;
  * @param messageBytes  the approximate maximum size of a message with events, at least 256; events are never split
  * @param maxWaiting    the maximum number of events with missing dependencies. Further ones are dropped, reported and
  *                      requested again later
- * @param snapshotEvery the number of journal records after which a snapshot replaces them
+ * @param snapshotEvery the number of journal records after which a snapshot is written, and of recent events that stay in
+ *                      memory
  * @param maxDrift      how many milliseconds an event's timestamp may be ahead of this node's clock; later ones are
  *                      rejected
  */

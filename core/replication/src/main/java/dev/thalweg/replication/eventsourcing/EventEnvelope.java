@@ -30,13 +30,19 @@ public record EventEnvelope<E>(Dot dot, VersionVector seen, Stamp stamp, E event
         return !seen.contains(other.dot) && !other.seen.contains(dot) && !dot.equals(other.dot);
     }
 
-    /** {@code {"counter":…,"seen":{…},"stamp":[…],"event":…}}; the stamp names the replica. */
-    JsonObject toJson(EventSourced<?, E, ?> entity) {
-        return JsonObject.builder().put("counter", dot.counter()).put("seen", seen.toJson())
-                .put("stamp", stamp.toJson()).put("event", entity.writeEvent(event)).build();
+    /** Returns the same metadata with another form of the event. */
+    <F> EventEnvelope<F> with(F other) {
+        return new EventEnvelope<>(dot, seen, stamp, other);
     }
 
-    static <E> EventEnvelope<E> read(JsonValue json, EventSourced<?, E, ?> entity) throws ProtocolException {
+    /** {@code {"counter":…,"seen":{…},"stamp":[…],"event":…}}; the stamp names the replica. */
+    static JsonObject write(EventEnvelope<JsonValue> encoded) {
+        return JsonObject.builder().put("counter", encoded.dot.counter()).put("seen", encoded.seen.toJson())
+                .put("stamp", encoded.stamp.toJson()).put("event", encoded.event).build();
+    }
+
+    /** Decodes the metadata, and leaves the event encoded. */
+    static EventEnvelope<JsonValue> read(JsonValue json) throws ProtocolException {
         JsonObject object = JsonCasts.object(json, "event");
         Stamp stamp = Stamp.read(object.require("stamp"), "stamp");
         Dot dot = new Dot(stamp.replica(), object.integer("counter", 1, Integer.MAX_VALUE));
@@ -45,6 +51,6 @@ public record EventEnvelope<E>(Dot dot, VersionVector seen, Stamp stamp, E event
             throw new ProtocolException("event " + dot.counter() + " of its replica has seen "
                     + seen.get(dot.replica()) + " of them");
         }
-        return new EventEnvelope<>(dot, seen, stamp, entity.readEvent(object.require("event")));
+        return new EventEnvelope<>(dot, seen, stamp, object.require("event"));
     }
 }

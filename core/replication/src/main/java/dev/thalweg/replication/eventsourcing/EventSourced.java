@@ -24,12 +24,23 @@ public interface EventSourced<C, E, S> {
      */
     List<E> handle(S state, C command);
 
-    /** Returns the state after an event. The event may have been created on another node in another state. */
+    /**
+     * Returns the state after an event. The event may have been created on another node in another state. If this throws for
+     * the event of a command, the command fails. If it throws later, the entity closes.
+     */
     S apply(S state, E event);
 
     /** Returns the resolver for concurrent events. */
     default Resolver<S, E> resolver() {
         return Resolver.inOrder();
+    }
+
+    /**
+     * Returns whether compaction deletes the events that all nodes have, which it does not by default. The events of a node
+     * that was restored from an older backup can then no longer be merged.
+     */
+    default boolean deletesEvents() {
+        return false;
     }
 
     /** Encodes an event for the journal and for other nodes. */

@@ -4,11 +4,16 @@ import dev.thalweg.crdt.Stamp;
 import dev.thalweg.crdt.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history of events, divided into groups of concurrent events, and the resulting state. Events are added in an order
- * that is consistent with causality.
+ * The recent events of an entity, divided into groups of concurrent events, and the resulting state. Earlier events are
+ * folded into the state at which the history starts. Events are added in an order that is consistent with causality.
  *
  * @param <E> the type of events
  * @param <S> the type of states
@@ -19,151 +24,263 @@ final class History<E, S> {
      * of which it does not know every event, and all later groups are merged into that one: their events know all of
      * the group, so they and the new event cannot know of each other.
      *
-     * States are computed lazily, starting with the first changed group.
+     * States are computed lazily, from the last cached one before the first change. The gaps between cached states grow
+     * with their distance from the end, so that going back costs at most half as much again.
      */
+    private static final int MAX_STATES = 64;
+
     private final EventSourced<?, E, S> entity;
-    private final Resolver<S, E> resolver;
-    private final List<Group<E, S>> groups = new ArrayList<>();
+    private final Supplier<Resolution<S, E>> resolutions;
+    private final List<HistoryEntry<E>> entries = new ArrayList<>();
+    private final List<Group<S, E>> groups = new ArrayList<>();
+    /* The state before the entry with an index, and always that at 0. */
+    private final TreeMap<Integer, S> states = new TreeMap<>();
+    private @Nullable S current;
+    private VersionVector folded;
     private VersionVector seen;
-    private S base;
     private int resolved;
+    /* What the resolver has thrown for an added event. Events are still replicated, but there is no state. */
+    private @Nullable RuntimeException unresolvable;
 
-    private static final class Group<E, S> {
-        final VersionVector before;
-        final List<EventEnvelope<E>> events = new ArrayList<>();
-        @Nullable
-        S after;
+    private record Group<S, E>(VersionVector before, int start, Resolution<S, E> resolution) {}
 
-        Group(VersionVector before) {
-            this.before = before;
-        }
-    }
+    /**
+     * The state after the first events.
+     *
+     * @param known the events that it includes
+     * @param after the version before the first record that it does not include
+     */
+    record Prefix<S>(S state, VersionVector known, int after) {}
 
     /**
      * Creates a history that starts with a state.
      *
-     * @param seen all events that the state includes
+     * @param known all events that the state includes
      */
-    History(EventSourced<?, E, S> entity, S base, VersionVector seen) {
+    History(EventSourced<?, E, S> entity, S start, VersionVector known) {
         this.entity = entity;
-        this.resolver = entity.resolver();
-        this.base = base;
-        this.seen = seen;
+        Resolver<S, E> resolver = entity.resolver();
+        resolutions = resolver instanceof IncrementalResolver<S, E> incremental ? incremental.resolutions()
+                : () -> new Resolution.Whole<>(resolver);
+        states.put(0, start);
+        folded = known;
+        seen = known;
     }
 
-    /** Returns all events, including those of the base state. */
+    /** Returns all events, including the folded ones. */
     VersionVector seen() {
         return seen;
     }
 
-    /** Returns the events that the base state includes. */
-    VersionVector baseSeen() {
-        return groups.isEmpty() ? seen : groups.get(0).before;
+    /** Returns the events that the start includes. A new event can be added only if it depends on all of them. */
+    VersionVector folded() {
+        return folded;
     }
 
-    S base() {
-        return base;
+    /** Returns the number of events that are not folded. */
+    int size() {
+        return entries.size();
     }
 
-    /** Returns the number of calls to the resolver. */
+    /** Returns how often a group of several events was resolved. */
     int resolved() {
         return resolved;
     }
 
-    void add(EventEnvelope<E> event) {
+    /** Returns the state after an event that depends on all others, or throws what adding the event would cause. */
+    S trial(S state, EventEnvelope<E> event) {
+        resolutions.get().add(new HistoryEntry<>(event, 0));
+        return entity.apply(state, event.event());
+    }
+
+    /**
+     * Adds an event that depends on all folded events, or that was in the history when they were folded.
+     *
+     * @param record the version of its record in the journal
+     */
+    void add(EventEnvelope<E> event, int record) {
         int first = groups.size();
-        boolean all = event.seen().covers(seen);
-        while (!all && first > 0) {
+        for (VersionVector before = seen; first > 0 && !event.seen().covers(before);) {
             first--;
-            all = event.seen().covers(groups.get(first).before);
-        }
-        if (!all) {
-            throw new IllegalArgumentException("the event was created without knowledge of the base state");
+            before = groups.get(first).before;
         }
         if (first == groups.size()) {
-            groups.add(new Group<>(seen));
+            if (current != null) {
+                cache(entries.size(), current);
+            }
+            groups.add(new Group<>(seen, entries.size(), resolutions.get()));
         }
-        Group<E, S> group = groups.get(first);
-        for (int i = first + 1; i < groups.size(); i++) {
-            group.events.addAll(groups.get(i).events);
+        Group<S, E> group = groups.get(first);
+        int end = endOf(first);
+        if (end < entries.size()) {
+            groups.subList(first + 1, groups.size()).clear();
+            states.tailMap(end, true).clear();
+            entries.subList(end, entries.size()).forEach(entry -> resolve(group, entry));
         }
-        groups.subList(first + 1, groups.size()).clear();
-        group.after = null;
-        int place = group.events.size();
-        while (place > 0 && group.events.get(place - 1).stamp().compareTo(event.stamp()) > 0) {
-            place--;
-        }
-        group.events.add(place, event);
+        HistoryEntry<E> entry = new HistoryEntry<>(event, record);
+        entries.add(indexOf(group, event.stamp()), entry);
+        resolve(group, entry);
+        current = null;
         seen = seen.with(event.dot());
     }
 
-    /** Returns the state after all events. */
-    S state() {
-        int from = groups.size();
-        while (from > 0 && groups.get(from - 1).after == null) {
-            from--;
+    private void resolve(Group<S, E> group, HistoryEntry<E> entry) {
+        try {
+            states.tailMap(indexOf(group, group.resolution.add(entry)), false).clear();
+        } catch (RuntimeException e) {
+            unresolvable = e;
         }
-        S state = after(from);
-        for (Group<E, S> group : groups.subList(from, groups.size())) {
-            if (group.events.size() == 1) {
-                state = entity.apply(state, group.events.get(0).event());
+    }
+
+    /* Returns the index of the first entry of the last group whose timestamp is not earlier. */
+    private int indexOf(Group<S, E> last, Stamp stamp) {
+        return search(last.start, entries.size(), index -> entries.get(index).stamp().compareTo(stamp) >= 0);
+    }
+
+    private static int search(int from, int to, IntPredicate isReached) {
+        int low = from;
+        int high = to;
+        while (low < high) {
+            int middle = (low + high) >>> 1;
+            if (isReached.test(middle)) {
+                high = middle;
             } else {
-                resolved++;
-                for (E event : resolver.resolve(state, List.copyOf(group.events))) {
-                    state = entity.apply(state, event);
-                }
+                low = middle + 1;
             }
-            group.after = state;
+        }
+        return low;
+    }
+
+    private int groupOf(int index) {
+        return search(0, groups.size(), group -> groups.get(group).start > index) - 1;
+    }
+
+    private int endOf(int group) {
+        return group + 1 < groups.size() ? groups.get(group + 1).start : entries.size();
+    }
+
+    /** Returns the state after all events. Throws what the entity's methods throw. */
+    S state() {
+        S state = current == null ? stateBefore(entries.size()) : current;
+        current = state;
+        return state;
+    }
+
+    private S stateBefore(int end) {
+        if (unresolvable != null) {
+            throw unresolvable;
+        }
+        Map.Entry<Integer, S> cached = Objects.requireNonNull(states.floorEntry(end));
+        int index = cached.getKey();
+        S state = cached.getValue();
+        int group = groupOf(index);
+        while (index < end) {
+            HistoryEntry<E> entry = entries.get(index++);
+            if (entry.applied) {
+                state = entity.apply(state, entry.envelope.event());
+            }
+            if (index == endOf(group)) {
+                state = close(groups.get(group++), index, state);
+            }
+            if (index < entries.size()) {
+                cache(index, state);
+            }
         }
         return state;
     }
 
-    private S after(int count) {
-        S known = count == 0 ? base : groups.get(count - 1).after;
-        return known == null ? base : known;
-    }
-
-    /**
-     * Returns the events after the base state, in the order in which they are applied unless the resolver changes it.
-     */
-    List<EventEnvelope<E>> events() {
-        List<EventEnvelope<E>> all = new ArrayList<>();
-        for (Group<E, S> group : groups) {
-            all.addAll(group.events);
+    private S close(Group<S, E> group, int end, S before) {
+        resolved += end - group.start > 1 ? 1 : 0;
+        S state = before;
+        for (E event : group.resolution.closing(before, entries.subList(group.start, end))) {
+            state = entity.apply(state, event);
         }
-        return all;
+        return state;
     }
 
-    /** Returns whether a node with this base state can add all events that it lacks. */
+    private void cache(int index, S state) {
+        states.put(index, state);
+        if (states.size() > MAX_STATES) {
+            int last = states.lastKey();
+            states.keySet().removeIf(each -> each % Math.max(1, Integer.highestOneBit(last - each) / 2) != 0);
+        }
+    }
+
+    /** Returns the events that are not folded, in the order in which they are applied unless the resolver changes it. */
+    List<EventEnvelope<E>> events() {
+        return entries.stream().map(entry -> entry.envelope).toList();
+    }
+
+    /** Returns whether a node with this base state can add the recent events that it lacks. */
     boolean follows(VersionVector otherBase) {
-        for (EventEnvelope<E> event : events()) {
-            if (!otherBase.contains(event.dot()) && !event.seen().covers(otherBase)) {
-                return false;
+        return entries.stream()
+                .allMatch(entry -> otherBase.contains(entry.envelope.dot()) || entry.envelope.seen().covers(otherBase));
+    }
+
+    /** Returns the events on which all records after a version depend. */
+    VersionVector commonPast(int after) {
+        VersionVector common = seen;
+        for (HistoryEntry<E> entry : entries) {
+            if (entry.record > after && !entry.envelope.seen().covers(common)) {
+                common = common.meet(entry.envelope.seen());
             }
         }
-        return true;
+        return common;
+    }
+
+    /** Returns the version before the first record that a node with these events lacks, or 0 if it lacks a folded one. */
+    int lastRecordIn(VersionVector has, int version) {
+        if (!has.covers(folded)) {
+            return 0;
+        }
+        int last = version;
+        for (HistoryEntry<E> entry : entries) {
+            last = has.contains(entry.envelope.dot()) ? last : Math.min(last, entry.record - 1);
+        }
+        return last;
     }
 
     /**
-     * Merges the first groups into the base state, as far as all nodes have their events. No future event can join
-     * them.
+     * Returns the longest prefix that has only certain events, or null if that is empty.
      *
-     * @param known the events that all nodes have
-     * @return the latest timestamp in these groups, or null if there are none
+     * @param wholeGroups whether all other events must depend on the whole prefix, even if the resolver does not need that
+     * @param version     the version of the last record
      */
     @Nullable
-    Stamp mergeStable(VersionVector known) {
-        state();
-        Stamp latest = null;
+    Prefix<S> prefix(VersionVector limit, boolean wholeGroups, int version) {
         int count = 0;
-        while (count < groups.size()
-                && known.covers(count + 1 < groups.size() ? groups.get(count + 1).before : seen)) {
-            List<EventEnvelope<E>> events = groups.get(count).events;
-            latest = events.get(events.size() - 1).stamp();
+        while (count < entries.size() && limit.contains(entries.get(count).envelope.dot())) {
             count++;
         }
-        base = after(count);
-        groups.subList(0, count).clear();
-        return latest;
+        if (count < entries.size() && (wholeGroups || !groups.get(0).resolution.isDivisible())) {
+            count = groups.get(groupOf(count)).start;
+        }
+        if (count == 0 || !limit.covers(folded)) {
+            return null;
+        }
+        VersionVector known = folded;
+        for (HistoryEntry<E> entry : entries.subList(0, count)) {
+            known = known.with(entry.envelope.dot());
+        }
+        return new Prefix<>(stateBefore(count), known, lastRecordIn(known, version));
+    }
+
+    /** Replaces the events of a prefix by its state. */
+    void fold(Prefix<S> prefix) {
+        List<HistoryEntry<E>> before = List.copyOf(entries);
+        S state = current;
+        entries.clear();
+        groups.clear();
+        states.clear();
+        states.put(0, prefix.state);
+        current = null;
+        folded = prefix.known;
+        seen = folded;
+        for (HistoryEntry<E> entry : before) {
+            if (!folded.contains(entry.envelope.dot())) {
+                add(entry.envelope, entry.record);
+            }
+        }
+        current = state;
     }
 }

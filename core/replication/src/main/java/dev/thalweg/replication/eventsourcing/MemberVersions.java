@@ -11,10 +11,10 @@ import java.util.Map;
 
 /** The durable events that the other members have reported in their status messages. */
 /*
- * No future event can be concurrent with an event that all members are known to have. So the history merges such events
- * into its base state and removes them. This requires that every new event is created with knowledge of all nodes' base
- * states. A node with its complete journal has that knowledge. A node without a journal requests the base states of all
- * members before it creates its first event, and every member that has responded waits for it from then on.
+ * No future event can be concurrent with an event that all members are known to have, so such events can be deleted. This
+ * requires that every new event is created with knowledge of all nodes' base states. A node with its complete journal has
+ * that knowledge. A node without a journal requests the base states of all members before it creates its first event, and
+ * every member that has responded waits for it from then on.
  */
 final class MemberVersions {
     private final Membership membership;

@@ -1,9 +1,6 @@
 package dev.thalweg.replication.eventsourcing;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 
@@ -12,7 +9,8 @@ import java.util.function.Function;
  *
  * <p>A history is divided into groups: every event of a later group was created with knowledge of all earlier groups,
  * and no group can be divided further in this way. Nodes with the same events have the same groups. The resolver is
- * called for each group of more than one event, and again when an event is added to the group.
+ * called for each group of more than one event, and again when an event is added to the group. A group does not end while
+ * the events of several nodes overlap in time. The resolvers of this interface process only what an added event changes.
  *
  * @param <S> the type of states
  * @param <E> the type of events
@@ -30,13 +28,7 @@ public interface Resolver<S, E> {
 
     /** Returns a resolver that applies all events in the order of their timestamps. */
     static <S, E> Resolver<S, E> inOrder() {
-        return (before, group) -> {
-            List<E> events = new ArrayList<>(group.size());
-            for (EventEnvelope<E> each : group) {
-                events.add(each.event());
-            }
-            return events;
-        };
+        return new IncrementalResolver<S, E>(Resolution.InOrder::new);
     }
 
     /**
@@ -45,25 +37,7 @@ public interface Resolver<S, E> {
      * @param subject returns the subject of an event; events with different subjects do not conflict
      */
     static <S, E> Resolver<S, E> lastWriterWins(Function<E, String> subject) {
-        return (before, group) -> {
-            List<E> events = new ArrayList<>();
-            for (List<EventEnvelope<E>> later = new ArrayList<>(group); !later.isEmpty();) {
-                EventEnvelope<E> each = later.remove(0);
-                if (!loses(each, later, subject)) {
-                    events.add(each.event());
-                }
-            }
-            return events;
-        };
-    }
-
-    private static <E> boolean loses(EventEnvelope<E> one, List<EventEnvelope<E>> later, Function<E, String> subject) {
-        for (EventEnvelope<E> each : later) {
-            if (each.concurrentWith(one) && subject.apply(each.event()).equals(subject.apply(one.event()))) {
-                return true;
-            }
-        }
-        return false;
+        return new IncrementalResolver<S, E>(() -> new Resolution.LastWriterWins<>(subject));
     }
 
     /**
@@ -73,31 +47,6 @@ public interface Resolver<S, E> {
      * @param merge   merges two events, the one with the earlier timestamp first
      */
     static <S, E> Resolver<S, E> merging(Function<E, String> subject, BinaryOperator<E> merge) {
-        return (before, group) -> {
-            List<E> events = new ArrayList<>();
-            Map<String, E> merged = new LinkedHashMap<>();
-            for (int i = 0; i < group.size(); i++) {
-                E event = group.get(i).event();
-                String about = subject.apply(event);
-                if (superseded(i, group, subject)) {
-                    events.add(event);
-                } else {
-                    E sofar = merged.get(about);
-                    merged.put(about, sofar == null ? event : merge.apply(sofar, event));
-                }
-            }
-            events.addAll(merged.values());
-            return events;
-        };
-    }
-
-    private static <E> boolean superseded(int index, List<EventEnvelope<E>> group, Function<E, String> subject) {
-        EventEnvelope<E> one = group.get(index);
-        for (EventEnvelope<E> each : group.subList(index + 1, group.size())) {
-            if (each.seen().contains(one.dot()) && subject.apply(each.event()).equals(subject.apply(one.event()))) {
-                return true;
-            }
-        }
-        return false;
+        return new IncrementalResolver<S, E>(() -> new Resolution.Merging<>(subject, merge));
     }
 }

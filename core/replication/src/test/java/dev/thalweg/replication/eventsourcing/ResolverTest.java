@@ -3,7 +3,6 @@ package dev.thalweg.replication.eventsourcing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.thalweg.crdt.Dot;
@@ -78,7 +77,7 @@ class ResolverTest {
         History<String, String> history = new History<>(new Texts(resolver), "", NONE);
         String state = "";
         for (EventEnvelope<String> event : events) {
-            history.add(event);
+            history.add(event, 0);
             state = history.state();
         }
         return state;
@@ -109,27 +108,28 @@ class ResolverTest {
     @Test
     void callsTheResolverForGroupsOnly() {
         History<String, String> history = new History<>(new Texts(Resolver.inOrder()), "", NONE);
-        history.add(A1);
-        history.add(A2);
+        history.add(A1, 1);
+        history.add(A2, 2);
         assertEquals("x:1 x:3 ", history.state());
         assertEquals(0, history.resolved());
-        history.add(B1);
+        history.add(B1, 3);
         assertEquals("x:1 x:2 x:3 ", history.state());
         assertEquals(1, history.resolved());
     }
 
     @Test
-    void mergesStableEventsIntoTheBase() {
+    void aStablePrefixHasWholeGroups() {
         History<String, String> history = new History<>(new Texts(Resolver.inOrder()), "", NONE);
-        List.of(A1, A2, B1, C1).forEach(history::add);
-        history.mergeStable(NONE.with(A2.dot()).with(B1.dot()));
-        assertEquals(4, history.events().size());
-        history.add(B2);
-        history.mergeStable(B2.seen());
+        List<EventEnvelope<String>> events = List.of(A1, A2, B1, C1, B2);
+        events.forEach(event -> history.add(event, events.indexOf(event) + 1));
+        VersionVector some = NONE.with(A1.dot()).with(B1.dot());
+        assertNull(history.prefix(some, true, 5));
+        assertEquals(new History.Prefix<>("x:1 x:2 ", some, 1), history.prefix(some, false, 5));
+        History.Prefix<String> stable = history.prefix(B2.seen(), true, 5);
+        assertEquals(new History.Prefix<>("x:1 x:2 x:3 y:4 ", B2.seen(), 4), stable);
+        history.fold(stable);
         assertEquals(List.of(B2), history.events());
-        assertEquals("x:1 x:2 x:3 y:4 ", history.base());
         assertEquals("x:1 x:2 x:3 y:4 x:9 ", history.state());
-        assertThrows(IllegalArgumentException.class, () -> history.add(event("d", NONE, 9, "x:0")));
     }
 
     @Test

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.thalweg.bytes.Utf8;
+import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonNumber;
@@ -21,6 +22,7 @@ import dev.thalweg.replication.Membership;
 import dev.thalweg.replication.MemoryJournal;
 import dev.thalweg.replication.Messenger;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
+import dev.thalweg.replication.eventsourcing.EventEnvelope;
 import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
 import dev.thalweg.testkit.Rng;
@@ -110,7 +112,7 @@ class ReplicatedEntityTest {
     }
 
     @Test
-    void countsOnBothNodesAndTruncatesAcknowledgedEvents() {
+    void countsOnBothNodesAndKeepsOldEventsOnlyOnDisk() {
         MemoryJournal disk = new MemoryJournal();
         RecordedOutcome<ReplicatedEntity<Integer, Integer, Integer>> a = open("a", disk);
         network.run(1000);
@@ -131,7 +133,17 @@ class ReplicatedEntityTest {
             network.run(300);
         }
         assertEquals(32, b.get().state());
-        assertTrue(a.get().recent().size() < 10, "what all have is forgotten");
+        assertTrue(a.get().recent().size() < 10, "old events leave the memory");
+        List<Integer> events = new ArrayList<>();
+        for (VersionVector read = a.get().deleted(); !read.equals(a.get().seen());) {
+            RecordedOutcome<List<EventEnvelope<Integer>>> batch = new RecordedOutcome<>();
+            a.get().events(read, batch);
+            for (EventEnvelope<Integer> event : batch.get()) {
+                events.add(event.event());
+                read = read.with(event.dot());
+            }
+        }
+        assertEquals(22, events.size());
         RecordedOutcome<ReplicatedEntity<Integer, Integer, Integer>> again = open("a", disk);
         assertEquals(32, again.get().state());
         network.run(1000);

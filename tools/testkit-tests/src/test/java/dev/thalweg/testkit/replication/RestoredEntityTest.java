@@ -2,16 +2,13 @@ package dev.thalweg.testkit.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.json.CompactJson;
-import dev.thalweg.json.JsonCasts;
-import dev.thalweg.json.JsonValue;
-import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Membership;
 import dev.thalweg.replication.eventsourcing.EntityOptions;
-import dev.thalweg.replication.eventsourcing.EventSourced;
 import dev.thalweg.replication.eventsourcing.ReplicatedEntity;
 import dev.thalweg.replication.eventsourcing.internal.CheckedEntities;
 import dev.thalweg.testkit.Rng;
@@ -27,49 +24,13 @@ import org.junit.jupiter.api.Test;
 class RestoredEntityTest {
     private static final List<String> NODES = List.of("a", "b", "c");
 
-    private record Text() implements EventSourced<String, String, String> {
-        @Override
-        public String initial() {
-            return "";
-        }
-
-        @Override
-        public List<String> handle(String state, String command) {
-            return List.of(command);
-        }
-
-        @Override
-        public String apply(String state, String event) {
-            return state + event;
-        }
-
-        @Override
-        public JsonValue writeEvent(String event) {
-            return JsonValue.of(event);
-        }
-
-        @Override
-        public String readEvent(JsonValue json) throws ProtocolException {
-            return JsonCasts.string(json, "text");
-        }
-
-        @Override
-        public JsonValue writeState(String state) {
-            return writeEvent(state);
-        }
-
-        @Override
-        public String readState(JsonValue json) throws ProtocolException {
-            return readEvent(json);
-        }
-    }
-
     private final Map<String, ReplicatedEntity<String, String, String>> nodes = new HashMap<>();
     private final Map<String, String> closed = new HashMap<>();
     private SimulatedNetwork network = new SimulatedNetwork(new Rng(1), new SimulatedNetwork.Faults(5, 0, 0));
     private List<String> compacting = List.of();
     private final Map<String, CheckedEntities> checked = new HashMap<>();
     private RecordingJournal disk;
+    private boolean deletes = true;
 
     private void start(String... compactingNodes) {
         compacting = List.of(compactingNodes);
@@ -93,8 +54,10 @@ class RestoredEntityTest {
         SimulatedNetwork.Node node = network.start(name);
         closed.remove(name);
         EntityOptions options = new EntityOptions(100, 100_000, 100, compacting.contains(name) ? 2 : 100_000, 60_000);
-        ReplicatedEntity.open(new Text(), new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
-                node, journal.journal(), options, (from, what) -> {}), checked.get(name),
+        ReplicatedEntity.open(new TextEntity(deletes),
+                new ReplicatedEntity.Parameters("text", node, Membership.of(NODES), node,
+                        node, journal.journal(), options, (from, what) -> {}),
+                checked.get(name),
                 Outcome.then(Outcome.ignored(), entity -> {
                     nodes.put(name, entity);
                     entity.subscribe(new ReplicatedEntity.Listener<>() {
@@ -187,15 +150,22 @@ class RestoredEntityTest {
     }
 
     @Test
-    void aBackupFromBeforeACompactionConfirmsNothing() {
+    void aBackupFromBeforeADeletionContinuesFromTheStateOfTheOthers() {
         start("a", "b");
         open("c", outdatedBackup());
-        assertThat(write("c", "x").requireFailure().message()).contains("an empty journal");
-        assertThat(closed).containsOnlyKeys("c");
+        assertThat(write("c", "x").get()).isEqualTo("12345x");
+        assertThat(nodes.get("c").deleted()).isNotEqualTo(VersionVector.EMPTY);
+        assertAllHave("12345x");
+    }
 
-        open("c", new RecordingJournal());
-        assertAllHave("12345");
-        write("c", "x");
+    @Test
+    void keptEventsAreMergedWithThoseOfAnyBackup() {
+        deletes = false;
+        start("a", "b", "c");
+        RecordingJournal backup = outdatedBackup();
+        network.cut(Set.of("c"));
+        open("c", backup);
+        assertThat(write("c", "x").get()).isEqualTo("1x");
         assertAllHave("12345x");
     }
 
@@ -283,15 +253,12 @@ class RestoredEntityTest {
     }
 
     @Test
-    void aCheckThatHasNotEndedOrHasFailedIsRepeated() {
+    void aCheckThatHasNotEndedIsRepeated() {
         start("a", "b");
         RecordingJournal backup = outdatedBackup();
         open("c", backup);
-        for (int i = 0; i < 2; i++) {
-            reopen(backup);
-            assertThat(write("c", "x").requireFailure().message()).contains("an empty journal");
-            network.run(2000);
-        }
+        reopen(backup);
+        assertThat(write("c", "x").get()).isEqualTo("12345x");
     }
 
     @Test
@@ -311,6 +278,7 @@ class RestoredEntityTest {
     void afterRandomRestoresTheOpenNodesAgree() {
         for (int seed = 0; seed < 120; seed++) {
             Rng rng = new Rng(seed);
+            deletes = seed % 3 == 0;
             network = new SimulatedNetwork(rng, new SimulatedNetwork.Faults(40, 10, 10));
             start(NODES.stream().filter(name -> rng.below(3) == 0).toArray(String[]::new));
             List<RecordingJournal> backups = new ArrayList<>();
@@ -336,7 +304,7 @@ class RestoredEntityTest {
             List<String> states = NODES.stream().filter(name -> !closed.containsKey(name))
                     .map(name -> nodes.get(name).state()).distinct().toList();
             assertThat(states).as("seed %d", seed).hasSize(1);
-            if (closed.isEmpty() || compacting.isEmpty()) {
+            if (closed.isEmpty() || compacting.isEmpty() || !deletes) {
                 assertThat(closed).as("seed %d", seed).isEmpty();
                 assertThat(states.getFirst()).as("seed %d", seed).contains(confirmed);
             }

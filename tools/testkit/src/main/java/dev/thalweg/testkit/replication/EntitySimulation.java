@@ -80,7 +80,7 @@ public final class EntitySimulation {
     private static final List<Kind> KINDS = List.of(Kind.values());
 
     /** The entity: pages that can be overwritten. */
-    private record Book(int kind) implements EventSourced<Written, Written, Pages> {
+    private record Book(int kind, boolean deletesEvents) implements EventSourced<Written, Written, Pages> {
         @Override
         public Pages initial() {
             return new Pages(Map.of(), List.of());
@@ -176,13 +176,16 @@ public final class EntitySimulation {
             running = true;
             commands = 0;
             opened = new RecordedOutcome<>();
-            ReplicatedEntity.open(new Book(played.resolver), new ReplicatedEntity.Parameters("book", node,
-                    () -> Collections.unmodifiableSet(names), node, node, way,
-                    new EntityOptions(200, 600, 5000, snapshotEvery, 10_000), (from, what) -> {
-                        if (!what.equals("it is not a member")) {
-                            throw new IllegalStateException(name + " rejected a message of " + from + ": " + what);
-                        }
-                    }), opened);
+            ReplicatedEntity.open(new Book(played.resolver, played.seed % 2 == 0),
+                    new ReplicatedEntity.Parameters("book", node,
+                            () -> Collections.unmodifiableSet(names), node, node, way,
+                            new EntityOptions(200, 600, 5000, snapshotEvery, 10_000), (from, what) -> {
+                                if (!what.equals("it is not a member")) {
+                                    throw new IllegalStateException(
+                                            name + " rejected a message of " + from + ": " + what);
+                                }
+                            }),
+                    opened);
         }
 
         private void turn(SimulatedNetwork.Node node, DelayedJournal way) {
