@@ -6,21 +6,54 @@ import dev.thalweg.json.JsonNumber;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A non-empty set of integers from 1, stored as sorted ranges that neither overlap nor touch. Immutable. */
 final class Ranges {
-    /* The first and last number of each range, alternating. */
-    private final int[] bounds;
+    /*
+     * A search tree, because changes that arrive in a random order leave many gaps. A subtree that has become unbalanced is
+     * built again, as in a scapegoat tree.
+     */
+    private final @Nullable Ranges lower;
+    private final int first;
+    private final int last;
+    private final @Nullable Ranges higher;
+    private final int count;
 
-    private Ranges(int[] bounds) {
-        this.bounds = bounds;
+    private Ranges(@Nullable Ranges lower, int first, int last, @Nullable Ranges higher) {
+        this.lower = lower;
+        this.first = first;
+        this.last = last;
+        this.higher = higher;
+        count = count(lower) + 1 + count(higher);
     }
 
     static Ranges of(int number) {
-        return new Ranges(new int[] {number, number});
+        return new Ranges(null, number, number, null);
+    }
+
+    /* The bounds are the first and last number of each range, alternating. The indexes count ranges. */
+    private static Ranges tree(int[] bounds, int from, int to) {
+        int middle = (from + to) >>> 1;
+        return new Ranges(from < middle ? tree(bounds, from, middle) : null, bounds[2 * middle], bounds[2 * middle + 1],
+                middle + 1 < to ? tree(bounds, middle + 1, to) : null);
+    }
+
+    private int[] bounds() {
+        int[] bounds = new int[2 * count];
+        copy(this, bounds, 0);
+        return bounds;
+    }
+
+    private static void copy(@Nullable Ranges tree, int[] bounds, int from) {
+        if (tree != null) {
+            int at = from + 2 * count(tree.lower);
+            copy(tree.lower, bounds, from);
+            bounds[at] = tree.first;
+            bounds[at + 1] = tree.last;
+            copy(tree.higher, bounds, at + 2);
+        }
     }
 
     /** Returns the counters of a range of sorted dots of one replica. */
@@ -36,86 +69,102 @@ final class Ranges {
                 bounds[size++] = counter;
             }
         }
-        return new Ranges(Arrays.copyOf(bounds, size));
+        return tree(bounds, 0, size / 2);
+    }
+
+    private static int count(@Nullable Ranges tree) {
+        return tree == null ? 0 : tree.count;
     }
 
     int count() {
-        return bounds.length / 2;
+        return count;
+    }
+
+    private Ranges at(int range) {
+        int before = count(lower);
+        Ranges part = range < before ? lower : higher;
+        return range == before || part == null ? this : part.at(range < before ? range : range - before - 1);
     }
 
     int first(int range) {
-        return bounds[2 * range];
+        return at(range).first;
     }
 
     int last(int range) {
-        return bounds[2 * range + 1];
+        return at(range).last;
     }
 
     /** Returns the largest number. */
     int last() {
-        return bounds[bounds.length - 1];
+        return last(count - 1);
     }
 
     boolean contains(int number) {
         return containsAll(number, number);
     }
 
-    /* The last range that starts at or before the first number must include the last. */
-    private boolean containsAll(int first, int last) {
-        int low = 0;
-        int high = count() - 1;
-        while (low <= high) {
-            int middle = (low + high) >>> 1;
-            if (first(middle) <= first) {
-                low = middle + 1;
-            } else {
-                high = middle - 1;
-            }
+    private boolean containsAll(int from, int to) {
+        Ranges tree = this;
+        while (tree != null && (from < tree.first || from > tree.last)) {
+            tree = from < tree.first ? tree.lower : tree.higher;
         }
-        return high >= 0 && last(high) >= last;
+        return tree != null && to <= tree.last;
     }
 
-    boolean covers(Ranges other) {
-        for (int i = 0; i < other.count(); i++) {
-            if (!containsAll(other.first(i), other.last(i))) {
-                return false;
-            }
-        }
-        return true;
+    boolean covers(@Nullable Ranges other) {
+        return other == null || containsAll(other.first, other.last) && covers(other.lower) && covers(other.higher);
     }
 
     Ranges union(Ranges other) {
         if (covers(other)) {
             return this;
         }
-        if (other.count() == 1 && other.first(0) - 1 == last()) {
-            int[] longer = bounds.clone();
-            longer[longer.length - 1] = other.last();
-            return new Ranges(longer);
+        return other.count > count ? other.addAll(this) : addAll(other);
+    }
+
+    private Ranges addAll(@Nullable Ranges other) {
+        return other == null ? this : add(this, other.first, other.last).addAll(other.lower).addAll(other.higher);
+    }
+
+    private static Ranges add(@Nullable Ranges tree, int from, int to) {
+        if (tree == null) {
+            return new Ranges(null, from, to, null);
         }
-        int[] merged = new int[bounds.length + other.bounds.length];
-        int size = 0;
-        int mine = 0;
-        int theirs = 0;
-        while (mine < count() || theirs < other.count()) {
-            boolean take = theirs == other.count() || mine < count() && first(mine) <= other.first(theirs);
-            int first = take ? first(mine) : other.first(theirs);
-            int last = take ? last(mine++) : other.last(theirs++);
-            // Avoids overflow: the first number of a later range is greater than 1.
-            if (size > 0 && first - 1 <= merged[size - 1]) {
-                merged[size - 1] = Math.max(merged[size - 1], last);
-            } else {
-                merged[size++] = first;
-                merged[size++] = last;
+        Ranges lower = tree.lower;
+        Ranges higher = tree.higher;
+        int first = tree.first;
+        int last = tree.last;
+        if (to < first - 1) {
+            lower = add(lower, from, to);
+        } else if (from - 1 > last) {
+            higher = add(higher, from, to);
+        } else {
+            first = Math.min(first, from);
+            last = Math.max(last, to);
+            for (; lower != null && lower.last() >= first - 1; lower = lower.withoutEnd(true)) {
+                first = Math.min(first, lower.first(lower.count - 1));
+            }
+            for (; higher != null && higher.first(0) - 1 <= last; higher = higher.withoutEnd(false)) {
+                last = Math.max(last, higher.last(0));
             }
         }
-        return new Ranges(Arrays.copyOf(merged, size));
+        Ranges added = new Ranges(lower, first, last, higher);
+        boolean balanced = Math.max(count(lower), count(higher)) <= 3 * Math.min(count(lower), count(higher)) + 3;
+        return balanced ? added : tree(added.bounds(), 0, added.count);
+    }
+
+    /* Removes the highest or the lowest range. */
+    private @Nullable Ranges withoutEnd(boolean highest) {
+        if (highest) {
+            return higher == null ? lower : new Ranges(lower, first, last, higher.withoutEnd(true));
+        }
+        return lower == null ? higher : new Ranges(lower.withoutEnd(false), first, last, higher);
     }
 
     /** {@code [<first>,<last>,<first>,<last>,…]}. */
     JsonArray toJson() {
-        List<JsonValue> numbers = new ArrayList<>(bounds.length);
-        for (int bound : bounds) {
+        List<JsonValue> numbers = new ArrayList<>(2 * count);
+        for (int bound : bounds()) {
             numbers.add(new JsonNumber(bound));
         }
         return new JsonArray(numbers);
@@ -137,16 +186,17 @@ final class Ranges {
             bounds[i + 1] = JsonCasts.integer(array.get(i + 1), what + " last", bounds[i], Integer.MAX_VALUE);
             before = bounds[i + 1];
         }
-        return new Ranges(bounds);
+        return tree(bounds, 0, bounds.length / 2);
     }
 
     @Override
     public boolean equals(@Nullable Object other) {
-        return this == other || other instanceof Ranges that && Arrays.equals(bounds, that.bounds);
+        return this == other
+                || other instanceof Ranges that && count == that.count && covers(that) && that.covers(this);
     }
 
     @Override
     public int hashCode() {
-        return Arrays.hashCode(bounds);
+        return 31 * first(0) + last() + count;
     }
 }

@@ -3,6 +3,7 @@ package dev.thalweg.crdt;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -28,6 +29,25 @@ class CausalContextTest {
                 .with(new Dot("a", Integer.MAX_VALUE - 1));
         assertThat(context).hasToString("{\"a\":[2147483646,2147483647]}");
         assertThatThrownBy(() -> context.next("a")).isInstanceOf(IllegalStateException.class);
+    }
+
+    @Test
+    void contextsWithManyGapsAreJoinedInAnyOrder() {
+        Random random = new Random(1);
+        TreeSet<Dot> dots = new TreeSet<>();
+        CausalContext context = CausalContext.EMPTY;
+        for (int round = 0; round < 300; round++) {
+            CausalContext part = CausalContext.EMPTY;
+            for (int run = random.nextInt(8); run >= 0; run--) {
+                int first = 1 + random.nextInt(8000);
+                for (int counter = first + random.nextInt(round % 10 == 0 ? 200 : 2); counter >= first; counter--) {
+                    dots.add(new Dot("a", counter));
+                    part = part.with(new Dot("a", counter));
+                }
+            }
+            context = round % 2 == 0 ? context.join(part) : part.join(context);
+            assertThat(context.toJson()).isEqualTo(CausalContext.of(List.copyOf(dots)).toJson());
+        }
     }
 
     @Test
