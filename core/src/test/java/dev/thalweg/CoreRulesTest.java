@@ -49,7 +49,9 @@ class CoreRulesTest {
             "java.util.Collections.shuffle", "java.lang.Class.forName");
 
     /** The few top-level classes that may use one of those, each with its reason beside it. */
-    private static final Map<String, Set<String>> EXCEPTIONS = Map.of();
+    private static final Map<String, Set<String>> EXCEPTIONS = Map.of(
+            // Its writer ids must be random, and the method that programs call has no platform.
+            ROOT + "replication.log.ReplicaLog", Set.of("java.lang.Math.random"));
 
     @Test
     void packagesHaveNoCycles() {

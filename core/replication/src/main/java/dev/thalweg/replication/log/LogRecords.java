@@ -26,7 +26,7 @@ final class LogRecords {
     /**
      * The snapshot of a replica's log.
      *
-     * @param epoch    see {@link ReplicaState#writer}
+     * @param epoch    see {@link ReplicaState#epoch}
      * @param versions the version of each replica's log that the state includes
      * @param state    the document
      */

@@ -5,6 +5,7 @@ import dev.thalweg.crdt.VersionVector;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.replication.Journal;
+import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalStream;
 import dev.thalweg.replication.StreamExtent;
 import java.util.ArrayList;
@@ -29,6 +30,10 @@ public final class ReplicaLog {
     private final ReplicaLogs logs;
     private final ReplicaState own;
     private final BlockOrder order = new BlockOrder();
+    /*
+     * The id that numbers the changes of this instance. The log may be a backup or have damaged records, so the numbers that
+     * earlier instances have used are unknown. An instance that commits nothing leaves no id in the document.
+     */
     private final String writer;
     private BlockDocument document = BlockDocument.EMPTY;
     /* Includes records that are being written. */
@@ -36,11 +41,14 @@ public final class ReplicaLog {
     private VersionVector acknowledged;
     private @Nullable Failure failure;
 
-    private ReplicaLog(Journal journal, ReplicaLogs logs, ReplicaState own) {
+    private ReplicaLog(Journal journal, ReplicaLogs logs, ReplicaState own, double random) {
         this.journal = journal;
         this.logs = logs;
         this.own = own;
-        writer = own.writer();
+        // The 48 bits are written as two numbers, because browsers have no fast long.
+        double high = random * (1 << 24);
+        writer = own.replica + '~' + Integer.toString((int) high, 36) + '.'
+                + Integer.toString((int) (high % 1 * (1 << 24)), 36);
         version = own.version;
         acknowledged = own.seen;
         join(own.state);
@@ -56,8 +64,19 @@ public final class ReplicaLog {
      */
     public static void open(Journal journal, String document, String replica, ReplicaLogs.Reports reports,
             Outcome<ReplicaLog> outcome) {
+        open(journal, document, replica, reports, Math.random(), outcome);
+    }
+
+    /**
+     * Opens a replica with a given random number, for simulations.
+     *
+     * @param random from 0 to below 1, and another one for each opening
+     */
+    public static void open(Journal journal, String document, String replica, ReplicaLogs.Reports reports,
+            double random, Outcome<ReplicaLog> outcome) {
         ReplicaLogs logs = new ReplicaLogs(journal, document, reports);
-        logs.advance(replica, Outcome.then(outcome, own -> outcome.succeeded(new ReplicaLog(journal, logs, own))));
+        logs.advance(replica,
+                Outcome.then(outcome, own -> outcome.succeeded(new ReplicaLog(journal, logs, own, random))));
     }
 
     /** Returns the document, which includes all local commits, durable or not, and everything read from other logs. */
@@ -73,6 +92,11 @@ public final class ReplicaLog {
     /** Returns the version of this replica's log, including records that are being written. */
     public int version() {
         return version;
+    }
+
+    /** Returns the id with which this instance numbers its changes. */
+    public String writer() {
+        return writer;
     }
 
     /** Returns the reader of all logs. */
@@ -201,6 +225,7 @@ public final class ReplicaLog {
             @Override
             public void succeeded(StreamExtent extent) {
                 logs.take(own, entries);
+                own.lastRecord = new JournalEntry.Intact(after, records.get(records.size() - 1));
                 outcome.succeeded(after);
             }
 

@@ -10,6 +10,7 @@ import dev.thalweg.replication.Journal;
 import dev.thalweg.replication.JournalEntry;
 import dev.thalweg.replication.JournalLimits;
 import dev.thalweg.replication.JournalStream;
+import dev.thalweg.replication.StreamExtent;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -247,18 +248,47 @@ public final class ReplicaLogs {
         void start() {
             journal.extent(source.stream, Outcome.then(outcome, extent -> {
                 int end = extent.version();
+                JournalEntry last = source.lastRecord;
                 if (end < source.version) {
                     reports.setAside(source.replica, end + 1, source.version, "the log has become shorter");
-                    source.epoch = Math.max(source.epoch, source.version);
-                    source.version = end;
-                }
-                /* A new reader starts from the snapshot, and so does one whose next record was truncated. */
-                if (source.version < extent.truncated() || source.version == 0) {
+                    startOver(extent);
+                } else if (!(last instanceof JournalEntry.Intact) || last.version() != source.version) {
+                    proceed(extent);
+                } else if (last.version() <= extent.truncated()) {
+                    source.lastRecord = null;
                     snapshot(extent.truncated(), end);
                 } else {
-                    read(end);
+                    compare(last, extent);
                 }
             }));
+        }
+
+        /* A log that was restored from a backup can grow back to its length. */
+        private void compare(JournalEntry last, StreamExtent extent) {
+            journal.read(source.stream, last.version() - 1, 1, Outcome.then(outcome, found -> {
+                if (found.isEmpty() || found.get(0).equals(last) || found.get(0) instanceof JournalEntry.Damaged) {
+                    proceed(extent);
+                } else {
+                    startOver(extent);
+                }
+            }));
+        }
+
+        private void startOver(StreamExtent extent) {
+            source.epoch = Math.max(source.epoch, source.version);
+            source.version = 0;
+            source.lastChange = 0;
+            source.lastRecord = null;
+            proceed(extent);
+        }
+
+        /* A new reader starts from the snapshot, and so does one whose next record was truncated. */
+        private void proceed(StreamExtent extent) {
+            if (source.version < extent.truncated() || source.version == 0) {
+                snapshot(extent.truncated(), extent.version());
+            } else {
+                read(extent.version());
+            }
         }
 
         private void snapshot(int truncated, int end) {
@@ -293,6 +323,7 @@ public final class ReplicaLogs {
             JournalStream stream = new JournalStream(journal, source.stream);
             stream.read(source.version, end, (entry, snapshot) -> {
                 take(source, List.of(LogRecords.read(entry)));
+                source.lastRecord = entry.version() == source.version ? entry : source.lastRecord;
                 return null;
             }, Outcome.then(outcome, nothing -> {
                 if (source.version < end) {

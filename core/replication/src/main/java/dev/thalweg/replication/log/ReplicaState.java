@@ -2,6 +2,8 @@ package dev.thalweg.replication.log;
 
 import dev.thalweg.crdt.Dot;
 import dev.thalweg.crdt.VersionVector;
+import dev.thalweg.replication.JournalEntry;
+import org.jspecify.annotations.Nullable;
 
 /** The state of one replica's log as far as it was read. */
 final class ReplicaState {
@@ -14,8 +16,11 @@ final class ReplicaState {
     int lastChange;
     /** The version up to which the replica is known to have read other logs. */
     VersionVector seen = VersionVector.EMPTY;
-    /** The last version with a damaged entry, 0 if there is none. */
+    /** The last version with a damaged entry, 0 if there is none. Earlier releases derive their writer id from it. */
     int epoch;
+    /** The last record that was read. If the log has another one in its place, it was restored from a backup. */
+    @Nullable
+    JournalEntry lastRecord;
 
     ReplicaState(String document, String replica) {
         this.replica = replica;
@@ -58,26 +63,5 @@ final class ReplicaState {
     /** Returns the version up to which the replica has read every log, including its own. */
     VersionVector known() {
         return version == 0 ? seen : seen.with(new Dot(replica, version));
-    }
-
-    /*
-     * Returns the id with which the replica numbers its changes. The numbers in a damaged record are unknown, and other
-     * replicas may have read it before it was damaged. So after a loss the replica continues with another id, because
-     * two changes must not have the same number. Tildes in replica ids are doubled, which prevents collisions.
-     */
-    String writer() {
-        String name = replica;
-        if (replica.indexOf('~') >= 0) {
-            StringBuilder doubled = new StringBuilder();
-            for (int i = 0; i < replica.length(); i++) {
-                char c = replica.charAt(i);
-                doubled.append(c);
-                if (c == '~') {
-                    doubled.append(c);
-                }
-            }
-            name = doubled.toString();
-        }
-        return epoch == 0 ? name : name + '~' + epoch;
     }
 }

@@ -83,6 +83,26 @@ class ReplicaLogTest {
     }
 
     @Test
+    void aLogThatAloneIsRestoredLosesNothingThatOthersHaveRead() {
+        ReplicaLog a = open("a");
+        ReplicaLog b = open("b");
+        commit(a, insert("first", null, "1"));
+        RecordedOutcome<List<JournalEntry>> backup = new RecordedOutcome<>();
+        String stream = ReplicaLogs.stream("doc", "a");
+        journal.read(stream, 0, 10, backup);
+        commit(a, insert("second", "first", "2"));
+        converge(b);
+
+        journal.delete(stream, new RecordedOutcome<>());
+        journal.append(stream, 0, List.of(((JournalEntry.Intact) backup.get().getFirst()).bytes()),
+                new RecordedOutcome<>());
+        // The log has its earlier length again when the other replica reads it.
+        commit(open("a"), insert("third", null, "3"));
+        converge(b);
+        assertThat(b.order()).containsExactlyInAnyOrder("first", "second", "third");
+    }
+
+    @Test
     void committedChangesSurviveARestart() {
         ReplicaLog log = open("a");
         assertThat(commit(log)).isZero();
@@ -191,10 +211,10 @@ class ReplicaLogTest {
         converge(reader, "a", "b");
         assertThat(read).containsExactly(50);
         converge(reader, "a", "b");
-        assertThat(read).containsExactly(50);
+        assertThat(read).as("the last record shows whether the log was restored").containsExactly(50, 1);
         commit(a, update("b0", "1"), update("b1", "2"));
         assertThat(text(converge(reader, "b", "a"), "b1")).isEqualTo("\"2\"");
-        assertThat(read).containsExactly(50, 2);
+        assertThat(read).containsExactly(50, 1, 1, 2);
     }
 
     /* Records the number of records that each read returns. */
@@ -244,7 +264,8 @@ class ReplicaLogTest {
         assertThat(text(document, "x")).isEqualTo("\"2\"");
         assertThat(reports).hasSize(2);
         // The dots of lost records are not reused.
-        assertThat(document.context().toJson().toJson()).contains("\"a~3\"");
+        assertThat(again.writer()).isNotEqualTo(a.writer());
+        assertThat(document.context().last(again.writer())).isOne();
     }
 
     @Test
@@ -306,7 +327,7 @@ class ReplicaLogTest {
         ReplicaLog again = open("a");
         assertThat(reports).singleElement().asString().startsWith("a 1-1: the snapshot in their place cannot be read");
         commit(again, insert("z", null, "3"));
-        assertThat(again.document().context().toJson().toJson()).contains("\"a~1\"");
+        assertThat(again.document().context().last(again.writer())).isEqualTo(3);
     }
 
     @Test

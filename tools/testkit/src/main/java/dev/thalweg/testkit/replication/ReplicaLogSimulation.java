@@ -36,6 +36,7 @@ public final class ReplicaLogSimulation {
     private static final List<String> FIELDS = List.of("text", "", "__proto__", "!");
     private final String document;
     private final Rng rng;
+    private int openings;
     private final List<Member> members = new ArrayList<>();
     private final Archive journal;
     /* With an honest clock a later commit has a later time; otherwise times are equal or decrease. */
@@ -117,7 +118,7 @@ public final class ReplicaLogSimulation {
 
         private ReplicaLog open() {
             RecordedOutcome<ReplicaLog> opened = new RecordedOutcome<>();
-            ReplicaLog.open(way, document, name, ReplicaLogSimulation.this::reported, opened);
+            ReplicaLog.open(way, document, name, ReplicaLogSimulation.this::reported, ++openings / 65_536.0, opened);
             way.passAll();
             return opened.get();
         }
@@ -158,7 +159,7 @@ public final class ReplicaLogSimulation {
             CausalContext seen = before.context();
             for (BlockOperation operation : operations) {
                 version++;
-                pasts.put(version, new Past(operation, seen, name, at));
+                pasts.put(version, new Past(operation, seen, log.writer(), at));
                 seen = after(operation, seen);
             }
             if (operations.get(operations.size() - 1) instanceof BlockOperation.Insert insert) {
@@ -176,7 +177,7 @@ public final class ReplicaLogSimulation {
         private CausalContext after(BlockOperation operation, CausalContext seen) {
             CausalContext next = seen;
             for (int i = writes(operation); i > 0; i--) {
-                next = next.with(next.next(spelled(name)));
+                next = next.with(next.next(log.writer()));
             }
             return next;
         }
@@ -379,7 +380,7 @@ public final class ReplicaLogSimulation {
     }
 
     private static boolean stands(Past write, int number, String key, List<Past> changes) {
-        String writer = spelled(write.writer);
+        String writer = write.writer;
         Dot dot = new Dot(writer, write.seen.last(writer) + 1 + number);
         for (Past other : changes) {
             boolean resets = other.operation instanceof BlockOperation.Delete
@@ -408,10 +409,6 @@ public final class ReplicaLogSimulation {
             case BlockOperation.Delete delete -> JsonObject.EMPTY;
             case BlockOperation.Move move -> JsonObject.EMPTY;
         };
-    }
-
-    private static String spelled(String replica) {
-        return replica.replace("~", "~~");
     }
 
     private static Map<String, Map<String, String>> contents(BlockDocument document) {
