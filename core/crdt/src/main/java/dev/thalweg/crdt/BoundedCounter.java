@@ -4,6 +4,9 @@ import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +93,43 @@ public final class BoundedCounter implements Lattice<BoundedCounter> {
         GCounter delta = (before == null ? GCounter.ZERO : before).increment(to, requireRights(from, by));
         return by == 0 ? ZERO : new BoundedCounter(PNCounter.ZERO, PersistentMap.<String, GCounter>empty()
                 .with(from, delta));
+    }
+
+    /**
+     * Transfers all rights of replicas that have ended to their successor.
+     *
+     * @param ended selects them. Only one replica may take over their rights, in a state with all their changes
+     * @return the delta, which is {@link #ZERO} if they have no rights
+     */
+    public BoundedCounter takeOver(Predicate<String> ended, String successor) {
+        Map<String, Double> rights = new TreeMap<>();
+        add(rights, counts.increments(), 1);
+        add(rights, counts.decrements(), -1);
+        for (PersistentMap.Entry<String, GCounter> from : transfers) {
+            add(rights, from.value, 1);
+            rights.merge(from.key, -from.value.total(), Double::sum);
+        }
+        rights.keySet().removeIf(replica -> replica.equals(successor) || !ended.test(replica));
+        // The rights of a replica are negative if a subtraction has arrived after they were taken over.
+        double left = 0;
+        for (double each : rights.values()) {
+            left += each;
+        }
+        PersistentMap<String, GCounter> delta = PersistentMap.empty();
+        for (Map.Entry<String, Double> from : rights.entrySet()) {
+            double amount = Math.min(left, from.getValue());
+            if (amount > 0) {
+                GCounter before = transfers.get(from.getKey());
+                delta = delta.with(from.getKey(),
+                        (before == null ? GCounter.ZERO : before).increment(successor, amount));
+                left -= amount;
+            }
+        }
+        return new BoundedCounter(PNCounter.ZERO, delta);
+    }
+
+    private static void add(Map<String, Double> sums, GCounter counter, int sign) {
+        counter.replicas().forEach(replica -> sums.merge(replica, sign * counter.count(replica), Double::sum));
     }
 
     private double requireRights(String replica, double by) {

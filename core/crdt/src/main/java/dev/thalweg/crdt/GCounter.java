@@ -146,8 +146,8 @@ public final class GCounter implements Lattice<GCounter>, Prunable<GCounter> {
         return count(replica) <= MAX_PRUNED && count(ENDED) <= MAX_ENDED;
     }
 
-    /** Returns the replicas with a count, except the combined one of pruned replicas. */
-    List<String> counting() {
+    /** Returns the replicas with a count, sorted, except the combined one of pruned replicas. */
+    public List<String> replicas() {
         List<String> replicas = new ArrayList<>(counts.size());
         for (PersistentMap.Entry<String, Double> node : counts.sorted()) {
             if (!node.key.equals(ENDED)) {
@@ -159,7 +159,7 @@ public final class GCounter implements Lattice<GCounter>, Prunable<GCounter> {
 
     @Override
     public List<String> prunable() {
-        List<String> replicas = counting();
+        List<String> replicas = replicas();
         replicas.removeIf(replica -> !fits(replica));
         return replicas;
     }

@@ -86,8 +86,8 @@ public final class PNCounter implements Lattice<PNCounter>, Prunable<PNCounter> 
 
     @Override
     public List<String> prunable() {
-        TreeSet<String> replicas = new TreeSet<>(increments.counting());
-        replicas.addAll(decrements.counting());
+        TreeSet<String> replicas = new TreeSet<>(increments.replicas());
+        replicas.addAll(decrements.replicas());
         replicas.removeIf(replica -> !increments.fits(replica) || !decrements.fits(replica));
         return new ArrayList<>(replicas);
     }

@@ -18,6 +18,7 @@ import dev.thalweg.replication.ShortWait;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -60,6 +61,10 @@ public final class DistributedData {
     private final PruningState pruningState;
     private final Pruning pruning;
     private final PendingCalls pendingCalls;
+    private final Calls calls = new Calls();
+    private final EarlyWrites earlyWrites = new EarlyWrites(store, calls);
+    private final QuorumDeletes deletes;
+    private final RightsTakeover takeover;
     private final List<Subscription> periodic = new ArrayList<>();
     private String replica;
     private int changes;
@@ -160,6 +165,33 @@ public final class DistributedData {
         PruningOwner owner = new PruningOwner();
         pruningState = new PruningState(store, dataJournal, owner);
         pruning = new Pruning(store, with.ids, owner);
+        deletes = new QuorumDeletes(store, calls, with.timers);
+        takeover = new RightsTakeover(self, store, calls);
+    }
+
+    private final class Calls implements StoreCalls {
+        @Override
+        public String replica() {
+            return replica;
+        }
+
+        @Override
+        public void write(Entry<?> delta, Consistency consistency, double timeoutMillis, Outcome<WriteReply> outcome) {
+            DistributedData.this.write(delta, consistency, timeoutMillis, outcome);
+        }
+
+        @Override
+        public void write(Entry<?> delta) {
+            if (!closed) {
+                write(delta, Consistency.local(), 0, reportFailure());
+            }
+        }
+
+        @Override
+        public void read(Key<?> key, Consistency consistency, double timeoutMillis, Outcome<PendingCall> outcome) {
+            Set<String> members = with.membership.members();
+            pendingCalls.read(key.name(), members, consistency.of(members.size()), timeoutMillis, outcome);
+        }
     }
 
     private final class NodeConnection implements UnackedDeltas.Connection {
@@ -219,6 +251,12 @@ public final class DistributedData {
         }
 
         @Override
+        public void discarded(PruningRound next) {
+            takeover.reset();
+            earlyWrites.repeat(next.members.contains(self));
+        }
+
+        @Override
         public void report(String what) {
             with.reports.refused("data:" + self, what);
         }
@@ -267,6 +305,8 @@ public final class DistributedData {
         for (String node : with.membership.others(self)) {
             send(node, antiEntropy.status());
         }
+        store.all().forEach(takeover::changed);
+        takeover.run();
         periodic.add(PeriodicTask.start(with.timers, with.ids, with.options.gossipMillis(), this::gossip));
         if (with.options.pruneMillis() < Double.POSITIVE_INFINITY) {
             periodic.add(PeriodicTask.start(with.timers, with.ids, with.options.pruneMillis(), () -> {
@@ -310,18 +350,20 @@ public final class DistributedData {
     public <S extends Lattice<S>> void get(Key<S> key, Consistency consistency, double timeoutMillis,
             Outcome<ReadReply<S>> outcome) {
         requireOpen();
-        String name = known(key).name();
-        int needed = consistency.of(with.membership.members().size());
-        if (needed == 1) {
+        if (isLocal(consistency)) {
             outcome.succeeded(new ReadReply.Read<>(get(key)));
             return;
         }
         pendingCalls.requireFew();
-        pendingCalls.read(name, with.membership.members(), needed, timeoutMillis, Outcome.then(outcome, ended -> {
+        calls.read(known(key), consistency, timeoutMillis, Outcome.then(outcome, ended -> {
             S state = get(key);
             outcome.succeeded(ended.isEnough() ? new ReadReply.Read<>(state)
                     : new ReadReply.TimedOut<>(state, ended.missing()));
         }));
+    }
+
+    private boolean isLocal(Consistency consistency) {
+        return consistency.of(with.membership.members().size()) == 1;
     }
 
     private void ask(String node, int number, String key) {
@@ -349,7 +391,8 @@ public final class DistributedData {
         S state = entry == null || entry.state == null ? key.type().bottom() : entry.state;
         int epoch = entry == null ? 0 : entry.epochOfWrites();
         S delta = change.delta(state, replica);
-        write(Entry.living(key, epoch, delta), consistency, timeoutMillis, outcome);
+        pendingCalls.requireFew();
+        writeForCaller(Entry.living(key, epoch, delta), consistency, timeoutMillis, outcome);
     }
 
     /** Deletes a key locally. The deletion is replicated in the background. */
@@ -359,15 +402,22 @@ public final class DistributedData {
 
     /**
      * Deletes a key, including writes that other nodes make before they receive the deletion. A later write starts with
-     * an empty value. A key that is unknown to this node does not change.
+     * an empty value. With several nodes, this reads the key from them, so it also deletes what only they have. After
+     * a timeout, a value that only the missing nodes have may remain.
      */
     public void delete(Key<?> key, Consistency consistency, double timeoutMillis, Outcome<WriteReply> outcome) {
         requireOpen();
         Entry<?> entry = store.get(known(key).name());
-        if (entry == null) {
+        if (!isLocal(consistency)) {
+            pendingCalls.requireFew();
+            deletes.delete(key, consistency, timeoutMillis,
+                    first -> writeForCaller(Objects.requireNonNull(entry).deletion(), consistency, timeoutMillis,
+                            first),
+                    outcome);
+        } else if (entry == null) {
             outcome.succeeded(new WriteReply.Written(List.of(self)));
         } else {
-            write(entry.deletion(), consistency, timeoutMillis, outcome);
+            writeForCaller(entry.deletion(), consistency, timeoutMillis, outcome);
         }
     }
 
@@ -457,9 +507,15 @@ public final class DistributedData {
         };
     }
 
+    private void writeForCaller(Entry<?> delta, Consistency consistency, double timeoutMillis,
+            Outcome<WriteReply> outcome) {
+        earlyWrites.add(delta);
+        deletes.add(delta);
+        write(delta, consistency, timeoutMillis, outcome);
+    }
+
     private <S extends Lattice<S>> void write(Entry<S> delta, Consistency consistency, double timeoutMillis,
             Outcome<WriteReply> outcome) {
-        pendingCalls.requireFew();
         Set<String> members = with.membership.members();
         int needed = consistency.of(members.size());
         boolean changed = apply(delta);
@@ -507,6 +563,7 @@ public final class DistributedData {
         store.put(after);
         dataJournal.count(change.key, before == null);
         dataJournal.changed(change);
+        takeover.changed(change);
         S state = after.state;
         boolean isNew = before == null || before.epoch != after.epoch;
         if (isNew && before != null && before.state != null) {
@@ -522,6 +579,8 @@ public final class DistributedData {
         propagation.retain(with.membership.members()).forEach(messages::forget);
         antiEntropy.begin(with.membership.others(self));
         pruning.remind();
+        earlyWrites.forgetIfAgreed(with.membership.others(self));
+        takeover.run();
     }
 
     private void send(String node, Message message) {
@@ -532,7 +591,11 @@ public final class DistributedData {
         try {
             boolean anyRound = message instanceof Message.Ack || message instanceof Message.Pruned;
             if (anyRound || pruningState.isSameRound(node, tag)) {
+                if (!anyRound) {
+                    earlyWrites.agrees(node);
+                }
                 handle(node, message);
+                takeover.run();
             }
         } finally {
             notifier.notifyListeners();
@@ -567,7 +630,9 @@ public final class DistributedData {
                     JsonValue entry = answer.entry();
                     if (entry != null) {
                         pruningState.markShared();
-                        apply(Entry.read(entry, types));
+                        Entry<?> theirs = Entry.read(entry, types);
+                        quorum.latestEpoch = Math.max(quorum.latestEpoch, theirs.state == null ? -1 : theirs.epoch);
+                        apply(theirs);
                         dataJournal.sync(Outcome.ignored());
                     }
                     quorum.answered(node);

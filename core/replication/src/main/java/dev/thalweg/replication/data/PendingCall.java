@@ -15,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * asked.
  */
 final class PendingCall {
+    /** For a read: the latest epoch in the answers that have a value, or -1. */
+    int latestEpoch = -1;
+
     private final TreeSet<String> missing;
     private final TreeSet<String> answered = new TreeSet<>();
     private final String self;

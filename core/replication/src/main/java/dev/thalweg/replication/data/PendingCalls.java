@@ -54,9 +54,11 @@ final class PendingCalls {
             outcome.succeeded(ended);
         }));
         open.add(quorum);
-        quorum.giveUp(timers, timeoutMillis);
         quorum.answered(self);
-        requests.send(number, key, quorum);
+        quorum.giveUp(timers, timeoutMillis);
+        if (!quorum.isOver()) {
+            requests.send(number, key, quorum);
+        }
     }
 
     /** Returns the call that waits for responses to a request, or null. */

@@ -35,6 +35,9 @@ final class PruningState implements DataJournal.Recovery {
         /** Continues with a new replica id, because all writes with the previous one were removed. */
         void renewReplica();
 
+        /** Called when the store was emptied for a round. */
+        void discarded(PruningRound next);
+
         /**
          * Reports lost data.
          *
@@ -139,6 +142,7 @@ final class PruningState implements DataJournal.Recovery {
             store.clear();
             currentRound = theirs;
             journal.reset(theirs);
+            owner.discarded(theirs);
             journal.sync(Outcome.ignored());
         }
     }

@@ -409,7 +409,7 @@ class DistributedDataTest {
     }
 
     @Test
-    void writesFromBeforeAResetAreNotAcknowledgedWithLaterOnes() {
+    void writesFromBeforeAResetAreKeptButNotAcknowledgedWithLaterOnes() {
         TreeSet<String> names = new TreeSet<>(Set.of("a", "b", "c"));
         Membership membership = () -> names;
         DistributedData a = open("a", membership, new MemoryJournal());
@@ -425,16 +425,16 @@ class DistributedDataTest {
         network.run(5000);
         names.add("c");
         DistributedData again = open("c", membership, disk);
-        RecordedOutcome<WriteReply> lost = new RecordedOutcome<>();
-        again.update(COUNT, (count, replica) -> count.update(replica, 5), Consistency.all(), 3000, lost);
+        RecordedOutcome<WriteReply> early = new RecordedOutcome<>();
+        again.update(COUNT, (count, replica) -> count.update(replica, 5), Consistency.all(), 3000, early);
         network.run(300);
         assertEquals(1, refused.size());
         RecordedOutcome<WriteReply> kept = new RecordedOutcome<>();
         again.update(COUNT, (count, replica) -> count.update(replica, 2), Consistency.all(), 3000, kept);
         network.run(5000);
-        assertEquals(new WriteReply.TimedOut(List.of("c"), List.of("a", "b")), lost.get());
+        assertEquals(new WriteReply.TimedOut(List.of("c"), List.of("a", "b")), early.get());
         assertEquals(new WriteReply.Written(List.of("a", "b", "c")), kept.get());
-        assertEquals(2, a.get(COUNT).total());
+        assertEquals(7, a.get(COUNT).total());
     }
 
     @Test

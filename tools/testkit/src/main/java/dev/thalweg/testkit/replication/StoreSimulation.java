@@ -64,6 +64,8 @@ public final class StoreSimulation {
     /* Entries added when every node knew of all deletions. They remain until the next deletion. */
     private final List<AcknowledgedWrite> filled = new ArrayList<>();
     private boolean settled;
+    /* The nodes of the deletions that have no reply yet. A write is concurrent with these. */
+    private final List<DistributedData> deleting = new ArrayList<>();
     /* The time by which all messages of crashed nodes have arrived. */
     private double clear;
     private int written;
@@ -287,7 +289,8 @@ public final class StoreSimulation {
         }
         for (int left = millis * 2 / 5; left > 0; left -= 25) {
             network.run(Math.min(left, 25));
-            settled |= network.now() > clear && isWhole();
+            settled |= network.now() > clear && isWhole()
+                    && members.stream().noneMatch(member -> deleting.contains(member.data));
         }
     }
 
@@ -371,7 +374,12 @@ public final class StoreSimulation {
             remembered(filled, data);
         }
         unsettle();
-        data.delete(GONE, consistency, TIMEOUT, heard(fact));
+        Outcome<WriteReply> heard = heard(fact);
+        deleting.add(data);
+        data.delete(GONE, consistency, TIMEOUT, Outcome.then(heard, reply -> {
+            deleting.remove(data);
+            heard.succeeded(reply);
+        }));
         require(data.get(GONE) == null, "a deleted key exists");
     }
 

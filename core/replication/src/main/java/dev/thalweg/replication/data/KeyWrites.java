@@ -1,0 +1,51 @@
+package dev.thalweg.replication.data;
+
+import dev.thalweg.crdt.Lattice;
+import org.jspecify.annotations.Nullable;
+
+/** The local writes of a key since some moment, in a form that can be repeated in another epoch. */
+final class KeyWrites<S extends Lattice<S>> {
+    final Key<S> key;
+    private boolean deletes;
+    private boolean repeated;
+    private int epoch;
+    private @Nullable S delta;
+
+    KeyWrites(Key<S> key) {
+        this.key = key;
+    }
+
+    /** Adds a write of this key. */
+    @SuppressWarnings("unchecked") // entries with equal names have equal types
+    void add(Entry<?> write) {
+        S state = (S) write.state;
+        deletes |= state == null;
+        // Otherwise another epoch means that another node has deleted the earlier writes.
+        boolean continues = repeated || write.epoch == epoch;
+        delta = state != null && delta != null && continues ? delta.join(state) : state;
+        epoch = write.epoch;
+    }
+
+    /** Returns whether the key was never deleted, as far as the writes knew. */
+    boolean isFirstEpoch() {
+        return epoch == 0;
+    }
+
+    /** Repeats the deletion, if there was one, and the writes after it. */
+    void repeat(Store store, StoreCalls calls) {
+        Entry<S> entry = store.get(key);
+        if (deletes && entry != null) {
+            calls.write(entry.deletion());
+        }
+        repeatUpdates(store, calls);
+    }
+
+    /** Repeats the writes since the last deletion. */
+    void repeatUpdates(Store store, StoreCalls calls) {
+        Entry<S> entry = store.get(key);
+        repeated = true;
+        if (delta != null) {
+            calls.write(Entry.living(key, entry == null ? 0 : entry.epochOfWrites(), delta));
+        }
+    }
+}
