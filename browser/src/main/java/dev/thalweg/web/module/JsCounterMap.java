@@ -32,4 +32,9 @@ public final class JsCounterMap extends JsOrMap {
     public void increment(JSObject key, JSObject amount) {
         map.increment(Js.text(key, "key"), Js.whole(amount, "amount"));
     }
+
+    @JSExport
+    public void reset(JSObject key) {
+        map.reset(Js.text(key, "key"));
+    }
 }

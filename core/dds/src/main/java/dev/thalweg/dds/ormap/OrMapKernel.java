@@ -1,5 +1,6 @@
 package dev.thalweg.dds.ormap;
 
+import dev.thalweg.crdt.GCounter;
 import dev.thalweg.crdt.HidingMap;
 import dev.thalweg.crdt.LWWRegister;
 import dev.thalweg.crdt.PNCounter;
@@ -81,6 +82,36 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
         PNCounter change = tally(state.seen().value(key)).update(replica, amount);
         return new OrMapOperation.Increment(key, amount,
                 state.seen().add(replica, key, new OrMapValue.Tally(change)));
+    }
+
+    /**
+     * Returns an operation that cancels what the replicas have added to a key so far, or null if that is cancelled already.
+     * Each replica's sums are entered with the opposite sign under an id of their own. These merge by their maximum, so
+     * concurrent resets cancel them once.
+     *
+     * @param earlier if not null, the counter of a reset that is made again. Of other replicas, only its sums are cancelled
+     */
+    @Nullable
+    OrMapOperation reset(String key, @Nullable PNCounter earlier) {
+        PNCounter counter = tally(state.seen().value(key));
+        PNCounter change = cancel(counter.increments(), -1, earlier == null ? null : earlier.decrements())
+                .join(cancel(counter.decrements(), 1, earlier == null ? null : earlier.increments()));
+        return counter.covers(change) ? null
+                : new OrMapOperation.Increment(key, counter.join(change).total() - counter.total(),
+                        state.seen().add(replica, key, new OrMapValue.Tally(change)));
+    }
+
+    private PNCounter cancel(GCounter sums, int sign, @Nullable GCounter limits) {
+        PNCounter change = PNCounter.ZERO;
+        for (String each : sums.replicas()) {
+            if (!each.startsWith(OrMapOperation.Increment.RESET)) {
+                String id = OrMapOperation.Increment.RESET + each;
+                double sum = sums.count(each);
+                change = change.join(PNCounter.ZERO.update(id,
+                        sign * (limits == null || each.equals(replica) ? sum : Math.min(sum, limits.count(id)))));
+            }
+        }
+        return change;
     }
 
     /**
@@ -174,7 +205,9 @@ final class OrMapKernel implements LatticeKernel<OrMapOperation, OrMapEvent>, Ea
                     affected |= lost.key().equals(key);
                 }
                 return switch (operation) {
-                    case OrMapOperation.Increment increment -> increment(key, increment.amount());
+                    case OrMapOperation.Increment increment -> increment.isReset()
+                            ? reset(key, tally(operation.delta().value(key)))
+                            : increment(key, increment.amount());
                     case OrMapOperation.Open open when counts -> open(key);
                     case OrMapOperation.Remove remove -> affected ? OrMapKernel.this.remove(key) : operation;
                     default -> operation;

@@ -2,12 +2,14 @@ package dev.thalweg.dds.ormap;
 
 import dev.thalweg.crdt.GCounter;
 import dev.thalweg.crdt.HidingMap;
+import dev.thalweg.crdt.PNCounter;
 import dev.thalweg.crdt.Stamp;
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.json.JsonCasts;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import java.util.List;
 
 /** An operation on a {@link SharedOrMap}. Its type makes logs readable; only the delta affects the state. */
 public sealed interface OrMapOperation extends ChannelOperation {
@@ -31,6 +33,16 @@ public sealed interface OrMapOperation extends ChannelOperation {
      * @param amount an integer between -(2^53 - 1) and 2^53 - 1
      */
     record Increment(String key, double amount, HidingMap<OrMapValue> delta) implements OrMapOperation {
+        /* Precedes the id of a replica whose sums a reset has cancelled. */
+        static final String RESET = "!";
+
+        /** Returns whether this is a {@linkplain SharedOrMap#reset reset}. */
+        public boolean isReset() {
+            PNCounter change = OrMapKernel.tally(delta.value(key));
+            List<String> replicas = change.increments().join(change.decrements()).replicas();
+            return !replicas.isEmpty() && replicas.get(0).startsWith(RESET);
+        }
+
         @Override
         public JsonValue toJson() {
             return start("increment", key).put("amount", amount).put("delta", delta.toJson()).build();

@@ -123,6 +123,24 @@ public final class SharedOrMap extends SharedLattice<OrMapOperation, OrMapEvent>
     }
 
     /**
+     * Sets the count of a key to 0, also the retained count of a removed key, which stays removed. Increments that this
+     * client has not seen are kept, and concurrent resets give 0.
+     *
+     * @throws IllegalStateException in register mode, or if the channel does not accept edits
+     */
+    public void reset(String key) {
+        requireMode(OrMapMode.TALLY);
+        boolean removed = !has(key) || removing(key);
+        OrMapOperation reset = kernel.reset(key, null);
+        if (reset != null) {
+            submit(reset);
+            if (removed) {
+                remove(key);
+            }
+        }
+    }
+
+    /**
      * Sets the value of a key, and adds the key if necessary.
      *
      * @throws IllegalStateException in tally mode, or if the channel does not accept edits

@@ -58,6 +58,43 @@ class SharedOrMapTest {
     }
 
     @Test
+    void concurrentResetsGiveZeroAndKeepConcurrentChanges() throws Exception {
+        bothHaveTwelve();
+        a.map.increment("spoil", -2);
+        order(a, b);
+        a.map.reset("spoil");
+        b.map.reset("spoil");
+        assertThat(b.map.count("spoil")).isZero();
+        order(a, b);
+        order(b, a);
+        assertThat(List.of(a.map.count("spoil"), b.map.count("spoil"))).containsOnly(0L);
+
+        b.map.increment("spoil", 7);
+        order(b, a);
+        a.map.increment("spoil", 3);
+        a.map.increment("spoil", -1);
+        b.map.reset("spoil");
+        order(a, b);
+        order(a, b);
+        order(b, a);
+        assertThat(List.of(a.map.count("spoil"), b.map.count("spoil"))).containsOnly(2L);
+    }
+
+    @Test
+    void aRemovedKeyStartsAgainAfterAReset() throws Exception {
+        bothHaveTwelve();
+        a.map.remove("spoil");
+        order(a, b);
+        a.map.reset("unknown");
+        a.map.reset("spoil");
+        order(a, b);
+        order(a, b);
+        assertThat(b.map.keys()).isEmpty();
+        b.map.increment("spoil", 1);
+        assertThat(b.map.count("spoil")).isOne();
+    }
+
+    @Test
     void localIncrementAppliesOptimistically() throws Exception {
         a.map.increment("spoil", 18);
         assertThat(a.map.count("spoil")).isEqualTo(18);
