@@ -25,7 +25,8 @@ final class Bytes {
         return unsigned(Int8Array.copyFromJavaArray(bytes));
     }
 
-    @JSBody(params = "value", script = "return value instanceof Uint8Array;")
+    /* An array from an iframe is no instance of this realm's class. */
+    @JSBody(params = "value", script = "return ArrayBuffer.isView(value) && value[Symbol.toStringTag] === 'Uint8Array';")
     private static native boolean isBytes(JSObject value);
 
     @JSBody(params = "bytes", script = "return new Int8Array(bytes.buffer, bytes.byteOffset, bytes.byteLength);")

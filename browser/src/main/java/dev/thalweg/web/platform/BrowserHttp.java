@@ -93,7 +93,8 @@ public final class BrowserHttp implements BinaryHttp {
               };
               return read().then(function(all) {
                 clearTimeout(timer);
-                var after = parseFloat(r.headers.get('Retry-After'));
+                var header = r.headers.get('Retry-After');
+                var after = isNaN(header) ? (Date.parse(header) - Date.now()) / 1000 : +header;
                 setTimeout(function() {
                   responded(r.status, raw ? '' : all, raw ? new Int8Array(all) : null, after > 0 ? after : 0);
                 }, 0);

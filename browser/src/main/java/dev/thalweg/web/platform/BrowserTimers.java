@@ -11,6 +11,8 @@ import org.teavm.jso.browser.Window;
 /** The browser's clock and timers. */
 public final class BrowserTimers implements Timers, WakeUps {
     private static final double TOLERANCE = 1_000;
+    /* A longer timeout would expire at once. */
+    private static final double MAX_DELAY = Integer.MAX_VALUE;
     private double slept;
 
     /*
@@ -30,6 +32,11 @@ public final class BrowserTimers implements Timers, WakeUps {
 
     @Override
     public Subscription schedule(double delayMillis, Runnable task) {
+        if (delayMillis > MAX_DELAY) {
+            Subscription[] part = new Subscription[1];
+            part[0] = schedule(MAX_DELAY, () -> part[0] = schedule(delayMillis - MAX_DELAY, task));
+            return () -> part[0].cancel();
+        }
         int timer = Window.setTimeout(task::run, delayMillis);
         return () -> Window.clearTimeout(timer);
     }

@@ -15,6 +15,10 @@ import io.vertx.core.net.SocketAddress;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
@@ -107,10 +111,22 @@ final class Sender implements AutoCloseable {
         if (status >= 200 && status < 300) {
             return new Result(status, 0, null);
         }
-        String retry = response.getHeader("retry-after");
-        return new Result(status, retry != null && retry.matches("\\d{1,6}") ? Long.parseLong(retry) : 0,
+        return new Result(status, retrySeconds(response.getHeader("retry-after"), Instant.now()),
                 status >= 300 && status < 400 ? "The receiver responded " + status + "; redirects are not followed"
                         : "The receiver responded " + status);
+    }
+
+    /** Returns the delay in the header {@code Retry-After}, which has seconds or a date, or 0. */
+    static long retrySeconds(@Nullable String header, Instant now) {
+        if (header == null) {
+            return 0;
+        }
+        try {
+            Instant then = ZonedDateTime.parse(header, DateTimeFormatter.RFC_1123_DATE_TIME).toInstant();
+            return Math.clamp(then.getEpochSecond() - now.getEpochSecond(), 0, 999_999);
+        } catch (DateTimeParseException e) {
+            return header.matches("\\d{1,6}") ? Long.parseLong(header) : 0;
+        }
     }
 
     private static String describe(Throwable failure) {

@@ -7,13 +7,22 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class SenderTest {
     private static final int LIMIT_MILLIS = 60_000;
+
+    @Test
+    void readsBothFormsOfRetryAfter() {
+        Instant now = Instant.parse("2030-03-04T12:00:00Z");
+        assertThat(Stream.of("90", "Mon, 04 Mar 2030 12:02:00 GMT", "Mon, 04 Mar 2030 11:00:00 GMT", "soon", null))
+                .extracting(header -> Sender.retrySeconds(header, now)).containsExactly(90L, 120L, 0L, 0L, 0L);
+    }
 
     @Test
     void closesTheConnectionToAReceiverThatDoesNotRespond() throws Exception {
