@@ -1,14 +1,18 @@
 package dev.thalweg.jvm;
 
+import dev.thalweg.byzantine.SignedItem;
 import dev.thalweg.driver.DocumentUrl;
 import dev.thalweg.jvm.internal.LocalFirstService;
 import dev.thalweg.jvm.journal.BlockingJournal;
+import dev.thalweg.jvm.signing.JvmSigner;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.sync.internal.Replica;
 import dev.thalweg.sync.internal.StoredDocument;
+import dev.thalweg.sync.internal.VerifiedReplica;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,6 +53,13 @@ final class LocalFirstOpener {
     <T, C> CompletableFuture<SharedDocument<T>> open(String nameOrUrl, Function<String, LocalContents<T, C>> kind,
             BlockingJournal journal, boolean adopt) {
         return open(nameOrUrl, kind, adopt, () -> stores.journal(journal));
+    }
+
+    /** Returns the kind of signed tables, with a new key for each opening that writes for an author. */
+    Function<String, LocalContents<Tables, List<SignedItem>>> signedTables(String nameOrUrl, JvmSigner author) {
+        String name = locate(nameOrUrl).documentId();
+        VerifiedReplica.requireName(name);
+        return agent -> new SignedTableContents(name, author, platform.platform().timers());
     }
 
     private interface Storage {

@@ -5,6 +5,7 @@ import dev.thalweg.platform.Subscription;
 import dev.thalweg.schema.Codec;
 import dev.thalweg.sync.internal.TableEditor;
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 /**
  * The tables of a local-first document, see {@link ThalwegClient#openTables(String)}. They merge like a
@@ -12,9 +13,16 @@ import java.util.List;
  */
 public final class Tables {
     private final TableEditor editor;
+    private final UnaryOperator<String> authors;
 
     Tables(TableEditor editor) {
+        this(editor, agent -> agent);
+    }
+
+    /** @param authors returns the author for whom an agent writes */
+    Tables(TableEditor editor, UnaryOperator<String> authors) {
         this.editor = editor;
+        this.authors = authors;
     }
 
     /**
@@ -23,7 +31,7 @@ public final class Tables {
      * @param codec converts a row to and from a JSON object, whose members are the columns
      */
     public <R> TypedTable<R> table(String name, Codec<R> codec) {
-        return new TypedTable<>(editor, name, codec);
+        return new TypedTable<>(editor, name, codec, authors);
     }
 
     /** Returns the names of all tables that were ever written to, sorted. */

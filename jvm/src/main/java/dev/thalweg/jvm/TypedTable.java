@@ -24,16 +24,28 @@ public final class TypedTable<R> {
     private final TableEditor editor;
     private final String name;
     private final Codec<R> codec;
+    private final UnaryOperator<String> authors;
 
-    TypedTable(TableEditor editor, String name, Codec<R> codec) {
+    TypedTable(TableEditor editor, String name, Codec<R> codec, UnaryOperator<String> authors) {
         this.editor = editor;
         this.name = name;
         this.codec = codec;
+        this.authors = authors;
     }
 
     /** Returns a row. */
     public Reading<R> get(String id) {
         return codec.read(editor.document().row(name, id));
+    }
+
+    /**
+     * Returns who has written a cell: in signed tables the public key of the author in hexadecimal digits, and otherwise the
+     * name of a replica.
+     *
+     * @throws IllegalArgumentException if the row or the column does not exist
+     */
+    public String writtenBy(String id, String column) {
+        return authors.apply(editor.document().writtenBy(name, id, column).agent());
     }
 
     /** Returns a sorted copy of the ids of all rows, including those of other types. */

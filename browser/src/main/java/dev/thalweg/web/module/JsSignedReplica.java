@@ -4,8 +4,6 @@ import dev.thalweg.byzantine.Alert;
 import dev.thalweg.byzantine.EntryJson;
 import dev.thalweg.byzantine.EquivocationProof;
 import dev.thalweg.byzantine.SignedItem;
-import dev.thalweg.byzantine.Verifier;
-import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -26,7 +24,6 @@ import org.teavm.jso.core.JSPromise;
 @JSClass(name = "SignedReplica")
 final class JsSignedReplica {
     private static final int MAX_ALERTS = 100;
-    private static final int KEY_DIGITS = 2 * Verifier.KEY;
 
     final VerifiedReplica replica;
     final JsEditor<?> contents;
@@ -34,9 +31,9 @@ final class JsSignedReplica {
     private final List<JsListener> targets = new ArrayList<>();
     private final JsListeners listeners = new JsListeners();
 
-    private JsSignedReplica(String name, SigningSuite key, SignedContents<?> signed, JsEditor<?> contents) {
+    private JsSignedReplica(VerifiedReplica replica, JsEditor<?> contents) {
+        this.replica = replica;
         this.contents = contents;
-        replica = new VerifiedReplica(name, key, signed, new BrowserTimers());
         contents.editor().check = replica::requireEdits;
         contents.edited = replica::edited;
         replica.alerted = this::alerted;
@@ -44,13 +41,15 @@ final class JsSignedReplica {
     }
 
     static JsSignedReplica ofTables(String name, SigningSuite key) {
-        SignedContents.OfTables signed = new SignedContents.OfTables(key.author());
-        return new JsSignedReplica(name, key, signed, new JsTables(signed.editor()));
+        SignedContents.OfTables signed = new SignedContents.OfTables(key.agent());
+        VerifiedReplica replica = new VerifiedReplica(name, key, signed, new BrowserTimers());
+        return new JsSignedReplica(replica, new JsTables(signed.editor(), replica::author));
     }
 
     static JsSignedReplica ofText(String name, SigningSuite key) {
-        SignedContents.OfText signed = new SignedContents.OfText(key.author());
-        return new JsSignedReplica(name, key, signed, new JsSignedText(signed.editor()));
+        SignedContents.OfText signed = new SignedContents.OfText(key.agent());
+        VerifiedReplica replica = new VerifiedReplica(name, key, signed, new BrowserTimers());
+        return new JsSignedReplica(replica, new JsSignedText(signed.editor(), replica::author));
     }
 
     @JSExport
@@ -63,12 +62,6 @@ final class JsSignedReplica {
     public static Object text(JSObject name, JSObject options) {
         Errors.install();
         return ofText(Js.text(name, "name"), JsSigningKey.in(options));
-    }
-
-    /** Returns the agent of an event, without what is appended to the key of an author who equivocates. */
-    static String author(EventId event) {
-        String agent = event.agent();
-        return agent.indexOf('~') == KEY_DIGITS ? agent.substring(0, KEY_DIGITS) : agent;
     }
 
     /** Stores and sends the entries with a session. */
@@ -115,8 +108,9 @@ final class JsSignedReplica {
         };
     }
 
-    private static JsonObject describe(EquivocationProof proof) {
-        return Plain.object().put("author", proof.author()).put("proof", EntryJson.write(proof)).build();
+    private JsonObject describe(EquivocationProof proof) {
+        return Plain.object().put("author", replica.author(proof.author())).put("proof", EntryJson.write(proof))
+                .build();
     }
 
     private void dispatch(JsonObject event) {
@@ -132,7 +126,7 @@ final class JsSignedReplica {
     @JSExport
     @JSProperty
     public JSObject getAuthor() {
-        return Js.out(replica.agent());
+        return Js.out(replica.author());
     }
 
     @JSExport

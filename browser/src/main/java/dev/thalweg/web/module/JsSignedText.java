@@ -7,6 +7,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.sync.internal.PlainTextEditor;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -16,10 +17,12 @@ import org.teavm.jso.JSProperty;
 @JSClass(name = "SignedText")
 final class JsSignedText extends JsEditor<TextChange> {
     private final PlainTextEditor text;
+    private final UnaryOperator<String> authors;
 
-    JsSignedText(PlainTextEditor text) {
+    JsSignedText(PlainTextEditor text, UnaryOperator<String> authors) {
         super(text, TextJson::change);
         this.text = text;
+        this.authors = authors;
     }
 
     @JSExport
@@ -48,7 +51,7 @@ final class JsSignedText extends JsEditor<TextChange> {
     public JSObject blame(JSObject from, JSObject to) {
         List<JsonValue> ranges = new ArrayList<>();
         for (Authorship each : text.history().blame(Js.integer(from, "from"), Js.integer(to, "to"))) {
-            ranges.add(Plain.object().put("author", JsSignedReplica.author(each.first())).put("length", each.length())
+            ranges.add(Plain.object().put("author", authors.apply(each.first().agent())).put("length", each.length())
                     .build());
         }
         return Js.array(ranges);

@@ -4,6 +4,7 @@ import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.sync.internal.TableEditor;
 import java.util.ArrayList;
+import java.util.function.UnaryOperator;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -13,10 +14,12 @@ import org.teavm.jso.JSObject;
 final class JsTable {
     private final TableEditor tables;
     private final String name;
+    private final UnaryOperator<String> authors;
 
-    JsTable(TableEditor tables, String name) {
+    JsTable(TableEditor tables, String name, UnaryOperator<String> authors) {
         this.tables = tables;
         this.name = name;
+        this.authors = authors;
     }
 
     @JSExport
@@ -36,8 +39,8 @@ final class JsTable {
 
     @JSExport
     public JSObject writtenBy(JSObject id, JSObject column) {
-        return Js.out(JsSignedReplica.author(
-                tables.document().writtenBy(name, Js.text(id, "id"), Js.text(column, "column"))));
+        return Js.out(authors.apply(
+                tables.document().writtenBy(name, Js.text(id, "id"), Js.text(column, "column")).agent()));
     }
 
     @JSExport

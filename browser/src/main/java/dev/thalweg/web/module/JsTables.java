@@ -4,6 +4,7 @@ import dev.thalweg.eventgraph.RowChange;
 import dev.thalweg.eventgraph.TableJson;
 import dev.thalweg.sync.internal.TableEditor;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -12,15 +13,22 @@ import org.teavm.jso.JSObject;
 @JSClass(name = "Tables")
 final class JsTables extends JsEditor<List<RowChange>> {
     private final TableEditor tables;
+    private final UnaryOperator<String> authors;
 
     JsTables(TableEditor tables) {
+        this(tables, agent -> agent);
+    }
+
+    /** @param authors returns the author for whom an agent writes */
+    JsTables(TableEditor tables, UnaryOperator<String> authors) {
         super(tables, TableJson::changes);
         this.tables = tables;
+        this.authors = authors;
     }
 
     @JSExport
     public Object table(JSObject name) {
-        return new JsTable(tables, Js.text(name, "name"));
+        return new JsTable(tables, Js.text(name, "name"), authors);
     }
 
     @JSExport

@@ -2,6 +2,7 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.byzantine.testing.InsecureSigning;
 import dev.thalweg.sync.internal.SigningSuite;
+import dev.thalweg.web.platform.BrowserIds;
 import org.teavm.jso.JSClass;
 import org.teavm.jso.JSExport;
 import org.teavm.jso.JSObject;
@@ -15,6 +16,7 @@ final class JsTesting {
     public static Object insecureTestKey(JSObject name) {
         Errors.install();
         return new JsSigningKey(new SigningSuite(InsecureSigning.signer(Js.text(name, "name")),
-                InsecureSigning.VERIFIER, InsecureSigning.HASHING));
+                InsecureSigning.VERIFIER, InsecureSigning.HASHING),
+                outcome -> outcome.succeeded(InsecureSigning.signer(new BrowserIds().uuid())));
     }
 }

@@ -4,6 +4,7 @@ import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A document whose events are distributed as signed entries. Implemented by {@link SignedTables} and
@@ -41,6 +42,18 @@ public interface SignedDocument {
 
     /** Creates an empty document of the same kind and for the same agent. */
     SignedDocument empty();
+
+    /**
+     * Puts a certificate into the content of the agent's first entry, where replicas that do not know certificates ignore it.
+     * Called before edits.
+     *
+     * @return whether that has added an event
+     */
+    boolean certify(Certificate certificate);
+
+    /** Returns the certificate in the content of an agent's first entry, or null. */
+    @Nullable
+    Certificate certificate(JsonValue content);
 
     /** Translates ids of events. */
     @FunctionalInterface

@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,9 @@ public final class SignedReplica {
     private final TreeMap<String, EquivocationProof> proofs = new TreeMap<>();
     private final Set<String> refused = new LinkedHashSet<>();
     private final ArrayDeque<Node> unsigned = new ArrayDeque<>();
+    /* The authors of valid certificates, by the digests of accepted and waiting entries, and by the keys of accepted ones. */
+    private final Map<String, String> certified = new HashMap<>();
+    private final Map<String, String> authors = new HashMap<>();
     private SignedDocument document;
     /* The latest entry signed with this replica's key. */
     private @Nullable Node own;
@@ -100,6 +104,32 @@ public final class SignedReplica {
     /** Returns the current document. It is replaced when an author is found to equivocate. */
     public SignedDocument document() {
         return document;
+    }
+
+    /**
+     * Returns the public key of the author for whom an agent writes: that of its {@link Certificate}, or else its own.
+     *
+     * @param agent of an event in the document
+     */
+    public String author(String agent) {
+        // The key of an agent that equivocates is followed by more.
+        String key = agent.substring(0, Math.min(agent.length(), 2 * Verifier.KEY));
+        return authors.getOrDefault(key, key);
+    }
+
+    /**
+     * Writes for the author of a certificate. Call this before each edit.
+     *
+     * @return whether the document has a new event, which must be committed
+     */
+    public boolean certify(Certificate certificate) {
+        authors.put(document.agent(), certificate.author());
+        return document.certify(certificate);
+    }
+
+    /** Returns whether an entry has a certificate that was found valid. */
+    public boolean isCertified(SignedEntry entry) {
+        return certified.containsKey(entry.digest());
     }
 
     /** Returns the number of entries that are pending because parents are missing. */
@@ -186,6 +216,10 @@ public final class SignedReplica {
             if (node.signed == null) {
                 node.signed = new SignedEntry(signed, node.digest, node.stretch.content());
                 claim(signed);
+                Certificate certificate = certificate(node.signed);
+                if (certificate != null) {
+                    certified.put(node.digest, certificate.author());
+                }
                 unsigned.remove();
                 done.add(node.signed);
             }
@@ -264,22 +298,66 @@ public final class SignedReplica {
     public void deliver(SignedEntry entry, Outcome<Delivery> outcome) {
         seal();
         Delivery early = checkCheaply(entry);
-        if (early != null) {
-            outcome.succeeded(early);
-            return;
-        }
-        entry.signed().verify(verifier, new Outcome<>() {
+        Outcome<Delivery> checked = new Outcome<>() {
             @Override
-            public void succeeded(Boolean valid) {
-                outcome.succeeded(valid ? verified(entry)
-                        : rejected(Kind.INVALID_SIGNATURE, entry, "the signature is not the author's"));
+            public void succeeded(Delivery delivery) {
+                outcome.succeeded(delivery);
             }
 
             @Override
             public void failed(Failure failure) {
                 outcome.succeeded(rejected(Kind.NOT_VERIFIED, entry, failure.message()));
             }
-        });
+        };
+        Node known = early != null && early.status() == Delivery.Status.KNOWN ? graph.find(entry.digest()) : null;
+        if (known != null && known.signed != null && !isCertified(entry)) {
+            // A release that knew no certificates has stored it.
+            checkCertificate(known.signed, checked, author -> {
+                recordCertificate(entry, author);
+                attribute(entry);
+                outcome.succeeded(known());
+            });
+        } else if (early != null) {
+            outcome.succeeded(early);
+        } else {
+            entry.signed().verify(verifier, Outcome.then(checked, valid -> {
+                if (valid) {
+                    checkCertificate(entry, checked, author -> outcome.succeeded(verified(entry, author)));
+                } else {
+                    outcome.succeeded(rejected(Kind.INVALID_SIGNATURE, entry, "the signature is not the author's"));
+                }
+            }));
+        }
+    }
+
+    private @Nullable Certificate certificate(SignedEntry entry) {
+        return entry.header().first() == 0 ? document.certificate(entry.content()) : null;
+    }
+
+    /* Continues with the author of a valid certificate, or with an empty text. */
+    private void checkCertificate(SignedEntry entry, Outcome<?> outcome, Consumer<String> next) {
+        Certificate certificate = certificate(entry);
+        if (certificate == null) {
+            next.accept("");
+        } else {
+            certificate.verify(entry.header(), verifier,
+                    Outcome.then(outcome, valid -> next.accept(valid ? certificate.author() : "")));
+        }
+    }
+
+    private void recordCertificate(SignedEntry entry, String author) {
+        if (!author.isEmpty()) {
+            certified.put(entry.digest(), author);
+        }
+    }
+
+    /* An agent that equivocates can have several certificates. All replicas choose the same. */
+    private void attribute(SignedEntry entry) {
+        String author = certified.get(entry.digest());
+        String before = authors.get(entry.header().author());
+        if (author != null && (before == null || author.compareTo(before) < 0)) {
+            authors.put(entry.header().author(), author);
+        }
     }
 
     /* Makes the checks that need no signature. Returns null if all succeed. */
@@ -318,7 +396,7 @@ public final class SignedReplica {
         return new Delivery(Delivery.Status.REJECTED, List.of(), List.of(alert), null);
     }
 
-    private Delivery verified(SignedEntry entry) {
+    private Delivery verified(SignedEntry entry, String author) {
         // The state may have changed while the signature was checked.
         seal();
         if (isKnown(entry.digest())) {
@@ -343,6 +421,7 @@ public final class SignedReplica {
         if (full != null) {
             return rejected(Kind.BUFFER_FULL, entry, full);
         }
+        recordCertificate(entry, author);
         EquivocationProof proof = claim(entry.signed());
         if (proof != null) {
             alerts.add(Alert.of(Kind.EQUIVOCATION, entry, "the author signed another entry for event "
@@ -399,6 +478,7 @@ public final class SignedReplica {
     private void refuse(SignedEntry entry) {
         refused.add(entry.digest());
         // Rejected entries must not use memory.
+        certified.remove(entry.digest());
         Map<Integer, SignedHeader> places = claims.get(entry.header().author());
         if (places != null) {
             places.remove(entry.header().first(), entry.signed());
@@ -425,6 +505,7 @@ public final class SignedReplica {
             return Alert.of(Kind.BAD_CONTENT, entry, String.valueOf(e.getMessage()));
         }
         add(header, entry.digest(), stretch).signed = entry;
+        attribute(entry);
         return null;
     }
 

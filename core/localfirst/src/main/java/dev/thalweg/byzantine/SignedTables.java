@@ -15,13 +15,16 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Tables whose events are signed. The content of an entry is the {@code ops} of {@link TableJson#runs}. */
 public final class SignedTables implements SignedDocument {
     /* The target size of an entry in characters of JSON. */
     private static final int PORTION = 1 << 18;
+    private static final String CERTIFICATE = "certificate";
 
     private final TableDocument tables;
+    private @Nullable Certificate certificate;
     private Consumer<? super List<RowChange>> listener = change -> {};
 
     /**
@@ -60,6 +63,19 @@ public final class SignedTables implements SignedDocument {
     }
 
     @Override
+    public boolean certify(Certificate issued) {
+        certificate = issued;
+        return false;
+    }
+
+    @Override
+    public @Nullable Certificate certificate(JsonValue content) {
+        return content instanceof JsonArray all && all.size() > 0 && all.get(0) instanceof JsonObject operation
+                ? Certificate.read(operation.get(CERTIFICATE))
+                : null;
+    }
+
+    @Override
     public List<Stretch> since(int first) {
         if (tables.graph().find(new EventId(agent(), first)) < 0) {
             return List.of();
@@ -67,6 +83,7 @@ public final class SignedTables implements SignedDocument {
         Map<String, Integer> vector = new HashMap<>(tables.versionVector());
         vector.put(agent(), first);
         List<Stretch> stretches = new ArrayList<>();
+        Certificate unsent = first == 0 ? certificate : null;
         for (TableRun run : tables.runsSince(vector)) {
             EntryParts parts = new EntryParts(run.first(), run.parents(), stretches);
             int size = 0;
@@ -77,7 +94,8 @@ public final class SignedTables implements SignedDocument {
                     size = 0;
                 }
                 size += length;
-                parts.add(operation, 1);
+                parts.add(unsent == null ? operation : ((JsonObject) operation).with(CERTIFICATE, unsent.toJson()), 1);
+                unsent = null;
             }
             parts.cut();
         }

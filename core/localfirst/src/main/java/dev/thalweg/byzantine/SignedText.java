@@ -1,5 +1,6 @@
 package dev.thalweg.byzantine;
 
+import dev.thalweg.eventgraph.Affinity;
 import dev.thalweg.eventgraph.EventGraph;
 import dev.thalweg.eventgraph.EventId;
 import dev.thalweg.eventgraph.TextChange;
@@ -10,6 +11,7 @@ import dev.thalweg.eventgraph.TextOperation;
 import dev.thalweg.eventgraph.TextRun;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
@@ -18,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A text whose events are signed. The content of an entry is a list of {@code [position, "inserted"]},
@@ -28,6 +31,7 @@ import java.util.function.Consumer;
 public final class SignedText implements SignedDocument {
     /* The target size of an entry, in inserted UTF-16 units, deletions and characters of marks. */
     private static final int PORTION = 1 << 15;
+    private static final String CERTIFICATE = "thalweg.certificate";
 
     private final TextDocument text;
     private Consumer<? super TextChange> listener = change -> {};
@@ -64,6 +68,30 @@ public final class SignedText implements SignedDocument {
     @Override
     public SignedDocument empty() {
         return new SignedText(text.agent());
+    }
+
+    /* Only a mark can have further data. This one covers no text. */
+    @Override
+    public boolean certify(Certificate certificate) {
+        EventId first = new EventId(agent(), 0);
+        if (text.graph().find(first) >= 0) {
+            return false;
+        }
+        TextCursor start = new TextCursor(null, Affinity.BEFORE);
+        TextOperation mark = new TextOperation.Mark(new TextMark(start, start, CERTIFICATE, certificate.toJson()));
+        try {
+            text.merge(List.of(new TextRun(first, text.graph().ids(text.graph().frontier()), List.of(mark))));
+        } catch (ProtocolException e) {
+            throw new IllegalStateException(e);
+        }
+        return true;
+    }
+
+    @Override
+    public @Nullable Certificate certificate(JsonValue content) {
+        return content instanceof JsonArray all && all.size() > 0 && all.get(0) instanceof JsonArray operation
+                && operation.size() == 1 && operation.get(0) instanceof JsonObject mark
+                && JsonValue.of(CERTIFICATE).equals(mark.get("name")) ? Certificate.read(mark.get("value")) : null;
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.thalweg.sync.internal;
 import dev.thalweg.bytes.Utf8;
 import dev.thalweg.byzantine.Alert;
 import dev.thalweg.byzantine.ByzantineLimits;
+import dev.thalweg.byzantine.Certificate;
 import dev.thalweg.byzantine.Delivery;
 import dev.thalweg.byzantine.EntryHeader;
 import dev.thalweg.byzantine.EntryJson;
@@ -13,6 +14,7 @@ import dev.thalweg.byzantine.SignedReplica;
 import dev.thalweg.eventgraph.DocumentKind;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonCasts;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Failure;
@@ -35,11 +37,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica of a signed document. It signs the edits of its contents, and verifies what it receives. For its store, the
  * events are the accepted entries and proofs, as a JSON array. Their signatures are not verified again when they are
- * read from there.
+ * read from there, and the store says which of their certificates are valid.
  *
  * <p>Not thread-safe.
  */
 public final class VerifiedReplica implements Replica<List<SignedItem>> {
+    private static final String CERTIFIED = "certified";
     private static final double POLL_MILLIS = 2;
     private static final Failure KEY_USED_TWICE = Failure.permanent(409,
             "this key has signed two histories of the document, and cannot sign any more");
@@ -66,6 +69,7 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
     private final List<Outcome<Boolean>> signing = new ArrayList<>();
     private boolean unsigned;
     private boolean readingStore;
+    private boolean storedAsCertified;
     private int acknowledged;
 
     /**
@@ -82,7 +86,7 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
         this.timers = timers;
         replica = new SignedReplica(name, suite.signer(), (key, message, signature, outcome) -> {
             if (readingStore) {
-                outcome.succeeded(true);
+                outcome.succeeded(storedAsCertified || !Certificate.isMessage(message));
             } else {
                 suite.verifier().verify(key, message, signature, outcome);
             }
@@ -113,11 +117,25 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
         }
     }
 
-    /** Throws an {@link IllegalStateException} if edits cannot be signed. */
+    /** Must be called before each edit. Throws an {@link IllegalStateException} if edits cannot be signed. */
     public void requireEdits() {
         if (equivocators.contains(agent())) {
             throw new IllegalStateException(KEY_USED_TWICE.message());
         }
+        Certificate certificate = suite.certificate();
+        if (certificate != null && replica.certify(certificate)) {
+            edited();
+        }
+    }
+
+    /** Returns the public key of this replica's author. */
+    public String author() {
+        return suite.author();
+    }
+
+    /** Returns the public key of the author for whom an agent writes. */
+    public String author(String agent) {
+        return replica.author(agent);
     }
 
     /** Signs local edits in the next turn of the event loop. Call this method after each edit. */
@@ -379,12 +397,22 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
     public byte[] encode() {
         List<SignedItem> all = new ArrayList<>(log);
         all.addAll(orphans.values());
-        return Utf8.encode(toJson(all).toJson());
+        return encode(all);
     }
 
     @Override
     public byte[] encodeFrom(int size) {
-        return Utf8.encode(toJson(log.subList(size, log.size())).toJson());
+        return encode(log.subList(size, log.size()));
+    }
+
+    private byte[] encode(List<SignedItem> items) {
+        List<JsonValue> values = new ArrayList<>();
+        for (SignedItem item : items) {
+            JsonObject json = EntryJson.write(item);
+            boolean certified = item instanceof SignedEntry entry && replica.isCertified(entry);
+            values.add(certified ? json.with(CERTIFIED, JsonValue.of(true)) : json);
+        }
+        return Utf8.encode(new JsonArray(values).toJson());
     }
 
     /** Writes entries and proofs. */
@@ -407,9 +435,12 @@ public final class VerifiedReplica implements Replica<List<SignedItem>> {
 
     @Override
     public List<SignedItem> merge(byte[] events) throws ProtocolException {
-        List<SignedItem> items = read(JsonValue.parse(Utf8.decode(events), SyncJson.LIMITS));
+        JsonArray stored = JsonCasts.array(JsonValue.parse(Utf8.decode(events), SyncJson.LIMITS), "signed items");
+        List<SignedItem> items = read(stored);
         List<SignedItem> rejected = new ArrayList<>();
-        for (SignedItem item : items) {
+        for (int i = 0; i < items.size(); i++) {
+            SignedItem item = items.get(i);
+            storedAsCertified = ((JsonObject) stored.get(i)).has(CERTIFIED);
             readingStore = true;
             try {
                 deliver(item, Outcome.then(Outcome.ignored(), valid -> {
