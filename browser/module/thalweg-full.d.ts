@@ -21,8 +21,6 @@ export interface DuplicateOptions<S extends ContainerSchema> extends WaitOptions
      * To change the comments of the copy, create a `Comments` here, with `copy` as its option `container` and with the option `user`.
      */
     readonly edit?: ((initialObjects: Container<S>["initialObjects"], copy: Container<S>) => void) | undefined;
-    /** Whether the copy gets the parts of the schema that the original lacks. */
-    readonly addMissing?: boolean | undefined;
 }
 
 /** What {@link duplicate} has created. */

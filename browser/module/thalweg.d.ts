@@ -204,12 +204,6 @@ export interface OpenOptions<S extends ContainerSchema = ContainerSchema> extend
      */
     readonly initialize?: (initialObjects: InitialObjects<S>) => void;
     /**
-     * Adds the objects of the schema that an existing document lacks, as empty ones. Clients that do so concurrently receive the
-     * same objects. If this client cannot add one, for example because the document is locked, it is empty and
-     * {@link Container.canEdit} is false until any client has added it. The event `channelAttached` announces that.
-     */
-    readonly addMissing?: boolean;
-    /**
      * Makes the editors of the document's strings use the steps of {@link Container.undo}, so that their keys also undo other
      * edits. Outside of {@link Container.edit}, a text edit with an `origin` is then recorded only if an `undoManager` of the text
      * records that origin.
@@ -445,8 +439,11 @@ export class ThalwegClient {
      * Opens a document, or creates it if it does not exist. It connects automatically. Without a schema, it has one
      * {@link SharedMap}, named `root`.
      *
-     * The promise rejects with status 422 if the document cannot be decoded, or lacks an initial object of the schema and
-     * {@link OpenOptions.addMissing} is not set.
+     * Opening adds the objects of the schema that the document lacks, as empty ones. Clients that do so concurrently receive the
+     * same objects. If this client cannot add one, for example because the document is locked, it is empty and
+     * {@link Container.canEdit} is false until any client has added it. The event `channelAttached` announces that.
+     *
+     * The promise rejects with status 422 if the document cannot be decoded, or has none of the objects.
      */
     open(id: string): Promise<Container<RootSchema>>;
     open<S extends ContainerSchema>(id: string, schema: S, options?: OpenOptions<S>): Promise<Container<S>>;
@@ -487,8 +484,8 @@ export class ThalwegClient {
      * The promise rejects with status 410 and the oldest available point if this one has been deleted.
      */
     openAt(id: string, sequenceNumber: number): Promise<Container<RootSchema>>;
-    /** With the option `addMissing`, the parts that were added after the point are empty. */
-    openAt<S extends ContainerSchema>(id: string, sequenceNumber: number, schema: S, options?: WaitOptions & { readonly addMissing?: boolean }): Promise<Container<S>>;
+    /** The parts that were added after the point are empty. */
+    openAt<S extends ContainerSchema>(id: string, sequenceNumber: number, schema: S, options?: WaitOptions): Promise<Container<S>>;
     /** Opens a private copy of an existing document, for example for a dialog with Save and Cancel. */
     draft(id: string): Promise<Draft<RootSchema>>;
     /** With a `sequenceNumber`, the promise rejects like that of {@link openAt}. */
@@ -687,7 +684,7 @@ export interface UnsentEdit {
 }
 
 /** Options for opening a {@link Draft}. */
-export interface DraftOptions extends Pick<OpenOptions, "signal" | "addMissing" | "undoAll"> {
+export interface DraftOptions extends Pick<OpenOptions, "signal" | "undoAll"> {
     /** The point in the history that is copied. By default, the latest one that the service has stored. */
     readonly sequenceNumber?: number | undefined;
 }

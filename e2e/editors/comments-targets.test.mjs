@@ -105,7 +105,7 @@ test("threads and forms find their part among those that were added to the docum
     t.after(() => service.close());
     await service.client("ada").open("old", { initialObjects: { comments: SharedMap } });
     const schema = { initialObjects: { comments: SharedMap, text: SharedString, note: SharedTree, order: SharedTree, flags: SharedMap, settings: SharedMap } };
-    const [noteView, added] = [new TreeViewConfiguration({ schema: Note }), await service.client("ada").open("old", schema, { addMissing: true })];
+    const [noteView, added] = [new TreeViewConfiguration({ schema: Note }), await service.client("ada").open("old", schema)];
     added.initialObjects.note.viewWith(noteView).initialize({ text: "" });
     added.initialObjects.order.viewWith(VIEW).initialize({ title: "Camp", items: [item("rope")], later: [], notes: [] });
     await service.settled();

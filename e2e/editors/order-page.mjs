@@ -21,7 +21,7 @@ addEventListener("securitypolicyviolation", ({ violatedDirective, sample }) => w
 
 window.join = async (token, store) => {
     const client = new ThalwegClient({ url: query.url, tokenProvider: { fetchToken: () => (window.refusal ? Promise.reject(window.refusal) : token) }, store });
-    const container = await client.open(query.id, SCHEMA, { addMissing: true });
+    const container = await client.open(query.id, SCHEMA);
     const { order, extras, text } = container.initialObjects;
     await container.synced();
     return { client, container, extras, text, order: order.view().root, comments: new Comments({ container, text }), suggestions: new Suggestions({ container, text }) };

@@ -69,7 +69,7 @@ console.log("edits");
 const namesFull = { message: /thalweg\/full/ };
 await assert.rejects(client(app).open(id, { initialObjects: { count: full.SharedCounter } }), namesFull);
 await assert.rejects(client(app).open(id, { initialObjects: { count: app.SharedCounter } }), namesFull);
-await assert.rejects(client(app).open(id, { initialObjects: { count: app.SharedMap } }, { addMissing: true }), namesFull);
+await assert.rejects(client(app).open(id, { initialObjects: { count: app.SharedMap } }), namesFull);
 await assert.rejects(client(app).open(id, { initialObjects: common(full) }), { message: /same module/ });
 await assert.rejects(app.duplicate(client(app), id, part), namesFull);
 assert.throws(() => page.initialObjects.tree.viewWith(configuration(full)), namesFull);

@@ -54,7 +54,7 @@ assert.deepEqual([edits[1].changes[0].before, edits[1].changes[0].after], [{ tim
 const restored = await ada.restore(id, edits[0].sequenceNumber, { parts: ["root"] });
 assert.deepEqual([restored.omitted, await read(ada, restored.sequenceNumber, "start")], [[], { time: 1 }]);
 assert.ok((await ada.history(id)).periods[0].restore);
-const later = await ada.openAt(id, 0, { initialObjects: { root: SharedMap, votes: SharedCounter } }, { addMissing: true });
+const later = await ada.openAt(id, 0, { initialObjects: { root: SharedMap, votes: SharedCounter } });
 assert.equal(later.initialObjects.votes.value, 0);
 await later.close();
 await assert.rejects(ada.eraseHistory(id), { status: 403, message: /doc:manage/ });

@@ -151,12 +151,12 @@ console.log("stale store");
         { initialize: ({ site }) => site.viewWith(earlier).initialize({ name: "Weir" }) });
     const oldView = old.initialObjects.site.viewWith(earlier, { upgradeOnWrite: true });
     const grown = { initialObjects: { site: SharedTree, plan: SharedTree } };
-    const viewer = await client("read").open(id, grown, { addMissing: true });
+    const viewer = await client("read").open(id, grown);
     const plan = viewer.initialObjects.plan.viewWith(later, { upgradeOnWrite: true });
     assert.equal(plan.compatibility.canInitialize, true);
     const added = new Promise((done) => viewer.on("channelAttached", done));
 
-    const editor = await client().open(id, grown, { addMissing: true });
+    const editor = await client().open(id, grown);
     opened.push(old, viewer, editor);
     await added;
     editor.initialObjects.plan.viewWith(later).initialize({ name: "Dam" });

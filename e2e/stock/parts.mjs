@@ -33,7 +33,7 @@ async function grow(dynamicObjectTypes) {
   const { container } = await fluid.createContainer(schema, "2");
   const id = await container.attach();
   await until(() => container.connectionState === 2);
-  const added = await client.open(id, grown, { addMissing: true });
+  const added = await client.open(id, grown);
   const { map, likes } = added.initialObjects;
   let summarized = false;
   added.on("summaryAcknowledged", () => (summarized = true));

@@ -116,7 +116,7 @@ export async function openInternal<S extends ContainerSchema = ContainerSchema>(
     const parts = { ...schema, initialObjects: { ...schema?.initialObjects, comments: MAP, places: MAP } };
     while (!shared.disposed && await hasAccess(client, id, options.store) !== false) {
         try {
-            const opened = await client.open(id, parts as unknown as ContainerSchema, { ...options as OpenOptions, addMissing: true, ...reservedOpening() });
+            const opened = await client.open(id, parts as unknown as ContainerSchema, { ...options as OpenOptions, ...reservedOpening() });
             if (!shared.disposed) {
                 return beside(client, shared, opened);
             }

@@ -89,7 +89,7 @@ async function open({ name, store, load }: DocumentRequest, responses: Responses
     linked.set(name, link.parts);
     try {
         // The link cannot add a part to a locked document, nor one that only the page's release has.
-        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS, addMissing: true }).opener.open((next) => replace(note(next)), wanted));
+        return note(await documentRequest(client, name, schema, { typingInterval: TYPING_MILLIS }).opener.open((next) => replace(note(next)), wanted));
     } finally {
         tokens.delete(name);
     }

@@ -17,7 +17,7 @@ const LIMITS = Array.from({ length: 20 }, (_, index) => index + 1);
 interface PageProps { user: User; info: BoardInfo; cardId?: string; refresh: () => void }
 
 export function BoardPage({ user, info, cardId, refresh }: PageProps) {
-    const doc = useDocument(info.id, schema, { store: storeOf(user), undoAll: true, addMissing: true });
+    const doc = useDocument(info.id, schema, { store: storeOf(user), undoAll: true });
     const board = useTree(doc.initialObjects.board, configurations.board);
     const columns = useValue(board.columns);
     const card = useValue(board, () => cardId ? findCard(board, cardId) : undefined);

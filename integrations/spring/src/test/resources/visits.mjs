@@ -48,7 +48,7 @@ async function editLinked(key, value) {
     const { schema, configurations } = declare(description, app);
     let first = token;
     const tokenProvider = { fetchToken: (wanted) => (wanted.refresh ? undefined : first) ?? options.tokenProvider.fetchToken(wanted) };
-    const container = await new app.ThalwegClient({ ...options, tokenProvider }).openExisting(name, schema, { addMissing: true });
+    const container = await new app.ThalwegClient({ ...options, tokenProvider }).openExisting(name, schema);
     first = undefined;
     recordView(container, link.tree, configurations[link.tree]).value().remark = value;
     await container.synced();

@@ -54,7 +54,7 @@ class DocumentUndoTest {
         board.tree().initialize(List.of());
         board.add(TEXT);
     }).join();
-    private final SharedDocument<Board> ada = service.client("Ada").open("board", TYPE.undoAll().addMissing()).join();
+    private final SharedDocument<Board> ada = service.client("Ada").open("board", TYPE.undoAll()).join();
 
     @AfterEach
     void close() {

@@ -14,8 +14,7 @@ final class DemoRule {
     static final DocumentType<Order> TYPE = DocumentType.of(parts -> new Order(
             parts.cell("sandbags", Codecs.integer(0, Integer.MAX_VALUE)), parts.cell("approved", Codecs.BOOL)));
 
-    static final EditRule<Order> RULE = EditRule.of(TYPE, id -> id.startsWith(PREFIX), DemoRule::check)
-            .acceptUpgrades();
+    static final EditRule<Order> RULE = EditRule.of(TYPE, id -> id.startsWith(PREFIX), DemoRule::check);
 
     /** An order of sandbags. */
     record Order(TypedCell<Integer> sandbags, TypedCell<Boolean> approved) {

@@ -180,9 +180,7 @@ public final class JsClient {
         private @Nullable JsContainer created;
 
         Opening(JSObject schema, JSObject options) {
-            Structures.Schema wanted = Js.missing(schema) ? Structures.ROOT : Structures.schema(schema);
-            this.schema = truthy(Js.member(options, "addMissing"))
-                    ? new Structures.Schema(wanted.structures().addMissing(), wanted.typed()) : wanted;
+            this.schema = Js.missing(schema) ? Structures.ROOT : Structures.schema(schema);
             undoAll = truthy(Js.member(options, "undoAll"));
             typingInterval = TypingInterval.of(options);
             initialize = Js.member(options, "initialize");

@@ -101,8 +101,8 @@ public final class Container {
      * Loads a document from its latest summary and the messages sequenced since. The container then connects
      * automatically.
      *
-     * @param schema  the initial objects that the program uses; each must exist in the document with this type,
-     *                unless the schema {@linkplain ContainerSchema#addMissing adds} it
+     * @param schema  the initial objects that the program uses; those that the document lacks are added, if it
+     *                has any of them
      * @param outcome receives the container; fails with code 404 if there is no such document, and with code 422 if it
      *                cannot be read or lacks an initial object
      */
@@ -463,7 +463,7 @@ public final class Container {
 
     /**
      * Returns whether the client may edit an initial object, and what that refers to. That is false while the document
-     * {@linkplain ContainerSchema#addMissing lacks} it. A rule may still reject an edit.
+     * lacks it. A rule may still reject an edit.
      */
     public boolean canEdit(String part) {
         return writable() && WriteScopes.allow(connection.scopes, part) && !initial.lacks(part);

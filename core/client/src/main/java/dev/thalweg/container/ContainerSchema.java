@@ -30,11 +30,6 @@ public final class ContainerSchema {
         return new Builder();
     }
 
-    /** Has no effect. */
-    public ContainerSchema addMissing() {
-        return this;
-    }
-
     /** Returns a copy that also fits a document that has none of its objects. Not API. */
     public ContainerSchema forAnyDocument() {
         return new ContainerSchema(objects, true, release);

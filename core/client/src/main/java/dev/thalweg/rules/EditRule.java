@@ -54,11 +54,6 @@ public final class EditRule<T> {
         return new EditRule<>(type, documents, check);
     }
 
-    /** Has no effect. */
-    public EditRule<T> acceptUpgrades() {
-        return this;
-    }
-
     /** Returns the type of the documents. */
     public DocumentType<T> type() {
         return type;

@@ -136,11 +136,6 @@ public final class DocumentType<T> {
         return new DocumentType<>(schema, null, List.of(), parts -> Objects.requireNonNull(parts.container), false);
     }
 
-    /** Has no effect. */
-    public DocumentType<T> addMissing() {
-        return this;
-    }
-
     /**
      * Returns a copy that belongs to a release of the application. Raise the number whenever the type or its rules
      * permit something new. See {@link ContainerSchema#release(int)}.

@@ -47,7 +47,7 @@ class InitialObjectsTest {
     }
 
     private Peer edited() {
-        Peer second = rig.load(ContainerServices.WRITER, SECOND.addMissing());
+        Peer second = rig.load(ContainerServices.WRITER, SECOND);
         likes(second.container).increment(3);
         notes(second.container).insertText(0, "rising");
         rig.service.settle();
@@ -67,7 +67,7 @@ class InitialObjectsTest {
                 links.add(rig.service.link());
                 links.get(i).latency(random.nextInt(40), 20);
                 Container.load(rig.services(links.get(i), ContainerServices.WRITER), rig.documentId,
-                        SECOND.addMissing(), Outcome.then(new RecordedOutcome<>(), container -> {
+                        SECOND, Outcome.then(new RecordedOutcome<>(), container -> {
                             assertThat(container.dirty()).isFalse();
                             opened.add(container);
                             likes(container).increment(1);
@@ -103,7 +103,7 @@ class InitialObjectsTest {
 
         int operations = rig.operations().size();
         assertThat(notes(rig.load(ContainerServices.READER, SECOND).container).getText()).isEqualTo("rising");
-        assertThat(likes(rig.load(ContainerServices.WRITER, SECOND.addMissing()).container).value()).isEqualTo(3);
+        assertThat(likes(rig.load(ContainerServices.WRITER, SECOND).container).value()).isEqualTo(3);
         assertThat(rig.operations()).hasSize(operations);
     }
 
@@ -114,7 +114,7 @@ class InitialObjectsTest {
                 .build())).isEqualTo(Failure.permanent(422,
                         "document " + rig.documentId + ": there is no initial object likes; it has gauges, sandbags"));
         assertThat(failure(ContainerServices.WRITER, ContainerSchema.builder().object("likes", SharedCounter.TYPE)
-                .object("gauges", SharedCounter.TYPE).build().addMissing()).message()).contains("gauges is of type");
+                .object("gauges", SharedCounter.TYPE).build()).message()).contains("gauges is of type");
         assertThat(rig.operations()).isEmpty();
     }
 
@@ -127,7 +127,7 @@ class InitialObjectsTest {
         }
         List<Container> opened = new ArrayList<>();
         List<Boolean> couldEdit = new ArrayList<>();
-        Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, SECOND.addMissing(),
+        Container.load(rig.services(link, ContainerServices.WRITER), rig.documentId, SECOND,
                 Outcome.then(new RecordedOutcome<>(), container -> {
                     opened.add(container);
                     couldEdit.add(container.canEdit("likes"));
@@ -142,7 +142,7 @@ class InitialObjectsTest {
     @Test
     void ofTwoTypesForOneKeyTheFirstWins() {
         rig.create();
-        RecordedOutcome<Container> counter = load(rig.service.link(), ContainerServices.WRITER, SECOND.addMissing());
+        RecordedOutcome<Container> counter = load(rig.service.link(), ContainerServices.WRITER, SECOND);
         RecordedOutcome<Container> map = load(rig.service.link(), ContainerServices.WRITER,
                 ContainerSchema.builder().object("gauges", SharedMap.TYPE).object("likes", SharedMap.TYPE).build());
         rig.service.settle();

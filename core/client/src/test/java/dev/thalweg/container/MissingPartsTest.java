@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 /** A client that cannot add a part shows it as empty, and follows it when any client has added it. */
 class MissingPartsTest {
     private static final ContainerSchema SECOND = ContainerSchema.builder().object("gauges", SharedMap.TYPE)
-            .object("notes", SharedMap.TYPE).object("likes", SharedCounter.TYPE).build().addMissing();
+            .object("notes", SharedMap.TYPE).object("likes", SharedCounter.TYPE).build();
     private static final JsonValue ONE = JsonValue.of(1);
 
     private final Rig rig = new Rig(Rig.SCHEMA, DataTypes.all().toArray(ChannelType<?>[]::new));

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class StoredSchemaTest {
     private static final ContainerSchema FIRST = ContainerSchema.builder().object("map", SharedMap.TYPE).build();
     private static final ContainerSchema SECOND = ContainerSchema.builder().object("map", SharedMap.TYPE)
-            .object("likes", SharedCounter.TYPE).build().addMissing();
+            .object("likes", SharedCounter.TYPE).build();
 
     private final Rig rig = new Rig(FIRST, SharedMap.TYPE, SharedCounter.TYPE);
     private final Device device = new Device(rig, FIRST);

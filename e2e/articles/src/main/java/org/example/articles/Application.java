@@ -51,7 +51,7 @@ class Application {
                 parts.object("teaser", SharedString.TYPE), parts.object("body", SharedString.TYPE),
                 Comments.in(parts, "comments")));
         return RowLink.of("article-", type, ArticleForm.class, Article.class).text("teaser").html("body")
-                .tenantAttribute("tenant").protectComments().around(Article.class, (article, edit, write) -> {
+                .tenantAttribute("tenant").around(Article.class, (article, edit, write) -> {
                     edit.run();
                     if (article.title.equals("Forbidden")) {
                         throw write.rejection("title", "Choose another title");

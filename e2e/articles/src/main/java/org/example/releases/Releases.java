@@ -100,7 +100,7 @@ class Releases {
     private <R extends Record> RowLink link(String prefix, Class<R> record, boolean numbered) {
         var type = DocumentType.of(parts -> List.of(parts.tree("form", TreeTypes.of("shop", record)),
                 parts.object("notes", SharedString.TYPE), Comments.in(parts, "comments")));
-        return RowLink.of(prefix, numbered ? type.addMissing().release(isFirst ? 1 : 2) : type, record,
+        return RowLink.of(prefix, numbered ? type.release(isFirst ? 1 : 2) : type, record,
                 isFirst ? FirstItem.class : SecondItem.class).html("notes");
     }
 

@@ -94,7 +94,7 @@ class Shop {
     static RowLink products() {
         var type = DocumentType.of(parts -> List.of(parts.tree("form", TreeTypes.of("shop", ProductForm.class)),
                 parts.object("description", SharedString.TYPE), Comments.in(parts, "comments")));
-        return RowLink.of("product-", type, ProductForm.class, Product.class).html("description").protectComments();
+        return RowLink.of("product-", type, ProductForm.class, Product.class).html("description");
     }
 
     @Bean

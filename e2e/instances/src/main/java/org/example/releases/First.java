@@ -26,7 +26,7 @@ class First {
 
     private static final DocumentType<Request> TYPE = DocumentType.of(parts -> new Request(
             parts.tree("header", TreeTypes.of("request", Header.class)), parts.object("fields", SharedMap.TYPE)))
-            .addMissing().release(1);
+            .release(1);
 
     private final ThalwegClient thalweg;
 
@@ -37,7 +37,7 @@ class First {
     @Bean
     static EditRule<Request> rule() {
         return EditRule.of(TYPE, Requests::includes,
-                edit -> Requests.check(edit, edit.after().header().root().value().status(), Set.of())).acceptUpgrades();
+                edit -> Requests.check(edit, edit.after().header().root().value().status(), Set.of()));
     }
 
     @Bean

@@ -24,13 +24,12 @@ class Second {
         }
     }
 
-    private static final DocumentType<Request> TYPE = DocumentType.of(Request::of).addMissing().release(2);
+    private static final DocumentType<Request> TYPE = DocumentType.of(Request::of).release(2);
 
     @Bean
     static EditRule<Request> rule() {
         return EditRule.of(TYPE, Requests::includes,
-                edit -> Requests.check(edit, edit.after().header().root().value().status(), Set.of("comments")))
-                .acceptUpgrades();
+                edit -> Requests.check(edit, edit.after().header().root().value().status(), Set.of("comments")));
     }
 
     /** With a new name, it fills the new column for all documents. */

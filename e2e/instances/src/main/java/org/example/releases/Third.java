@@ -20,7 +20,7 @@ class Third {
 
     private static final DocumentType<Request> TYPE = DocumentType
             .of(parts -> new Request(Second.Request.of(parts), parts.object("labels", SharedMap.TYPE)))
-            .addMissing().release(3);
+            .release(3);
 
     private static final Migration<Request> ACCOUNT = Migration.of("account", TYPE, Requests::includes,
             (id, request) -> {
@@ -42,8 +42,7 @@ class Third {
     @Bean
     static EditRule<Request> rule() {
         return EditRule.of(TYPE, Requests::includes, edit -> Requests.check(edit,
-                edit.after().earlier().header().root().value().status(), Set.of("comments", "labels")))
-                .acceptUpgrades();
+                edit.after().earlier().header().root().value().status(), Set.of("comments", "labels")));
     }
 
     @Bean

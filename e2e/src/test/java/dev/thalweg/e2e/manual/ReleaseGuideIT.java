@@ -103,7 +103,7 @@ class ReleaseGuideIT {
                 if (id.equals("add-part") && !edit.changed(Review.class, "state", String.class).isEmpty()) {
                     edit.reject("The state stays");
                 }
-            }).acceptUpgrades();
+            });
         }
 
         void migrate(ThalwegClient backend) {
@@ -128,7 +128,7 @@ class ReleaseGuideIT {
     private static final DocumentType<Parts<Incident, SharedMap>> FIRST = DocumentType
             .of(parts -> new Parts<>(parts.tree("incident", TreeTypes.of("ops", Incident.class)),
                     MAP.apply(parts, "notes")))
-            .addMissing().release(1);
+            .release(1);
 
     private static final List<Row<?, ?>> ROWS = List.of(
             field("add-field", AddedField.Incident.class, "summary", tree -> {},
@@ -225,6 +225,6 @@ class ReleaseGuideIT {
             Consumer<Parts<R, X>> migration, Consumer<Parts<R, X>> expected) {
         return new Row<>(id, root, DocumentType
                 .of(parts -> new Parts<>(parts.tree("incident", TreeTypes.of("ops", root)), other.apply(parts)))
-                .addMissing().release(2), field, migration, expected);
+                .release(2), field, migration, expected);
     }
 }

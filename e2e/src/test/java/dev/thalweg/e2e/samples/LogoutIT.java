@@ -52,7 +52,7 @@ class LogoutIT {
     }
 
     private static Articles instance(String createTables) throws Exception {
-        return Articles.start("--spring.profiles.active=remember-me", "--thalweg.revoke-at-logout=true",
+        return Articles.start("--spring.profiles.active=remember-me",
                 "--spring.main.sources=org.springframework.session.jdbc.config.annotation.web.http"
                         + ".JdbcHttpSessionConfiguration",
                 "--spring.datasource.url=jdbc:postgresql://127.0.0.1:" + postgres.getPort() + "/postgres",

@@ -77,7 +77,7 @@ class SpringReleasesIT {
             return DocumentType.of(parts -> new Page(parts.object("header", SharedTree.TYPE),
                     parts.object("fields", SharedMap.TYPE),
                     release < 2 ? null : parts.object("comments", SharedMap.TYPE),
-                    release < 3 ? null : parts.object("labels", SharedMap.TYPE))).addMissing().release(release);
+                    release < 3 ? null : parts.object("labels", SharedMap.TYPE))).release(release);
         }
 
         String get(String field) {

@@ -126,7 +126,7 @@ class RightsTest {
     void aDocumentOfAnEarlierReleaseIsReadWithoutAddingParts() {
         shop.backend.open("order-old", DocumentType.of(parts -> parts.object("terms", SharedString.TYPE)),
                 text -> text.insertText(0, "Old terms")).join().close();
-        shop.tools = AgentTools.of("order", Shop.TYPE.addMissing(), id -> true).comments("comments").richText("terms");
+        shop.tools = AgentTools.of("order", Shop.TYPE, id -> true).comments("comments").richText("terms");
 
         assertThat(shop.call(0, "{'id':'order-old'}")).contains("Old terms", "/order has no value");
         assertThat(shop.call(1, "{'id':'order-old','version':0,'changes':[" + replace("/terms", "Old", "New") + "]}"))

@@ -190,33 +190,12 @@ public final class RowLink {
         return with(copy -> copy.texts.put(Objects.requireNonNull(name, "name"), new HtmlText(true)));
     }
 
-    /** Has no effect. */
-    public RowLink keepMarkup(String... names) {
-        return this;
-    }
-
-    /** Has no effect. */
-    public RowLink protectComments() {
-        return this;
-    }
-
     /**
      * Lets an edit of some {@link #html} columns rewrite the whole value in the standard markup if it cannot keep the
      * markup. That removes classes, ids and all else that editors do not show, and can damage a template.
      */
     public RowLink allowSimplifying(String... names) {
         return with(copy -> copy.simplified.addAll(List.of(names)));
-    }
-
-    /**
-     * Returns what an edit would remove from the value of an {@link #html} column that it simplifies, such as
-     * {@code <p class="lead">}. The descriptions quote the value, so escape them when you show them.
-     *
-     * @throws IllegalArgumentException if the HTML is nested too deeply to be read
-     * @throws IllegalStateException    without the dependency {@code thalweg-richtext}
-     */
-    public static List<String> unsupportedHtml(@Nullable String html) {
-        return new HtmlText().losses(Objects.requireNonNullElse(html, ""));
     }
 
     /**

@@ -241,7 +241,7 @@ class CommentRuleTest {
         later.edit(page -> page.comments().edit(thread, comment, "Why?"));
         get(renamed.open("old", DocumentType.of(parts -> parts.object("body", SharedString.TYPE)),
                 body -> body.insertText(0, "Pegs")));
-        SharedDocument<Page> old = watched(get(service.client("Bob").open("old", Page.TYPE.addMissing())));
+        SharedDocument<Page> old = watched(get(service.client("Bob").open("old", Page.TYPE)));
         old.edit(page -> page.comments().add(page.body(), "Pegs", BOB, "Ten"));
         assertThat(settled()).isEmpty();
         assertThat(ada.read(Page::shown)).containsExactly("the tent: [Ada Why?]");

@@ -22,7 +22,7 @@ class Rules {
     /** The first rejection of an edit counts. */
     @Bean
     EditRule<Request> workflow() {
-        return EditRule.of(Request.TYPE, id -> true, Rules::check).acceptUpgrades();
+        return EditRule.of(Request.TYPE, id -> true, Rules::check);
     }
 
     private static void check(Edit<Request> edit) {

@@ -75,7 +75,7 @@ class BoardDocuments {
     @EventListener(ApplicationReadyEvent.class)
     void upgrade() {
         for (String id : accounts.boardsToUpgrade()) {
-            try (var document = client.openExisting(id, TYPE.addMissing()).join()) {
+            try (var document = client.openExisting(id, TYPE).join()) {
                 document.synced().join();
                 accounts.markUpgraded(id);
             } catch (RuntimeException error) {

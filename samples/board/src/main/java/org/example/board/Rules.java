@@ -29,7 +29,7 @@ class Rules {
             } else if (setsLimit || fillsColumn(edit)) {
                 checkLimits(edit);
             }
-        }).acceptUpgrades();
+        });
     }
 
     /* A limit belongs to the id of a column, so a column with a new id counts, too. Typing needs no check. */

@@ -32,7 +32,7 @@ class SharedForm {
     @Bean
     RowLink customerLink(CustomerService service) {
         return RowLink.of("customer-", TYPE, CustomerForm.class, Customer.class)
-                .text("notes").html("description").keepMarkup("description").protectComments()
+                .text("notes").html("description")
                 .readOnly("balance", "discount").allowDeleting("contacts")
                 .allowReference("labels", Label.class, (label, write) -> true)
                 .around(Customer.class, (customer, edit, write) -> {

@@ -127,12 +127,12 @@ class EmbeddedServiceTest {
 
     @Test
     void closingDoesNotWaitForAPartThatTheServiceDefers() throws Exception {
-        DocumentType<SharedMap> first = DocumentType.of(parts -> parts.object("fields", SharedMap.TYPE)).addMissing()
+        DocumentType<SharedMap> first = DocumentType.of(parts -> parts.object("fields", SharedMap.TYPE))
                 .release(1);
         DocumentType<SharedMap> next = DocumentType.of(parts -> {
             parts.object("notes", SharedMap.TYPE);
             return parts.object("fields", SharedMap.TYPE);
-        }).addMissing().release(2);
+        }).release(2);
         List<String> warnings = new CopyOnWriteArrayList<>();
         Logger log = Logger.getLogger(SharedDocument.class.getName());
         log.setFilter(record -> !warnings.add(record.getMessage()));
@@ -140,7 +140,7 @@ class EmbeddedServiceTest {
             if (edit.changes().stream().anyMatch(change -> !change.part().equals("fields"))) {
                 edit.reject("Unknown part");
             }
-        }).acceptUpgrades();
+        });
         try (EmbeddedService service = builder().inMemory().rule(rule).start()) {
             get(service.client("Grace").open("request", first)).close();
             try (SharedDocument<SharedMap> request = get(service.client("Ada").openExisting("request", next))) {

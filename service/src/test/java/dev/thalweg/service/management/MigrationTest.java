@@ -191,7 +191,7 @@ class MigrationTest {
                     TreeTypes.of("survey", First.Site.class))), tree -> tree.initialize(new First.Site("Weir"))))
                     .close();
             get(backend.lock("site"));
-            var upgrade = Migration.of("upgrade", second.addMissing(), id -> true, (id, tree) -> tree.upgradeSchema());
+            var upgrade = Migration.of("upgrade", second, id -> true, (id, tree) -> tree.upgradeSchema());
             assertThat(get(backend.migrate(upgrade.includingLocked())))
                     .hasToString("1 changed, 0 unchanged, 0 failed, 0 remaining");
             assertThat(
@@ -236,8 +236,8 @@ class MigrationTest {
         record Trees(TypedTree<Third.Site> site, TypedTree<First.Site> label) {}
         DocumentType<Trees> third = DocumentType.of(parts -> new Trees(
                 parts.tree("site", TreeTypes.of("survey", Third.Site.class)),
-                parts.tree("label", TreeTypes.of("label", First.Site.class)))).addMissing();
-        var rule = EditRule.of(third, id -> true, edit -> {}).acceptUpgrades();
+                parts.tree("label", TreeTypes.of("label", First.Site.class))));
+        var rule = EditRule.of(third, id -> true, edit -> {});
         try (EmbeddedService service = inMemory().rule(rule).start()) {
             ThalwegClient backend = service.client("backend");
             get(backend.open("site", DocumentType.of(parts -> parts.tree("site",

@@ -28,8 +28,7 @@ class NewPartTest {
     private record Plan(SharedMap root, SharedMap notes) {}
 
     private static final DocumentType<Plan> SECOND = DocumentType
-            .of(parts -> new Plan(parts.object("root", SharedMap.TYPE), parts.object("notes", SharedMap.TYPE)))
-            .addMissing();
+            .of(parts -> new Plan(parts.object("root", SharedMap.TYPE), parts.object("notes", SharedMap.TYPE)));
     private static final Migration<Plan> ADD = Migration.of("notes", SECOND, id -> true, (id, plan) -> {});
 
     @Test

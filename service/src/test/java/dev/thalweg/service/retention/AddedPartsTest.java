@@ -31,7 +31,7 @@ class AddedPartsTest {
     private static final DocumentType<SharedCounter> SECOND = DocumentType.of(parts -> {
         var unused = parts.object("root", SharedMap.TYPE);
         return parts.object("likes", SharedCounter.TYPE);
-    }).addMissing();
+    });
     private static final DocumentKey KEY = new DocumentKey("tinylicious", "board");
 
     @Test

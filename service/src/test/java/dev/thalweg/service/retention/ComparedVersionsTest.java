@@ -162,7 +162,7 @@ class ComparedVersionsTest {
                 });
             }
             try (SharedDocument<Container> second = get(plan.ada.open("plan",
-                    DocumentType.of(parts.object("votes", SharedCounter.TYPE).build().addMissing())))) {
+                    DocumentType.of(parts.object("votes", SharedCounter.TYPE).build())))) {
                 to = edit(second, container -> {
                     container.object("text", SharedString.TYPE).replaceText(9, 13, "dusk");
                     container.object("votes", SharedCounter.TYPE).increment(2);

@@ -92,7 +92,7 @@ final class Board {
                 parts.object(NOTES, SharedMap.TYPE);
             }
             return parts.tree(TREE, root);
-        }).addMissing().undoAll().release(release);
+        }).undoAll().release(release);
     }
 
     /** @param release from 1 */
@@ -110,7 +110,7 @@ final class Board {
     }
 
     /** Returns rules against the items whose names begin with x, and against all but comments while it is closed. */
-    static Rules rules(int release, boolean acceptsUpgrades, BooleanSupplier closed) {
+    static Rules rules(int release, BooleanSupplier closed) {
         EditRule<TypedTree<?>> rule = EditRule.of(type(release), id -> true, edit -> {
             for (Change change : edit.changes()) {
                 if (change.after() != null && FORBIDDEN.matcher(change.after().toJson()).find()) {
@@ -121,7 +121,7 @@ final class Board {
                 }
             }
         });
-        Rules rules = Rules.NONE.and(acceptsUpgrades ? rule.acceptUpgrades() : rule);
+        Rules rules = Rules.NONE.and(rule);
         return release >= 2 ? rules.and(Comments.rule(COMMENTS, id -> true)) : rules;
     }
 }

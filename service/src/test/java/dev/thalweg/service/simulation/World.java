@@ -56,7 +56,6 @@ final class World {
     /* The release that new pages load. It can be ahead of the service's. */
     int pageRelease = 1;
     private boolean rules;
-    private boolean acceptsUpgrades;
 
     World() {
         node = new Node(this, Rules.NONE);
@@ -205,7 +204,7 @@ final class World {
     boolean restart() {
         note("the service starts release " + release);
         node.kill();
-        node = new Node(this, rules ? Board.rules(release, acceptsUpgrades, () -> oracle.closed) : Rules.NONE);
+        node = new Node(this, rules ? Board.rules(release, () -> oracle.closed) : Rules.NONE);
         List.copyOf(links).forEach(Link::cut);
         return true;
     }
@@ -219,7 +218,6 @@ final class World {
             return false;
         }
         rules = true;
-        acceptsUpgrades = random.nextBoolean();
         return restart();
     }
 

@@ -20,7 +20,7 @@ import org.springframework.boot.convert.DurationUnit;
 record ThalwegProperties(@DefaultValue("") String tenant, @DefaultValue("") String key, @DefaultValue("") String url,
         @DefaultValue("") String publicUrl, @DefaultValue("/thalweg") String path, @DefaultValue("backend") String user,
         @DefaultValue("10m") @DurationUnit(ChronoUnit.SECONDS) Duration tokenLifetime,
-        boolean revokeAtLogout, @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded,
+        @DefaultValue("") String webhookSecret, @DefaultValue Embedded embedded,
         @DefaultValue Mcp mcp) {
 
     static final int MAX_ID = 256;

@@ -106,7 +106,7 @@ class Depot {
     }
 
     private static RowLink link(Class<?> record) {
-        return RowLink.of("article-", type(record), record, Article.class).encodeKeys().html("body").keepMarkup("body")
+        return RowLink.of("article-", type(record), record, Article.class).encodeKeys().html("body")
                 .allowDeleting("lots");
     }
 

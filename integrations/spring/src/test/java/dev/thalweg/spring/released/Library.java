@@ -57,7 +57,7 @@ class Library {
 
     @Bean
     RowLink kept() {
-        return link("kept-").keepMarkup("body").around(Leaflet.class, (leaflet, edit, write) -> {
+        return link("kept-").around(Leaflet.class, (leaflet, edit, write) -> {
             edit.run();
             leaflet.body = leaflet.body.replace("blasted", "old");
         });

@@ -28,7 +28,7 @@ class AuthorPrincipalTest {
     void undoStillFindsTheMarkupThatItsUserHasRemoved(@TempDir Path folder) {
         DocumentType<Page> type = DocumentType.of(parts -> new Page(
                 parts.tree("form", TreeTypes.of("shop", Form.class)), parts.object("body", SharedString.TYPE)));
-        RowLink link = RowLink.of("item-", type, Form.class, Release.Item.class).html("body").keepMarkup("body")
+        RowLink link = RowLink.of("item-", type, Form.class, Release.Item.class).html("body")
                 .author(token -> UsernamePasswordAuthenticationToken.authenticated(new Object(), "", List.of()));
         Installation installation = new Installation();
         installation.application(folder, 0).withBean(RowLink.class, () -> link).run(context -> {

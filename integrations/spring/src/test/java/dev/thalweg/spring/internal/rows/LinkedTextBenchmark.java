@@ -51,7 +51,7 @@ final class LinkedTextBenchmark {
 
         @Bean
         RowLink kept() {
-            return Catalog.link("kept-").keepMarkup("body");
+            return Catalog.link("kept-");
         }
     }
 

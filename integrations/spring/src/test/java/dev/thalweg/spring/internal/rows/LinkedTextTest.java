@@ -371,7 +371,7 @@ class LinkedTextTest {
         HtmlText kept = new HtmlText(true);
         assertThat(kept.normalize(value)).contains("ql-indent-1");
         assertThat(new HtmlText().normalize(value)).isEqualTo("<p>Quiet motor</p>");
-        assertThat(RowLink.unsupportedHtml(value)).isNotEmpty();
+        assertThat(new HtmlText().losses(value)).isNotEmpty();
         assertThat(kept.standsFor("<p>Quiet motor</p>", value)).isTrue();
         assertThat(kept.standsFor("<p>Loud motor</p>", value)).isFalse();
     }

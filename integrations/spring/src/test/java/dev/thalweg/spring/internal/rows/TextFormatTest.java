@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.spring.RowLink;
 import dev.thalweg.text.TextEdit;
 import java.util.List;
 import java.util.Random;
@@ -60,8 +59,8 @@ class TextFormatTest {
         "<table><tr><th colspan='1'>a</th><td style='text-align: right'>b</td></tr></table>",
         "<pre><code class='language-java'>a &lt; b\n  c</code></pre><hr><p><img src='/a.png' alt='A' width='20'></p>"})
     void anotherSpellingIsNoLoss(String value) {
-        assertThat(RowLink.unsupportedHtml(value)).isEmpty();
-        assertThat(RowLink.unsupportedHtml(html.normalize(value))).isEmpty();
+        assertThat(new HtmlText().losses(value)).isEmpty();
+        assertThat(new HtmlText().losses(html.normalize(value))).isEmpty();
     }
 
     @ParameterizedTest
@@ -82,7 +81,7 @@ class TextFormatTest {
             <p><b>a</b></p><pre><b>b</b></pre>                        | element <b> in code
             """)
     void lossesAreNamed(String value, String loss) {
-        assertThat(RowLink.unsupportedHtml(value)).contains(loss);
+        assertThat(new HtmlText().losses(value)).contains(loss);
     }
 
     @Test

@@ -6,7 +6,6 @@ import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.spring.RowLink;
 import dev.thalweg.text.TextEdit;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,7 +99,7 @@ class WrittenHtmlTest {
             SharedString text = SharedString.TYPE.create("text", "test");
             text.collaborative().apply(Stream.generate(this::block).limit(1 + seed % 2).flatMap(List::stream).toList());
             String value = html.export(text) + "<p>Added by a job</p>";
-            List<String> lost = new ArrayList<>(RowLink.unsupportedHtml(value));
+            List<String> lost = new ArrayList<>(new HtmlText().losses(value));
             lost.addAll(keeping.writer(keeping.normalize(value), value).losses());
             if (!lost.isEmpty()) {
                 failures.add(("seed " + seed + " loses " + lost + " of " + value).replace("x".repeat(1200), "x…"));
@@ -115,7 +114,7 @@ class WrittenHtmlTest {
         "<p style=\"text-align: start\"><span style=\"color: inherit; line-height: normal\">a</span></p>",
         "<p><a href=\"https://www.google.com/url?q=https://example.org/\">a</a></p>"})
     void valuesWithoutEffectSurvive(String value) {
-        assertThat(RowLink.unsupportedHtml(value)).isEmpty();
+        assertThat(new HtmlText().losses(value)).isEmpty();
         assertThat(html.normalize(value)).isEqualTo(value);
     }
 }
