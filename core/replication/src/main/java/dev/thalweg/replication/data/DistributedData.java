@@ -403,7 +403,8 @@ public final class DistributedData {
     /**
      * Deletes a key, including writes that other nodes make before they receive the deletion. A later write starts with
      * an empty value. With several nodes, this reads the key from them, so it also deletes what only they have. After
-     * a timeout, a value that only the missing nodes have may remain.
+     * a timeout, a value that only the missing nodes have may remain. Writes before the reply can be deleted with a value
+     * that this node had not seen.
      */
     public void delete(Key<?> key, Consistency consistency, double timeoutMillis, Outcome<WriteReply> outcome) {
         requireOpen();

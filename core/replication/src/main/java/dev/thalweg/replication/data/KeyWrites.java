@@ -31,6 +31,11 @@ final class KeyWrites<S extends Lattice<S>> {
         return epoch == 0;
     }
 
+    /** Returns whether the value of an entry consists of these writes. */
+    boolean cover(Entry<S> entry) {
+        return delta != null && Entry.living(key, epoch, delta).covers(entry);
+    }
+
     /** Repeats the deletion, if there was one, and the writes after it. */
     void repeat(Store store, StoreCalls calls) {
         Entry<S> entry = store.get(key);

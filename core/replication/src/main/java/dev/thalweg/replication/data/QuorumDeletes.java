@@ -55,11 +55,10 @@ final class QuorumDeletes {
                 } else {
                     first.forward(checked);
                 }
-            } else if (entry.epoch <= read.latestEpoch || entry.state == null) {
+            } else if (entry.state == null || entry.epoch <= read.latestEpoch && !writes.cover(entry)) {
                 calls.write(entry.deletion(), consistency, left, checked);
-                writes.repeatUpdates(store, calls);
             } else {
-                // A later epoch implies the deletion.
+                // The value was written after the deletion, which its epoch implies.
                 calls.write(entry.at(entry.epoch, key.type().bottom()), consistency, left, checked);
             }
         }));

@@ -128,13 +128,18 @@ class RestartedStoreTest {
     }
 
     @Test
-    void aWriteAfterSuchADeletionStays() {
-        network.kill("c");
+    void aWriteThatFollowsADeletionStaysIfTheOthersGetItFirst() {
         add("a", VISITS, 5);
         network.run(100);
-        restart("c").delete(VISITS, Consistency.majority(), 1000, new RecordedOutcome<>());
+        network.cut(Set.of("c"));
+        RecordedOutcome<WriteReply> reply = new RecordedOutcome<>();
+        nodes.get("c").delete(VISITS, Consistency.all(), 9000, reply);
         add("c", VISITS, 1);
-        assertAllHave(VISITS, 1.0);
+        network.run(1600);
+        network.cut(Set.of());
+        add("c", VISITS, 1);
+        assertAllHave(VISITS, 2.0);
+        assertThat(reply.get()).isEqualTo(new WriteReply.Written(NODES));
     }
 
     @Test
