@@ -101,11 +101,9 @@ public final class Draft<T> extends ContainerDocument<T> {
         }
     }
 
-    /* Closing a draft is its Cancel. */
     @Override
-    @Nullable
-    Failure unstoredLoss() {
-        return null;
+    boolean isDraft() {
+        return true;
     }
 
     @Override

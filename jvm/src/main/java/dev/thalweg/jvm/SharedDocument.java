@@ -350,12 +350,17 @@ public abstract class SharedDocument<T> extends Shared<T> {
     @Override
     @Nullable
     final Failure loss() {
-        Failure loss = discarding ? null : hasStore() ? storeLoss() : unstoredLoss();
+        Failure loss = discarding || isDraft() ? null : hasStore() ? storeLoss() : unstoredLoss();
         if (loss != null) {
             // Nothing else tells of it if the document is closed with its client.
             SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING, loss.message());
         }
         return loss;
+    }
+
+    /** Returns whether edits that are not sent are no loss: closing is a draft's Cancel, and its merge reports a failure. */
+    boolean isDraft() {
+        return false;
     }
 
     /** Returns why edits are lost that the store should have, or null. */
@@ -577,13 +582,13 @@ public abstract class SharedDocument<T> extends Shared<T> {
         }
         unsent.addAll(edits);
         work.add(new UnsentWork<>(previous, edits));
-        if (unsentListener == null && workListener == null) {
+        if (unsentListener != null || workListener != null) {
+            deliverUnsent();
+        } else if (!isDraft()) {
             // The path / stands for edits that were saved.
             unsentUntold |= edits.stream().anyMatch(edit -> !edit.path().equals("/"));
             SafeLog.of(SharedDocument.class).log(System.Logger.Level.WARNING,
                     "{0} edits of {1} could not be sent; call onUnsentEdit to receive them", edits.size(), name());
-        } else {
-            deliverUnsent();
         }
     }
 

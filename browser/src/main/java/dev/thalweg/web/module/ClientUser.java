@@ -83,7 +83,7 @@ final class ClientUser {
     /** Gives the stores and the unsent work to a user. */
     void continueAs(JSObject userId) {
         String id = checked(userId);
-        String previous = required != null ? required : GuestIds.userIdOf(lastToken);
+        String previous = required != null && !required.equals(id) ? required : GuestIds.userIdOf(lastToken);
         follows(id, previous == null ? ANYBODY : previous, true);
         required = required == null ? null : id;
         guests.exclude(id);
