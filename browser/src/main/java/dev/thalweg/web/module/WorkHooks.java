@@ -20,7 +20,7 @@ final class WorkHooks {
     private boolean unsaved;
     /* Whether the document has had a connection, or has failed to get one. */
     private boolean reconnects;
-
+    private boolean asks;
     @JSFunctor
     private interface Flag extends JSObject {
         void set(boolean value);
@@ -86,14 +86,16 @@ final class WorkHooks {
         }, owner -> document.user == null
                 || Js.value(owner, "owner") instanceof JsonObject claim && document.user.owns(claim),
                 hooks::keepShown, () -> document.left);
-        if (!client.isInMemory()) {
-            document.question = PageEvents.askBeforeLeaving(document, document::isAtRisk);
-        }
         hooks.report();
     }
 
     private void report() {
         Container container = document.container();
+        // The listener keeps the document in memory, so one that is only read gets none.
+        if (!asks && !client.isInMemory() && (container.dirty() || document.uploads.any())) {
+            asks = true;
+            document.question = PageEvents.askBeforeLeaving(document, document::isAtRisk);
+        }
         client.user.setWorking(this, container.documentId(),
                 !container.disposed() && (container.dirty() || document.uploads.any() || unsaved));
     }

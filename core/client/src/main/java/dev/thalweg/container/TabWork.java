@@ -47,6 +47,9 @@ public final class TabWork {
         this.changed = changed;
         batches = container.store instanceof StoredBatches restored ? restored : new StoredBatches(container);
         copy = batches.copy;
+        if (container.connection.sends()) {
+            copy.clientId = String.valueOf(container.clientId());
+        }
         batches.inTab = this::update;
         UnstoredReturns keeper = UnstoredReturns.of(container);
         keeper.history = this::history;

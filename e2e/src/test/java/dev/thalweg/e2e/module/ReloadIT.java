@@ -253,6 +253,25 @@ class ReloadIT {
                 }""", network.url())).isEqualTo(List.of("", "", "a", "ab"));
     }
 
+    @Test
+    void aTextReportsAWrongAddressAndABlockedStore() {
+        assertThat(tab().evaluate("""
+                async url => {
+                    const { openText } = await import("/module/thalweg-local.js");
+                    const failure = ({ session }) => new Promise(resolve => session.on("failed", ({ message }) => resolve(message)));
+                    const wrong = await openText("log", options(location.origin, "Ada")).catch(error => error.name);
+                    await failure(await openText("log", options(location.origin, "Ada", { store: "texts" })));
+                    indexedDB.open = () => {
+                        throw new DOMException("denied", "SecurityError");
+                    };
+                    const opened = await openText(crypto.randomUUID(), options(url, "Ada", { store: "blocked" }));
+                    const reason = await failure(opened);
+                    opened.text.insert(0, "a");
+                    await opened.session.synced();
+                    return [wrong, reason.includes("cannot be stored"), await opened.session.stored().catch(() => "not stored")];
+                }""", network.url())).isEqualTo(List.of("ThalwegError", true, "not stored"));
+    }
+
     static IntStream seeds() {
         return IntStream.range(0, Seeds.scaled(2));
     }
