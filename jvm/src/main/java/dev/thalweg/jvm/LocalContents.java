@@ -45,6 +45,9 @@ interface LocalContents<T, C> {
     /** Ends the current undo step. */
     void stopCapturing();
 
+    /** Returns a task that reverts the edits from now on. */
+    Runnable savepoint();
+
     /** Returns whether there is a step to undo or redo. */
     boolean canRevert(boolean redo);
 
@@ -111,6 +114,15 @@ interface LocalContents<T, C> {
         }
 
         @Override
+        public Runnable savepoint() {
+            TextUndoManager manager = Objects.requireNonNull(undo);
+            int savepoint = manager.savepoint();
+            return () -> {
+                var unused = value().rollBack(manager, savepoint);
+            };
+        }
+
+        @Override
         public boolean canRevert(boolean redo) {
             return undo != null && (redo ? undo.canRedo() : undo.canUndo());
         }
@@ -137,6 +149,11 @@ interface LocalContents<T, C> {
         @Override
         public void stopCapturing() {
             editor.stopCapturing();
+        }
+
+        @Override
+        public Runnable savepoint() {
+            return editor.savepoint();
         }
 
         @Override

@@ -179,19 +179,37 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
 
     @Override
     void apply(Consumer<? super T> edits) {
-        var unused = step(() -> edits.accept(value()));
+        var unused = step(() -> {
+            // Events cannot be taken out of a replica, so their reverse leaves together with them.
+            Runnable rollBack = contents.savepoint();
+            try {
+                edits.accept(value());
+            } catch (Throwable e) {
+                try {
+                    rollBack.run();
+                } catch (RuntimeException ofListener) {
+                    SafeLog.of(SharedDocument.class).log(System.Logger.Level.ERROR,
+                            "a listener of " + name() + " failed", ofListener);
+                }
+                throw e;
+            }
+        });
     }
 
     /* Returns whether there are new events. */
     private boolean step(Runnable edits) {
         int before = contents.replica().size();
-        boolean nested = applying;
+        if (applying) {
+            // The outer call can still fail, and must not have sent anything then.
+            edits.run();
+            return contents.replica().size() > before;
+        }
         applying = true;
         try {
             contents.stopCapturing();
             edits.run();
         } finally {
-            applying = nested;
+            applying = false;
             contents.stopCapturing();
             if (contents.replica().size() > before) {
                 edited();

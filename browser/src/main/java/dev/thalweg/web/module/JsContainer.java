@@ -16,6 +16,7 @@ import dev.thalweg.platform.Platform;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.presence.Presence;
 import dev.thalweg.replication.internal.DeviceStore;
+import dev.thalweg.undo.UndoOutcome;
 import dev.thalweg.undo.UndoRedoStackManager;
 import java.util.HashMap;
 import java.util.List;
@@ -72,6 +73,7 @@ public class JsContainer {
     boolean left;
     /* Whether a caller has learned that the pending edits cannot be sent. */
     private boolean pendingTold;
+    private UndoOutcome undoOutcome = UndoOutcome.NOTHING;
     /* How many of the container's unsent edits were reported while it was open. */
     private int refusals;
     private boolean undoAll;
@@ -460,17 +462,20 @@ public class JsContainer {
     /** Undoes the latest step, and returns whether anything was undone. */
     @JSExport
     public boolean undo() {
-        return recorded().undoOperation().done() > 0;
+        undoOutcome = recorded().undoOperation();
+        return undoOutcome.done() > 0;
     }
 
     @JSExport
     public boolean redo() {
-        return recorded().redoOperation().done() > 0;
+        undoOutcome = recorded().redoOperation();
+        return undoOutcome.done() > 0;
     }
 
-    /** Whether {@link #undo} includes the edits of a data structure. */
-    boolean records(SharedObject<?, ?> object) {
-        return undoAll || (undo != null && container.initialObjects().containsValue(object));
+    @JSExport
+    @JSProperty
+    public JSObject getUndoOutcome() {
+        return JsUndo.describe(undoOutcome);
     }
 
     private UndoRedoStackManager recorded() {

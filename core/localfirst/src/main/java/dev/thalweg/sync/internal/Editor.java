@@ -118,6 +118,14 @@ public abstract class Editor<C> {
         }
     }
 
+    /** Returns a task that reverts the edits from now on, so that they become no step. */
+    public final Runnable savepoint() {
+        UndoManager<C> manager = undo == null ? newUndoManager() : undo;
+        undo = manager;
+        int savepoint = manager.savepoint();
+        return () -> done(manager.rollBack(savepoint));
+    }
+
     /** Returns whether there is a step to undo. */
     public final boolean canUndo() {
         return undo != null && undo.canUndo();
@@ -128,7 +136,7 @@ public abstract class Editor<C> {
         return undo != null && undo.canRedo();
     }
 
-    /** Undoes the latest step of this replica that still has an effect. Returns whether there was one. */
+    /** Undoes the latest step of this replica. Returns whether that had an effect. */
     public final boolean undo() {
         return canUndo() && done(editing().undo());
     }
