@@ -51,8 +51,8 @@ interface LocalContents<T, C> {
     /** Returns whether there is a step to undo or redo. */
     boolean canRevert(boolean redo);
 
-    /** Undoes or redoes a step. */
-    void revert(boolean redo);
+    /** Undoes or redoes a step, and returns whether that had an effect. */
+    boolean revert(boolean redo);
 
     static LocalContents<RichText, RichChange> text(String agent) {
         return new Text(new TextReplica(agent));
@@ -128,8 +128,10 @@ interface LocalContents<T, C> {
         }
 
         @Override
-        public void revert(boolean redo) {
+        public boolean revert(boolean redo) {
+            int before = replica.size();
             var unused = redo ? value().redo(Objects.requireNonNull(undo)) : value().undo(Objects.requireNonNull(undo));
+            return replica.size() > before;
         }
     }
 
@@ -162,8 +164,8 @@ interface LocalContents<T, C> {
         }
 
         @Override
-        public void revert(boolean redo) {
-            var unused = redo ? editor.redo() : editor.undo();
+        public boolean revert(boolean redo) {
+            return redo ? editor.redo() : editor.undo();
         }
     }
 }

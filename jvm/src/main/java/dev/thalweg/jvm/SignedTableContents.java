@@ -87,7 +87,12 @@ final class SignedTableContents implements LocalContents<Tables, List<SignedItem
     }
 
     @Override
-    public void revert(boolean redo) {
-        var unused = redo ? editor.redo() : editor.undo();
+    public Runnable savepoint() {
+        return editor.savepoint();
+    }
+
+    @Override
+    public boolean revert(boolean redo) {
+        return redo ? editor.redo() : editor.undo();
     }
 }

@@ -26,6 +26,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -193,21 +194,21 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
                 }
                 throw e;
             }
+            return true;
         });
     }
 
-    /* Returns whether there are new events. */
-    private boolean step(Runnable edits) {
-        int before = contents.replica().size();
+    /* Runs edits that are undone, stored and sent together, and returns their result. */
+    private boolean step(BooleanSupplier edits) {
         if (applying) {
             // The outer call can still fail, and must not have sent anything then.
-            edits.run();
-            return contents.replica().size() > before;
+            return edits.getAsBoolean();
         }
+        int before = contents.replica().size();
         applying = true;
         try {
             contents.stopCapturing();
-            edits.run();
+            return edits.getAsBoolean();
         } finally {
             applying = false;
             contents.stopCapturing();
@@ -215,7 +216,6 @@ final class SyncedDocument<T, C> extends SharedDocument<T> {
                 edited();
             }
         }
-        return contents.replica().size() > before;
     }
 
     private void edited() {

@@ -52,8 +52,6 @@ public final class JsSession {
     private final String name;
     private final Link session;
     private final @Nullable TextStore<?> store;
-    /** Whether the document can be edited before it was fetched. */
-    boolean opensOffline;
     private boolean sending;
     private boolean released;
     /* Failures of the store that wait until the application has the session and can listen. */
@@ -76,7 +74,6 @@ public final class JsSession {
     <C> JsSession(Replica<C> replica, @Nullable TextStore<C> store, EphemeralStore presence, Link.Transport transport,
             String name, Function<C, @Nullable JsonValue> toJson, Consumer<C> merged) {
         this.store = store;
-        opensOffline = store != null;
         this.presence = presence;
         this.name = name;
         document = new OpenDocument<>(replica, store == null ? null : store.text, presence, transport,
@@ -124,7 +121,7 @@ public final class JsSession {
         public void failed(Failure failure) {
             report(failure);
             // The first attempt also fails if the token must be renewed, or is invalid.
-            if (++failures > 1 && opensOffline && opening != null) {
+            if (++failures > 1 && store != null && opening != null) {
                 warn("document " + name + " is opened without its service: " + failure.message());
                 opened(null);
             } else if (failures >= OPENING_ATTEMPTS) {
@@ -213,7 +210,7 @@ public final class JsSession {
 
     /** Returns whether the document can be used before it was fetched. */
     boolean isAvailable() {
-        return opensOffline && document.isAvailable();
+        return document.isAvailable();
     }
 
     private void report(Failure failure) {

@@ -94,28 +94,17 @@ final class LocalOpening {
         }
     }
 
-    /*
-     * A key that the application provides may have signed entries that the store lacks. An edit before they are fetched
-     * would be an equivocation.
-     */
     private void openSigned(String member, BiFunction<String, SigningSuite, JsSignedReplica> kind) {
-        boolean newKey = Js.missing(Js.member(options, "key"));
-        Consumer<SigningSuite> open = key -> {
+        VerifiedReplica.requireName(url.documentId());
+        JsSigningKey.forOpening(url.documentId(), options, Outcome.then(outcome, key -> {
             JsSignedReplica signed = kind.apply(url.documentId(), key);
             open(signed.replica, items -> null, items -> {}, session -> {
-                session.opensOffline &= newKey;
                 signed.connect(session);
                 JSObject members = members(member, signed.contents);
                 Js.define(members, "replica", signed);
                 return members;
             });
-        };
-        VerifiedReplica.requireName(url.documentId());
-        if (newKey) {
-            JsSigningKey.generate(Outcome.then(outcome, open));
-        } else {
-            open.accept(JsSigningKey.in(options));
-        }
+        }));
     }
 
     private <C> void open(String kind, Replica<C> replica, JsEditor<C> contents) {
