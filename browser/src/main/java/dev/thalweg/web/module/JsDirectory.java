@@ -2,6 +2,7 @@ package dev.thalweg.web.module;
 
 import dev.thalweg.dds.directory.Directory;
 import dev.thalweg.dds.directory.DirectoryEvent;
+import dev.thalweg.dds.directory.SharedDirectory;
 import dev.thalweg.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,9 +16,12 @@ import org.teavm.jso.JSProperty;
 @JSClass(name = "Directory")
 public final class JsDirectory {
     private final Directory directory;
+    private final SharedDirectory root;
     private final JsListeners listeners = new JsListeners();
 
-    JsDirectory(Directory directory) {
+    JsDirectory(Directory directory, SharedDirectory root) {
+        this.root = root;
+        FormWrites.offer(this, root);
         this.directory = directory;
     }
 
@@ -137,8 +141,8 @@ public final class JsDirectory {
         listeners.remove(event, listener);
     }
 
-    private static Object of(@Nullable Directory directory) {
-        return directory == null ? Js.undefined() : new JsDirectory(directory);
+    private Object of(@Nullable Directory directory) {
+        return directory == null ? Js.undefined() : new JsDirectory(directory, root);
     }
 
     static JsonObject describe(DirectoryEvent event) {

@@ -26,6 +26,7 @@ public final class JsMap extends JsChannel<MapEvent> {
     JsMap(JsContainer container, SharedMap map) {
         super(container, map);
         this.map = map;
+        FormWrites.offer(this, map);
     }
 
     SharedMap map() {

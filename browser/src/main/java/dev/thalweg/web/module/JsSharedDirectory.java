@@ -15,7 +15,8 @@ public final class JsSharedDirectory extends JsChannel<DirectoryEvent> {
 
     JsSharedDirectory(JsContainer container, SharedDirectory root) {
         super(container, root);
-        this.directory = new JsDirectory(root);
+        this.directory = new JsDirectory(root, root);
+        FormWrites.offer(this, root);
     }
 
     JsDirectory root() {

@@ -19,6 +19,14 @@ final class TreeClasses {
     private static final JSObject OBJECT = nodePrototype(
             (self, event, listener, c, d) -> self(self).on(event, listener), self -> place(self(self)),
             (self, next) -> creates(self(self).node(), next));
+
+    static {
+        FormWrites.define(OBJECT, (self, marked) -> {
+            TreeNode node = self(self).node();
+            return FormWrites.mark(node == null ? null : node.tree(), marked);
+        });
+    }
+
     private static final JSObject ARRAY = arrayPrototype();
     private static final JSObject MAP = mapPrototype();
     private static final JSObject TRAPS = traps(self -> self(self).size(), (self, index) -> self(self).get(index),

@@ -13,6 +13,7 @@ import dev.thalweg.dds.internal.EditContext;
 import dev.thalweg.dds.internal.LazyChannelType;
 import dev.thalweg.dds.internal.PositionalKernel;
 import dev.thalweg.dds.internal.PostponingHost;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.UserHost;
@@ -25,6 +26,7 @@ import dev.thalweg.json.internal.Fault;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.storage.SummaryNode;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -44,6 +46,10 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
 
     /** Whether it is the placeholder of an initial object that the document lacks, see {@link InitialObjects}. */
     boolean missing;
+    /** The recent edits of other clients, see {@link ReceivedEdits}. */
+    @Nullable
+    EditTimes edits;
+
     private final Container container;
     private String dataStoreId;
     private final String id;
@@ -64,6 +70,8 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     private int pending;
     private @Nullable JsonValue checked;
     private String checkedText = "";
+    /* The marks of the edit that is being resubmitted or restored, or null for a new one. */
+    private @Nullable EditMarks kept;
 
     /**
      * Creates a channel and binds its DDS.
@@ -230,6 +238,23 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         return repeating != null && quarantine == null;
     }
 
+    /** Returns its kernel if its operations can destroy the edits of others, otherwise null. */
+    @Nullable
+    RemovingKernel removing() {
+        return quarantine() == null ? ChannelDriver.removing(object) : null;
+    }
+
+    /** Returns the channels to which the handles in a value lead, directly or through others. */
+    List<Channel> behindHandles(JsonValue value) {
+        return container.submissions.returns.deletions.behindHandles(value);
+    }
+
+    /** Returns whether its container shows no handle that leads to a path, see {@link DeletedWork#isDetached}. */
+    boolean lacksHandleTo(String path) {
+        Channel other = container.stores.resolve(path);
+        return other == null || container.submissions.returns.deletions.isDetached(other);
+    }
+
     /** See {@link RepeatingKernel#encodesLate}. */
     boolean encodesLate() {
         return repeating != null && repeating.encodesLate();
@@ -369,7 +394,11 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         // The other data structures with undos write their own marks.
         JsonValue marked = undoes > 0 && operation.repeatable(false) && contents instanceof JsonObject json
                 ? json.with(EditContext.UNDOES, JsonValue.of(undoes)) : contents;
-        add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false));
+        LateEdits late = container.submissions.late;
+        EditMarks marks = kept != null ? kept
+                : new EditMarks(late.marks(this, operation, ChannelDriver.marks(object)));
+        kept = null;
+        add(new PendingOp.Edit(this, operation, envelope(marked), undoes, false, marks));
     }
 
     private void add(PendingOp.Edit edit) {
@@ -423,6 +452,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
     @Override
     public void requireWritable(JsonValue contents) {
         requireWritable();
+        kept = null;
         String text = envelope(contents);
         container.submissions.requireFits(text);
         // The same contents are submitted next, so the encoded text is kept.
@@ -512,6 +542,7 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
             DeepContents.require(contents, object);
             if (own == null) {
                 container.restores.receiving(object, context);
+                ChannelDriver.receiving(object, container.submissions.late.received.receiving(this, contents, context));
             }
             object.driver().process(contents, context, own);
             container.restores.report(this, object);
@@ -526,10 +557,11 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         try {
             if (repeating != null && repeating.encodesLate()) {
                 add(new PendingOp.Edit(this, repeating.resubmit(edit.operation()), edit.knownText(), edit.undoes(),
-                        true));
+                        true, edit.marks()));
             } else {
                 UndoKernel<?> kernel = ChannelDriver.undoKernel(structure);
                 int undoes = kernel == null ? edit.undoes() : kernel.undoes(edit.operation(), edit.undoes());
+                kept = edit.marks();
                 ChannelDriver.currentEdit(structure).undoing(undoes,
                         () -> structure.driver().resubmit(edit.operation()));
             }
@@ -539,6 +571,8 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
             }
         } catch (RuntimeException e) {
             quarantine(container.sequenceNumber(), new ProtocolException("an edit cannot be resubmitted: " + e));
+        } finally {
+            kept = null;
         }
     }
 
@@ -554,9 +588,13 @@ final class Channel implements ChannelHost, PostponingHost, UserHost, PendingOp.
         return prefix() + contents.toJson() + "},\"type\":\"op\"}}}";
     }
 
-    /** Keeps the stored envelope of the contents that are submitted next, unless it has another address. */
+    /** Gives the contents that are submitted next the marks of their stored envelope, or else that envelope itself. */
     void reuse(JsonValue contents, String text) {
-        if (text.startsWith(prefix())) {
+        kept = EditMarks.in(text);
+        if (kept.late() != null) {
+            container.submissions.late.restored();
+        }
+        if (kept.value.size() == 0 && text.startsWith(prefix())) {
             checked = contents;
             checkedText = text;
         }

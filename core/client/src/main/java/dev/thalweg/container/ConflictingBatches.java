@@ -176,7 +176,8 @@ final class ConflictingBatches {
         try {
             JsonValue translated = translation.apply(contents);
             return translated.equals(contents) ? operation
-                    : new StoredOperation(operation.kind, channel.envelope(translated), null, null)
+                    : new StoredOperation(operation.kind,
+                            EditMarks.in(operation.text).addTo(channel.envelope(translated)), null, null)
                             .undoing(operation.undoes);
         } catch (ProtocolException e) {
             return operation.withoutState();

@@ -55,7 +55,7 @@ final class ConnectionAttempt implements DeltaListener {
 
     void open(DocumentService document) {
         Client own = container.services.client();
-        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE));
+        Client client = own.granted(own.user(), List.of(Rebasing.SCOPE, Rebasing.RETURNS_LATE));
         delta = document.connect(
                 new ConnectionRequest(client, idle ? ConnectionMode.READ : client.mode(), connection.refreshToken),
                 this);
@@ -183,8 +183,13 @@ final class ConnectionAttempt implements DeltaListener {
             awaitLeave();
         } else if (writes && connection.deferrals.withdrawIfDue()) {
             connection.advanced();
-        } else if (!writes || connection.readOnly()
-                || (container.store == null || container.store.prepare()) && resubmission.isDone()) {
+        } else if (!writes || connection.readOnly()) {
+            ready();
+        } else if (container.store != null && !container.store.prepare()) {
+            return;
+        } else if (container.submissions.late.withdraw()) {
+            connection.advanced();
+        } else if (resubmission.isDone()) {
             ready();
         }
     }

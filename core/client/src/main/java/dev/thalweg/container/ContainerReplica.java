@@ -284,6 +284,7 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         private @Nullable ProtocolException undecodable;
         private boolean applied;
         private boolean missesCopy;
+        private boolean checksLate;
         /* Those of the first message that has any. */
         private MessageDecoder.Marks first = MessageDecoder.Marks.NONE;
 
@@ -393,6 +394,11 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
         }
 
         @Override
+        public void checkLateEdits() {
+            checksLate = true;
+        }
+
+        @Override
         public int release() {
             return first.metadata().get("release") instanceof JsonNumber release ? (int) release.value() : 0;
         }
@@ -416,11 +422,23 @@ final class ContainerReplica implements Replica, Inbound.Interceptor {
             applying = this;
             found = problem;
             bytes += size;
+            ReceivedEdits received = container.submissions.late.received;
             try {
+                SequencedMessage message = messages.get(0);
+                String clientId = String.valueOf(message.clientId());
+                int reference = message.referenceSequenceNumber();
+                // A summary does not tell where others have edited.
+                received.check(
+                        !checksLate ? null : received.since(clientId, reference, reference < base.sequenceNumber()
+                                && container.parts.recent.hasOtherAfter(reference, clientId, first.batchId())));
                 for (int i = 0; i < messages.size() && (found == null || !found.refuses()); i++) {
                     process(messages.get(i));
                 }
+                if (received.isLate()) {
+                    note(new Problem(Kind.OUTDATED, Reasons.outdated()));
+                }
             } finally {
+                received.check(null);
                 applying = null;
                 problem = found;
             }

@@ -37,6 +37,8 @@ final class DeletedWork {
     /* The channels that the current message has changed, and those of them in which it may have deleted a place. */
     private final Map<Channel, EarlierView> views = new LinkedHashMap<>();
     private final List<Channel> deletedIn = new ArrayList<>();
+    /* The late edits of the current withdrawal. */
+    private final Set<ChannelOperation> withdrawn = new HashSet<>();
     /* The channels to which the initial objects lead, or null if they have to be found again. */
     private @Nullable Set<Channel> reachable;
 
@@ -72,6 +74,17 @@ final class DeletedWork {
         }
         // A later operation of the same message may put the place back. Only the first of these tasks finds work.
         container.inbound.afterMessage(this::finish);
+    }
+
+    /** Sets the late edits, which are returned as a rejection instead. */
+    void withdrawing(List<ChannelOperation> operations) {
+        withdrawn.clear();
+        withdrawn.addAll(operations);
+    }
+
+    /** Returns the channels to which the handles in a value lead, directly or through others. */
+    List<Channel> behindHandles(JsonValue value) {
+        return withTargets(targets(value));
     }
 
     /** Makes the tests of the edits that were found look at the present state. */
@@ -193,7 +206,8 @@ final class DeletedWork {
 
     private void found(Channel channel, ChannelOperation operation, BooleanSupplier missing,
             Map<Channel, EarlierView> before) {
-        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Reasons.placeDeleted()), missing, before);
+        returns.deleted(new UnsentEdit(channel.path(), operation.toJson(), Reasons.placeDeleted()),
+                () -> !withdrawn.contains(operation) && missing.getAsBoolean(), before);
     }
 
     private List<ChannelOperation> pending(Channel channel) {

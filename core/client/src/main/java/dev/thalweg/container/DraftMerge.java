@@ -124,8 +124,13 @@ final class DraftMerge {
         if (lost != null) {
             return Failure.permanent(CONFLICT, "an edit of the draft no longer fits the document: " + lost);
         }
-        if (!conditional || storedAt > 0) {
+        if (storedAt > 0) {
             return null;
+        }
+        if (!conditional) {
+            String late = container.submissions.late.code();
+            return late == null ? null
+                    : Failure.permanent(CONFLICT, "the draft cannot be merged: " + LateCheck.reason(late));
         }
         if (container.inbound.remoteEditAt > point) {
             return changed();

@@ -36,6 +36,7 @@ final class EditTransfer implements PendingOp.Owner {
     final List<PendingOp.Edit> repeated = new ArrayList<>();
     private final Container previous;
     private final Replacing replacing;
+    private final ChangedTargets targets;
     /* The snapshots of channels after the edits with positions that were taken, or null if some were not applied. */
     private final Map<Channel, @Nullable JsonValue> expected = new HashMap<>();
     /* The paths and keys that the taken edits write, and the sequenced contents of the maps with an undo. */
@@ -51,6 +52,7 @@ final class EditTransfer implements PendingOp.Owner {
     EditTransfer(Container previous, Replacing replacing) {
         this.previous = previous;
         this.replacing = replacing;
+        targets = new ChangedTargets(previous);
     }
 
     /** Refuses further edits with positions in the channels from which some were taken. */
@@ -64,6 +66,7 @@ final class EditTransfer implements PendingOp.Owner {
         if (!rebased) {
             prepare(container);
         }
+        previous.submissions.late.mark();
         send(container, previous.submissions.take());
     }
 
@@ -89,9 +92,15 @@ final class EditTransfer implements PendingOp.Owner {
     private void send(Container container, List<PendingBatch> batches) {
         Map<Channel, Boolean> unchanged = new HashMap<>();
         Set<PendingBatch> arrived = arrived(container, batches);
+        Map<PendingBatch, String> late = replacing.recreated ? Map.of() : targets.find(batches, container);
         for (PendingBatch batch : batches) {
             if (arrived.contains(batch)) {
                 batch.remaining().forEach(edit -> skip(container, edit, unchanged));
+                continue;
+            }
+            String reason = late.get(batch);
+            if (reason != null) {
+                batch.remaining().forEach(edit -> giveBack(edit, reason, unchanged));
                 continue;
             }
             boolean sent = batch.clientId() != null || batch.inherited;
@@ -137,6 +146,16 @@ final class EditTransfer implements PendingOp.Owner {
             }
         }
         return arrived;
+    }
+
+    /* The positions of the later edits in its channel count it. */
+    private void giveBack(PendingOp operation, String reason, Map<Channel, Boolean> unchanged) {
+        if (operation instanceof PendingOp.Edit edit && ChannelDriver.positional(edit.owner().object()) != null) {
+            unchanged.put(edit.owner(), false);
+        }
+        if (!operation.automatic()) {
+            refuse(operation, reason);
+        }
     }
 
     /* Only a write is certain to be done. An earlier replacement may have left out any other edit of the batch. */

@@ -301,7 +301,10 @@ final class Inbound implements DeltaManager.Handler {
         String type = envelope.string("type");
         int sequenceNumber = context.sequenceNumber();
         switch (type) {
-            case "component" -> container.stores.process(envelope.require("contents"), context);
+            case "component" -> {
+                container.submissions.late.received.marks = EditMarks.in(envelope);
+                container.stores.process(envelope.require("contents"), context);
+            }
             case "attach" -> attach(envelope, context);
             case "alias" -> {
                 JsonObject alias = envelope.object("contents");

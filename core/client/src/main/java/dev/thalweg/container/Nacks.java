@@ -173,6 +173,11 @@ final class Nacks {
         if (resumeAt == 0 || delay != null || container.store != null && !container.store.prepare()) {
             return;
         }
+        // Batches that are sent as they are keep their reference sequence numbers, so the service checks them.
+        if (!container.submissions.pending.intact && container.submissions.late.withdraw()) {
+            proceed();
+            return;
+        }
         int clientSequenceNumber = resumeAt;
         resumeAt = 0;
         container.flush();

@@ -48,13 +48,19 @@ sealed interface PendingOp {
      * @param knownText the envelope, or an earlier one if it is late
      * @param undoes    see {@link dev.thalweg.dds.internal.EditContext#undoes}
      * @param late      whether it is only encoded when its text is needed
+     * @param marks     what {@code knownText} lacks
      */
-    record Edit(Channel owner, ChannelOperation operation, String knownText, int undoes, boolean late)
+    record Edit(Channel owner, ChannelOperation operation, String knownText, int undoes, boolean late, EditMarks marks)
             implements
                 PendingOp {
         @Override
         public String text() {
-            return late ? owner.envelope(operation.toJson()) : knownText;
+            return marks.addTo(late ? owner.envelope(operation.toJson()) : knownText);
+        }
+
+        /** Returns the edit with another operation and its envelope. */
+        Edit with(ChannelOperation other, String text) {
+            return new Edit(owner, other, text, undoes, false, marks);
         }
     }
 

@@ -30,7 +30,7 @@ final class RenamedComments {
         JsonValue contents = new MapOperation.Set(set.key(), renamed).toJson();
         String text = edit.owner().envelope(contents);
         sent.put(text, contents);
-        return new PendingOp.Edit(edit.owner(), set, text, edit.undoes(), false);
+        return edit.with(set, text);
     }
 
     /* The values of an application may have the same three members. */

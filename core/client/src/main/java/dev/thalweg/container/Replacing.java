@@ -213,7 +213,7 @@ final class Replacing {
         }
         transfer.unsent.addAll(container.submissions.refused);
         container.submissions.refused.clear();
-        if (previous.store != null) {
+        if (previous.isStored()) {
             transfer.unsent.addAll(previous.submissions.refused);
         }
         previous.submissions.returns.replaced(container, returned);

@@ -35,6 +35,7 @@ final class Submissions implements BatchOrder {
     final SendWindow window = new SendWindow(pending);
     final RejectedTyping typing = new RejectedTyping();
     final Returns returns;
+    final LateEdits late;
     final TypingBurst burst;
     /* Operations that the replacement of this container sends. They count as unacknowledged until it takes over. */
     private final List<PendingOp> taken = new ArrayList<>();
@@ -42,8 +43,8 @@ final class Submissions implements BatchOrder {
     final List<UnsentEdit> refused = new ArrayList<>();
     /* Whether nothing is sent until the next resubmission. */
     private boolean withheld;
-    /* Whether a message is being acknowledged, whose later operations may become pending again. */
-    private boolean acknowledging;
+    /** Whether a message is being acknowledged, whose later operations may become pending again. */
+    boolean acknowledging;
     private boolean mayAwaitResult;
     private int made;
     private int rejected;
@@ -57,6 +58,7 @@ final class Submissions implements BatchOrder {
     Submissions(Container container) {
         this.container = container;
         returns = new Returns(container);
+        late = new LateEdits(container);
         burst = new TypingBurst(container);
         outbox = new Outbox(container.services.timers(), this);
         limit(container.services.options().maxMessageSize());
@@ -126,6 +128,7 @@ final class Submissions implements BatchOrder {
         outbox.add(operation);
         if (!dirty) {
             dirty = true;
+            late.seen = reference();
             container.events.tell(new ContainerEvent.Dirty());
         }
     }
@@ -401,6 +404,7 @@ final class Submissions implements BatchOrder {
 
     /** Removes the pending batches, and returns them with ids, and as they were before they were joined and sent. */
     List<PendingBatch> takeSeparately() {
+        late.mark();
         StoreHooks store = container.store;
         List<PendingBatch> all = new ArrayList<>();
         for (PendingBatch batch : pending.drain()) {
@@ -536,6 +540,7 @@ final class Submissions implements BatchOrder {
         } finally {
             acknowledging = false;
         }
+        late.acknowledged();
     }
 
     /** Acknowledges an operation of a batch. If it has had no effect, it becomes pending again. */

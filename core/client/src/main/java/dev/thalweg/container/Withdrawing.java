@@ -83,7 +83,8 @@ final class Withdrawing {
      * Withdraws batches.
      *
      * @param rejection why the service has rejected the oldest one, or null to discard all without a report
-     * @param count     the number of batches that were joined to that one
+     * @param count     the number of batches that were joined to that one, or 0 for the {@linkplain LateEdits late} ones
+     *                  with the rejection's code instead
      */
     static void run(Container container, @Nullable Rejection rejection, int count) {
         container.flush();
@@ -104,7 +105,8 @@ final class Withdrawing {
             submissions.returns.rejecting();
         }
         PendingBatch first = submissions.pending.batches.peekFirst();
-        boolean many = reason != null && first != null && submissions.pending.batches.size() > MANY;
+        String late = rejection != null && count == 0 ? rejection.code() : null;
+        boolean many = reason != null && late == null && first != null && submissions.pending.batches.size() > MANY;
         Channel forbidden = many && first != null ? forbidden(first) : null;
         PendingBatch alone = many && first != null && forbidden == null && count == 1 && beginAlone(first) ? first
                 : null;
@@ -114,17 +116,20 @@ final class Withdrawing {
         }
         List<PendingBatch> batches = alone == null ? submissions.takeSeparately() : List.of(alone);
         List<String> ids = new ArrayList<>();
+        int oldest = -1;
         int newest = 0;
         for (int i = 0; i < batches.size(); i++) {
             PendingBatch batch = batches.get(i);
             List<Integer> indexes = indexes(batch);
-            boolean rejected = i < count || forbidden != null && forbidden == forbidden(batch);
+            boolean rejected = i < count || forbidden != null && forbidden == forbidden(batch)
+                    || late != null && late.equals(LateEdits.code(batch));
             String id = String.valueOf(batch.batchId);
             boolean discarded = stored == null ? reason == null : stored.contains(id);
             if (discarded || rejected || !keep(batch, indexes)) {
                 ids.add(id);
                 int before = edits.size();
-                remove(batch, indexes, rejected && reason != null ? reason : NEEDS);
+                remove(batch, indexes, rejected && reason != null && late == null ? reason : null);
+                oldest = oldest < 0 ? batch.number : oldest;
                 if (edits.size() > before) {
                     byBatch.add(new Returns.Withdrawn(batch.batchId, Outbox.part(edits, before, edits.size())));
                 }
@@ -154,8 +159,8 @@ final class Withdrawing {
             others.get(i).owner().rollback(others.get(i));
         }
         if (rejection != null && !edits.isEmpty()) {
-            container.inbound
-                    .afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), batches.get(0).number));
+            int number = oldest;
+            container.inbound.afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), number));
         }
     }
 
@@ -278,8 +283,7 @@ final class Withdrawing {
                     return false;
                 } else if (again != edit.operation()) {
                     corrected = again.repeatable(true) ? batch.number : corrected;
-                    operation = new PendingOp.Edit(edit.owner(), again, edit.owner().envelope(again.toJson()),
-                            edit.undoes(), false);
+                    operation = edit.with(again, edit.owner().envelope(again.toJson()));
                 }
                 repeatable &= again == edit.operation() && (edit.owner().recognizes() || again.repeatable(false));
             }
@@ -311,10 +315,13 @@ final class Withdrawing {
         return false;
     }
 
-    private void remove(PendingBatch batch, List<Integer> indexes, String reason) {
+    /* `reason` is null unless the service has rejected the batch. */
+    private void remove(PendingBatch batch, List<Integer> indexes, @Nullable String reason) {
         for (int i = 0; i < indexes.size(); i++) {
             PendingOp operation = batch.operations.get(i);
-            UnsentEdit unsent = UnsentEdit.of(operation, reason);
+            String late = LateEdits.code(operation);
+            UnsentEdit unsent = UnsentEdit.of(operation,
+                    reason != null ? reason : late != null ? LateCheck.reason(late) : NEEDS);
             if (!operation.automatic()) {
                 edits.add(unsent);
             }

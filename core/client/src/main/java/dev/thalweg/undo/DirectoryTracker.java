@@ -122,6 +122,19 @@ final class DirectoryTracker extends KeyedTracker<DirectoryOperation> {
         }
     }
 
+    /* While another deletion is in effect, remote edits are not repeated. */
+    @Override
+    public boolean repairs(Object operation) {
+        boolean found = false;
+        for (PendingDeletion deletion : deletions) {
+            if (deletion.deleted.restored == null) {
+                return false;
+            }
+            found |= deletion.operation == operation;
+        }
+        return found;
+    }
+
     /** Prepares to repeat a remote edit of a deleted directory in the one that has replaced it. */
     private void prepareRepeat(DirectoryOperation operation) {
         if (operation instanceof DirectoryOperation.Set set) {

@@ -343,14 +343,14 @@ class CreatedObjectTest {
     }
 
     @Test
-    void replacesAnObjectThatItsUserHasRemoved() {
+    void isReturnedWithTheRemovalOfAnObjectThatHasTheFieldsOfAnotherUser() {
         create(other, newAddress("", "Ulm", null));
         create(own, newAddress("wrong", "", null));
         form(own).remove("address");
         create(own, newAddress("Ring 1", "", null));
         reconnect();
 
-        assertSettlesAs("[, Ring 1, []]");
+        assertSettlesAs("[Ulm, wrong, []]");
     }
 
     @Test
@@ -364,11 +364,11 @@ class CreatedObjectTest {
     }
 
     @Test
-    void isReplacedByAnOrdinaryWrite() {
+    void isNotReplacedByAnOrdinaryWriteThatHasMissedIt() {
         create(other, newAddress("", "Ulm", null));
         form(own).set("address", newAddress("Ring 1", "", null));
         reconnect();
 
-        assertSettlesAs("[, Ring 1, []]");
+        assertSettlesAs("[Ulm, , []]");
     }
 }

@@ -65,6 +65,8 @@ class OfflineTreeTest {
                 rig.documentId, OBJECTS, loaded);
         rig.service.settle();
         ada = new Peer(link, loaded.get());
+        // A returned edit would make the others be encoded when they are sent.
+        Unchecked.removals(ada.container);
         ada.container.disconnect();
     }
 

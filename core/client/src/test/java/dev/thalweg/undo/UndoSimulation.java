@@ -7,6 +7,7 @@ import dev.thalweg.container.ConnectionState;
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.Unchecked;
 import dev.thalweg.fakes.RecordedOutcome;
 import dev.thalweg.loopback.LoopbackIds;
 import dev.thalweg.loopback.LoopbackLink;
@@ -37,6 +38,8 @@ final class UndoSimulation {
             this.index = clients.size();
             this.link = link;
             this.container = container;
+            // Undo must also bring back what a removal has missed.
+            Unchecked.removals(container);
         }
 
         void cut() {

@@ -8,6 +8,7 @@ import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.Unchecked;
 import dev.thalweg.dds.cell.SharedCell;
 import dev.thalweg.dds.counter.SharedCounter;
 import dev.thalweg.dds.directory.Directory;
@@ -55,6 +56,8 @@ class UndoTest {
         Container.load(services(service.link()), id.get(), SCHEMA, other);
         service.settle();
         theirs = other.get();
+        // Undo must also bring back what a removal has missed.
+        Unchecked.removals(mine);
     }
 
     @Test

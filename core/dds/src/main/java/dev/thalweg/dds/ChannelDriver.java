@@ -3,11 +3,14 @@ package dev.thalweg.dds;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.RetainingKernel;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
@@ -184,6 +187,33 @@ public final class ChannelDriver<O extends ChannelOperation> {
         Kernel<?, ?> kernel = object == null ? null : object.kernel();
         return kernel instanceof DeletingKernel.Source source ? source.deletions()
                 : kernel instanceof DeletingKernel deleting ? deleting : null;
+    }
+
+    /** Returns the kernel of a DDS whose operations can destroy the edits of others, otherwise null. Internal. */
+    public static @Nullable RemovingKernel removing(@Nullable SharedObject<?, ?> object) {
+        return object != null && object.kernel() instanceof RemovingKernel kernel ? kernel : null;
+    }
+
+    /** See {@link dev.thalweg.dds.internal.WithdrawalObserver#repairs}. Internal. */
+    public static boolean isRepaired(@Nullable SharedObject<?, ?> object, ChannelOperation operation) {
+        return object != null && object.isRepaired(operation);
+    }
+
+    /** Sets what learns the effects of the operation that a DDS processes next, which is another client's. Internal. */
+    public static void receiving(SharedObject<?, ?> object, @Nullable Effects effects) {
+        object.received = effects;
+    }
+
+    /** Returns the {@link dev.thalweg.dds.internal.Marks} that the edits of a DDS get now. Internal. */
+    public static JsonObject marks(SharedObject<?, ?> object) {
+        return object.marks;
+    }
+
+    /** Sets them for the following edits, except those of its listeners, and returns the previous ones. Internal. */
+    public static JsonObject mark(SharedObject<?, ?> object, JsonObject marks) {
+        JsonObject previous = object.marks;
+        object.marks = marks;
+        return previous;
     }
 
     /** Returns what a DDS shows before a message, or null if it cannot tell. Internal. */

@@ -1,5 +1,6 @@
 package dev.thalweg.dds;
 
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import java.util.ArrayList;
@@ -225,6 +226,33 @@ public final class KeyedValues<E extends ChannelEvent> {
                 yield events;
             }
         };
+    }
+
+    /**
+     * Reports the effects of an operation on the sequenced entries. Internal.
+     *
+     * @param prefix that of a key's place
+     */
+    public void describe(KeyedOperation operation, String prefix, Effects effects) {
+        if (operation instanceof KeyedOperation.Clear) {
+            sequenced.forEach((key, value) -> {
+                effects.removes(prefix + key, value);
+                effects.writes(prefix + key, null);
+            });
+        } else {
+            String place = place(operation, prefix);
+            effects.replaces(place, sequenced.get(place.substring(prefix.length())));
+            effects.writes(place, operation instanceof KeyedOperation.Set set ? set.value() : null);
+        }
+    }
+
+    /** Returns the target of an operation, which differs for a clear and for each key. Internal. */
+    public static List<Object> targets(KeyedOperation operation, String prefix) {
+        return List.of(operation instanceof KeyedOperation.Clear ? List.of(prefix) : place(operation, prefix));
+    }
+
+    private static String place(KeyedOperation write, String prefix) {
+        return prefix + (write instanceof KeyedOperation.Set set ? set.key() : ((KeyedOperation.Delete) write).key());
     }
 
     /** Deletes the sequenced entries without an event. Pending operations remain. */

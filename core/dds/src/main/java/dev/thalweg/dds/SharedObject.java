@@ -1,13 +1,16 @@
 package dev.thalweg.dds;
 
 import dev.thalweg.dds.internal.CurrentEdit;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Restores;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.internal.WithdrawalObserver;
 import dev.thalweg.json.JsonDepth;
 import dev.thalweg.json.JsonLimits;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.json.internal.Fault;
@@ -43,6 +46,11 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
     private final CurrentEdit currentEdit = new CurrentEdit();
     private @Nullable Restores restores;
     private boolean closed;
+    /** See {@link ChannelDriver#mark}. */
+    JsonObject marks = JsonObject.EMPTY;
+    /** See {@link ChannelDriver#receiving}. */
+    @Nullable
+    Effects received;
 
     /** Creates the handle of a channel. */
     protected SharedObject(String id, Kernel<O, E> kernel) {
@@ -85,6 +93,10 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
     final boolean canWithdrawAlone(ChannelOperation operation) {
         return kernel instanceof IndependentKernel<O, E> independent && independent.isIndependent(mine(operation))
                 && !(observer instanceof WithdrawalObserver taking && taking.isReverting());
+    }
+
+    final boolean isRepaired(ChannelOperation operation) {
+        return observer instanceof WithdrawalObserver taking && taking.repairs(operation);
     }
 
     final Withdrawal<O, E> startWithdrawal(List<ChannelOperation> pending, boolean oldest) {
@@ -161,7 +173,12 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
 
     final void process(JsonValue contents, OperationContext context, @Nullable ChannelOperation own)
             throws ProtocolException {
+        Effects effects = received;
+        received = null;
         O operation = own == null ? kernel.read(contents) : mine(own);
+        if (effects != null && kernel instanceof RemovingKernel removing) {
+            removing.receiving(operation, effects);
+        }
         if (own == null && restores != null) {
             restores.record(operation, context.clientId());
         }
@@ -347,13 +364,20 @@ public abstract class SharedObject<O extends ChannelOperation, E extends Channel
      * one of them throws.
      */
     protected final void tell(List<E> events) {
-        ThrowableCollector.forEach(events, event -> {
-            try {
-                onEvent(event);
-            } finally {
-                listeners.tell(event);
-            }
-        });
+        // The edits of listeners have other reasons.
+        JsonObject outer = marks;
+        marks = JsonObject.EMPTY;
+        try {
+            ThrowableCollector.forEach(events, event -> {
+                try {
+                    onEvent(event);
+                } finally {
+                    listeners.tell(event);
+                }
+            });
+        } finally {
+            marks = outer;
+        }
     }
 
     /*

@@ -111,6 +111,9 @@ final class Admission {
                     unreadable = Decision.tooLarge(e);
                 }
             }
+            if (edit != null && member.returnsLateEdits()) {
+                edit.checkLateEdits();
+            }
             if (edit != null && member.rebases() && edit.missesCopy()) {
                 decision = Decision.outdated();
             } else if (edit != null && lacksBytes(edit)) {

@@ -1,6 +1,5 @@
 package dev.thalweg.server.session;
 
-import dev.thalweg.container.internal.Rebasing;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.protocol.Client;
@@ -148,8 +147,7 @@ final class DocumentSession implements Ordering.Results {
         }
         TokenClaims claims = DocumentLock.granted(lock, newcomer);
         Client client = Grants.client(newcomer.request(), claims);
-        Member member = new Member(newcomer.newClientId(), client, peer,
-                newcomer.request().client().scopes().contains(Rebasing.SCOPE));
+        Member member = new Member(newcomer.newClientId(), client, peer, newcomer.request().client().scopes());
         Frame success = success(newcomer, claims, member);
         members.put(member.clientId(), member);
         fanout.add(peer);
@@ -427,7 +425,7 @@ final class DocumentSession implements Ordering.Results {
                 idleTimer = null;
                 ordering.add(round -> {
                     for (String clientId : round.sequencer()
-                            .idle(round.now - context.limits().getInt(Limit.WRITER_IDLE_TIME))) {
+                            .lagging(round.now - context.limits().getInt(Limit.WRITER_IDLE_TIME))) {
                         round.append(round.sequencer().leave(clientId, round.now));
                     }
                 });

@@ -58,7 +58,7 @@ class BackpressureTest {
     private final Backpressure backpressure = new Backpressure();
 
     private void join(Client client) {
-        members.add(new Member("c" + members.size(), ContainerServices.WRITER, client, false));
+        members.add(new Member("c" + members.size(), ContainerServices.WRITER, client, List.of()));
         backpressure.join(client);
     }
 

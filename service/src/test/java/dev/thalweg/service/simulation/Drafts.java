@@ -189,6 +189,10 @@ final class Drafts {
                 return;
             }
             requireNoBatch();
+            if (code == 409 && failure.message().startsWith("the draft cannot be merged: Another user")) {
+                tab.intents.requireMissedEdit(failure.message());
+                return;
+            }
             requireExpected(failure, code == 403 && (tab.link.restricted || !tab.link.refusals.isEmpty())
                     || code == 410 && oracle.kept.mayLack(point - 1)
                     || code == 409 && (ifUnchanged && oracle.operations.higherKey(point) != null

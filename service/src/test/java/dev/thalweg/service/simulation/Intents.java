@@ -137,6 +137,16 @@ final class Intents {
             // The other store may get it accepted. It is then concurrent to the later edits of this page.
             edit.edits().forEach(each -> oracle.detach(tab.user, each.operation().toJson()));
         }
+        if (String.valueOf(edit.code()).startsWith("late-")) {
+            requireMissedEdit(edit.reason());
+            // All late batches are taken back at once.
+            if (known != null && pending.size() == 1) {
+                withdraw(known);
+            } else {
+                doubt();
+            }
+            return;
+        }
         // Uploads and repairs are no changes.
         boolean justified = refusal != null && (known == null && refusal.restricts()
                 || candidates.stream().anyMatch(change -> isForbidden(change, edit.reason(), refusal)));
@@ -148,6 +158,13 @@ final class Intents {
             // Of many pending batches, all that the token does not permit are taken back at once.
             doubt();
         }
+    }
+
+    /** Checks that another page has edited after the oldest change that this one may send. */
+    void requireMissedEdit(String reason) {
+        int seen = sendable().stream().mapToInt(change -> change.seen).min().orElse(tab.container.sequenceNumber());
+        oracle.require(!concurrent(seen).isEmpty(), Invariant.PERMITTED_IS_ACCEPTED,
+                () -> "an edit of " + tab + " has missed nothing, but was returned: " + reason);
     }
 
     private boolean isForbidden(Change change, String reason, Link.Refusal refusal) {

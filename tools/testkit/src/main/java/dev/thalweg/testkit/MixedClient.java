@@ -2,7 +2,9 @@ package dev.thalweg.testkit;
 
 import dev.thalweg.container.Container;
 import dev.thalweg.container.ContainerEvent;
+import dev.thalweg.dds.ChannelDriver;
 import dev.thalweg.dds.SharedObject;
+import dev.thalweg.dds.internal.Marks;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.loopback.LoopbackLink;
@@ -28,6 +30,9 @@ final class MixedClient {
         for (StructureModel<?> model : Models.all()) {
             parts.put(model.name(), part(model, container));
         }
+        // The models have the merge rules, by which a removal takes effect whatever it has missed.
+        container.initialObjects().values()
+                .forEach(part -> ChannelDriver.mark(part, JsonObject.of(Marks.REPEATED, JsonValue.of(true))));
         container.subscribe(this::onEvent);
     }
 

@@ -8,5 +8,8 @@ public final class Rebasing {
      */
     public static final String SCOPE = "thalweg:rebase";
 
+    /** The scope with which a client declares that it returns its edits if they would destroy what it has not seen. */
+    public static final String RETURNS_LATE = "thalweg:late";
+
     private Rebasing() {}
 }

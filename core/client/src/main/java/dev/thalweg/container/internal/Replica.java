@@ -145,6 +145,12 @@ public interface Replica {
         /** Returns whether content that its author may have edited has been removed and brought back meanwhile. */
         boolean missesCopy();
 
+        /**
+         * Makes {@link #apply} find the problem {@link Problem.Kind#OUTDATED} if the batch destroys an edit that its author
+         * has not seen. Only for authors that then return it.
+         */
+        void checkLateEdits();
+
         /** Returns the release of its author's application, or 0. */
         int release();
 

@@ -1,10 +1,13 @@
 package dev.thalweg.dds.cell;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a cell: the sequenced value and this client's pending operations. Readers see the result of the
  * newest pending operation.
  */
-final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source {
+final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, EarlierView.Source, RemovingKernel {
     private final PendingOperations<CellOperation> pending = new PendingOperations<>();
     private @Nullable JsonValue sequenced;
 
@@ -93,6 +96,17 @@ final class CellKernel implements IndependentKernel<CellOperation, CellEvent>, E
                 return value == null ? new CellOperation.Delete() : new CellOperation.Set(value);
             }
         };
+    }
+
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        effects.replaces("", sequenced);
+        effects.writes("", value((CellOperation) operation));
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return List.of("");
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.thalweg.dds.directory;
 
 import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.KeyedOperation;
+import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.PendingOperations;
 import dev.thalweg.dds.SharedObject;
@@ -17,7 +18,9 @@ import dev.thalweg.dds.directory.DirectoryOperation.DeleteSubDirectory;
 import dev.thalweg.dds.directory.DirectoryOperation.Set;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -47,7 +50,11 @@ final class DirectoryKernel
         implements
         IndependentKernel<DirectoryOperation, DirectoryEvent>,
         DeletingKernel,
+        RemovingKernel,
         EarlierView.Source {
+    /* Separates a path from a key in the name of a place. No path contains it. */
+    private static final String KEY = "/./";
+
     /** A pending operation and the directory in which it was submitted. */
     record Pending(DirectoryOperation operation, DirectoryNode node) {}
 
@@ -247,6 +254,37 @@ final class DirectoryKernel
     /** Returns the key that an operation sets or deletes. */
     static String key(DirectoryOperation write) {
         return write instanceof Set set ? set.key() : ((Delete) write).key();
+    }
+
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        String path = ((DirectoryOperation) operation).path();
+        DirectoryNode node = sequencedAt(path);
+        if (node == null) {
+            return;
+        }
+        if (operation instanceof KeyedOperation keyed) {
+            node.values.describe(keyed, node.path + KEY, effects);
+        } else if (operation instanceof CreateSubDirectory create && !node.children.containsKey(create.name())) {
+            effects.writes(Paths.join(node.path, create.name()), JsonObject.EMPTY);
+        } else if (operation instanceof DeleteSubDirectory delete && effects.isLate()) {
+            describeRemoval(node.children.get(delete.name()), effects);
+        }
+    }
+
+    private static void describeRemoval(@Nullable DirectoryNode node, Effects effects) {
+        if (node != null) {
+            effects.removes(node.path, JsonObject.EMPTY);
+            node.values.sequenced().forEach((key, value) -> effects.removes(node.path + KEY + key, value));
+            node.children.values().forEach(child -> describeRemoval(child, effects));
+        }
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return operation instanceof KeyedOperation keyed
+                ? KeyedValues.targets(keyed, ((DirectoryOperation) operation).path() + KEY)
+                : operation instanceof DeleteSubDirectory ? List.of(operation) : List.of();
     }
 
     @Override

@@ -16,6 +16,11 @@ public interface WithdrawalObserver {
     @Nullable
     Correction correction(Object operation);
 
+    /** Returns whether a pending removal has been undone, and the observer brings back what others write there meanwhile. */
+    default boolean repairs(Object operation) {
+        return false;
+    }
+
     /** Returns whether an undo or redo may be pending. */
     boolean isReverting();
 

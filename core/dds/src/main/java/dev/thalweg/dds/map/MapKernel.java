@@ -1,12 +1,15 @@
 package dev.thalweg.dds.map;
 
+import dev.thalweg.dds.ChannelOperation;
 import dev.thalweg.dds.KeyedOperation;
 import dev.thalweg.dds.KeyedValues;
 import dev.thalweg.dds.OperationContext;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.CurrentEdit;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Withdrawal;
 import dev.thalweg.dds.map.MapEvent.Cleared;
@@ -26,7 +29,8 @@ import org.jspecify.annotations.Nullable;
  * The state machine of a map. It translates map operations and events for {@link KeyedValues}, which implements the
  * rules.
  */
-final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, UndoKernel<MapEvent>, EarlierView.Source {
+final class MapKernel
+        implements IndependentKernel<MapOperation, MapEvent>, UndoKernel<MapEvent>, EarlierView.Source, RemovingKernel {
     private static final KeyedValues.Wording<MapEvent> EVENTS = new KeyedValues.Wording<>() {
         @Override
         public MapEvent changed(String key, @Nullable JsonValue previous, boolean local) {
@@ -231,6 +235,16 @@ final class MapKernel implements IndependentKernel<MapOperation, MapEvent>, Undo
                 return write(operation, value);
             }
         };
+    }
+
+    @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        values.describe((KeyedOperation) operation, "", effects);
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return KeyedValues.targets((KeyedOperation) operation, "");
     }
 
     @Override

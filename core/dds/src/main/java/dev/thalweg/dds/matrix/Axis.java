@@ -1,5 +1,6 @@
 package dev.thalweg.dds.matrix;
 
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.Original;
 import dev.thalweg.dds.sequence.internal.Run;
 import dev.thalweg.dds.sequence.internal.Sequence;
@@ -130,6 +131,10 @@ final class Axis implements SequenceObserver {
     public void removed(int position, Run run) {
         recent = null;
         kernel.changed(this, position, run.length(), 0);
+        Effects effects = kernel.effects;
+        if (effects != null && effects.isLate()) {
+            MatrixEffects.written(run).forEach(line -> MatrixEffects.removal(line, effects));
+        }
         if (kernel.earlier != null) {
             kernel.earlier.removed(run);
         }

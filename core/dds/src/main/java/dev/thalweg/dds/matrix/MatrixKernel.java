@@ -8,8 +8,10 @@ import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.internal.DeletingKernel;
 import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.EarlierView;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.IndependentKernel;
 import dev.thalweg.dds.internal.PositionalKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.UndoKernel;
 import dev.thalweg.dds.internal.Undoable;
 import dev.thalweg.dds.internal.Withdrawal;
@@ -48,6 +50,7 @@ final class MatrixKernel
         UndoKernel<MatrixEvent>,
         PositionalKernel,
         DeletingKernel,
+        RemovingKernel,
         EarlierView.Source,
         Describer.Source, Survivors.Source {
     /** The value of {@link #switchedAt} while the last writer wins. */
@@ -77,6 +80,9 @@ final class MatrixKernel
     /** The view that notes what the current message erases, if there is one. */
     @Nullable
     EarlierMatrix earlier;
+    /** What learns the effects of the operation that is being applied, if anything does. */
+    @Nullable
+    Effects effects;
     private @Nullable RecentWrites recent;
     /* Whether this client causes the current changes. */
     private boolean local;
@@ -231,6 +237,9 @@ final class MatrixKernel
             for (SequenceEdit edit : operation.edits) {
                 axis.sequence.remote(edit, clientId, seen, context.sequenceNumber(), track(operation, axis, edit));
                 removedAt = edit instanceof SequenceEdit.Remove ? context.sequenceNumber() : removedAt;
+                if (effects != null && edit instanceof SequenceEdit.Insert) {
+                    effects.writes(axis, JsonObject.EMPTY);
+                }
             }
         } else if (write != null) {
             write.done = true;
@@ -243,6 +252,7 @@ final class MatrixKernel
         if (axis != null && matrix != null) {
             axis.sequence.copies.report(ChannelDriver.restores(matrix), clientId, operation.edits);
         }
+        effects = null;
         lastRemote = own ? lastRemote : context.sequenceNumber();
         advance(context.minimumSequenceNumber());
         return events.take();
@@ -270,6 +280,9 @@ final class MatrixKernel
         }
         if (row.forgotten() || column.forgotten()) {
             return;
+        }
+        if (effects != null) {
+            MatrixEffects.write(row, column, operation.value, effects);
         }
         if (writing != null) {
             writing.accept(row, column);
@@ -393,6 +406,26 @@ final class MatrixKernel
     public EarlierView earlierView(SharedObject<?, ?> object, int sequenceNumber) {
         earlier = new EarlierMatrix(this, sequenceNumber);
         return earlier;
+    }
+
+    @Override
+    public void describe(ChannelOperation operation, Effects found) {
+        Write write = ((MatrixOperation) operation).write;
+        if (write == null) {
+            MatrixEffects.removedBy((MatrixOperation) operation).forEach(line -> MatrixEffects.removal(line, found));
+        } else if (!write.done && !write.lost && !write.forgotten()) {
+            MatrixEffects.write(write.row, write.column, write.value, found);
+        }
+    }
+
+    @Override
+    public void receiving(ChannelOperation operation, Effects found) {
+        effects = found;
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        return MatrixEffects.targets((MatrixOperation) operation);
     }
 
     @Override

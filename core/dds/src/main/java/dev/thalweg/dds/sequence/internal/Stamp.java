@@ -71,6 +71,11 @@ public final class Stamp extends RunSet {
         }
     }
 
+    /** Returns the runs that it removes. */
+    public List<Run> removedRuns() {
+        return edit instanceof SequenceEdit.Remove ? inOrder() : List.of();
+    }
+
     /** Returns the edits that were sent. */
     List<SequenceEdit> sent() {
         return rewritten != null ? rewritten : edit == null ? List.of() : List.of(edit);

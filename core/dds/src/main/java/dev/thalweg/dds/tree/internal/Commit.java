@@ -95,7 +95,7 @@ public final class Commit {
 
     void readYields(JsonObject operation) {
         yields = operation.has(EditContext.YIELDS);
-        creates = FIELDS.equals(operation.get(EditContext.YIELDS));
+        creates = FIELDS.equals(operation.get(EditContext.YIELDS)) || yields && !operation.has(EditContext.UNDOES);
     }
 
     /** Returns whether it reverts an edit that had been acknowledged. Other undos follow their edits to counterparts. */

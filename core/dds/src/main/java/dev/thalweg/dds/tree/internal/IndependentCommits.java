@@ -18,18 +18,24 @@ final class IndependentCommits {
     /** Returns whether no later commit has constraints, or edits what a pending one creates, moves or overwrites. */
     static boolean isIndependent(Timeline timeline, Commit commit) {
         Set<@Nullable Object> touched = new HashSet<>();
+        // A later removal of these would include the nodes that the commit moves.
+        Set<@Nullable Node> sources = new HashSet<>();
         for (Change change : commit.changes) {
             change.cells.forEach(created -> touched.add(created.cell()));
             change.builds.forEach(name -> addSubtree(name.built, touched));
             for (Step step : change.steps) {
                 addSubtree(step.node, touched);
                 touched.add(step.subject());
+                Node above = step.target == null || step.node == null ? null : step.node.above();
+                while (above != null && sources.add(above)) {
+                    above = above.above();
+                }
             }
         }
         touched.remove(null);
         for (Commit later : timeline.pending) {
             for (int i = 0; later != commit && i < later.changes.size(); i++) {
-                if (later.reverts == commit || uses(later.changes.get(i), touched)) {
+                if (later.reverts == commit || uses(later.changes.get(i), touched, sources)) {
                     return false;
                 }
             }
@@ -43,11 +49,11 @@ final class IndependentCommits {
         }
     }
 
-    private static boolean uses(Change change, Set<@Nullable Object> touched) {
+    private static boolean uses(Change change, Set<@Nullable Object> touched, Set<@Nullable Node> sources) {
         boolean uses = !change.required.isEmpty();
         for (int i = 0; i < change.steps.size(); i++) {
             Step step = change.steps.get(i);
-            uses |= touched.contains(step.node)
+            uses |= touched.contains(step.node) || sources.contains(step.removes())
                     || step.target != null && (touched.contains(step.target) || touched.contains(step.target.owner));
         }
         return uses;

@@ -41,6 +41,12 @@ final class Step {
         return step;
     }
 
+    /** Returns the node that it would take out of the present state, or null. */
+    @Nullable
+    Node removes() {
+        return kind == SET && target != null ? target.node : kind == DETACH || removedAs != null ? node : null;
+    }
+
     /** Returns the slot whose content it decides, or the node whose place it does. */
     @Nullable
     Object subject() {

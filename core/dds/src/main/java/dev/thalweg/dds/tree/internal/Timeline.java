@@ -106,7 +106,7 @@ final class Timeline {
         hideInitial();
         promote();
         while (!overlay.isEmpty()) {
-            forest.revert(overlay.removeLast().log, 0);
+            pop();
         }
         viewer = null;
         own = false;
@@ -174,11 +174,16 @@ final class Timeline {
         overlay.addLast(commit);
     }
 
+    /** Takes back the last {@link #push}. */
+    void pop() {
+        forest.revert(overlay.removeLast().log, 0);
+    }
+
     /** Removes the newest pending commit. */
     void rollback() {
         Commit commit = pending.removeLast();
         if (overlay.peekLast() == commit) {
-            forest.revert(overlay.removeLast().log, 0);
+            pop();
         }
     }
 

@@ -11,8 +11,10 @@ import dev.thalweg.dds.internal.Describer;
 import dev.thalweg.dds.internal.DocumentIds;
 import dev.thalweg.dds.internal.EarlierView;
 import dev.thalweg.dds.internal.EditContext;
+import dev.thalweg.dds.internal.Effects;
 import dev.thalweg.dds.internal.FinalSpace;
 import dev.thalweg.dds.internal.IndependentKernel;
+import dev.thalweg.dds.internal.RemovingKernel;
 import dev.thalweg.dds.internal.RepeatedContent;
 import dev.thalweg.dds.internal.RepeatingKernel;
 import dev.thalweg.dds.internal.Restores;
@@ -47,6 +49,7 @@ public final class TreeKernel
         IndependentKernel<ChannelOperation, TreeEvent>,
         UndoKernel<TreeEvent>,
         RepeatingKernel,
+        RemovingKernel,
         Describer.Source,
         DeletingKernel.Source,
         EarlierView.Source {
@@ -109,6 +112,8 @@ public final class TreeKernel
     /* Whether the forest shows this client's view of the whole trunk. */
     private boolean settled;
     private boolean createsNext;
+    /* What learns the effects of the next commit of another client. */
+    private @Nullable Effects receiving;
 
     /**
      * Creates an empty tree.
@@ -557,6 +562,28 @@ public final class TreeKernel
     }
 
     @Override
+    public void describe(ChannelOperation operation, Effects effects) {
+        describe(List.of(new Effects.Of(operation, effects)));
+    }
+
+    @Override
+    public void describe(List<Effects.Of> operations) {
+        showTrunk();
+        CommitEffects.ofPending(timeline, operations, !duplicates.due);
+    }
+
+    @Override
+    public void receiving(ChannelOperation operation, Effects effects) {
+        receiving = effects;
+    }
+
+    @Override
+    public List<Object> targets(ChannelOperation operation) {
+        settle();
+        return CommitEffects.targets(commitOf(operation));
+    }
+
+    @Override
     public DeletingKernel deletions() {
         return new Removals(this, timeline);
     }
@@ -666,11 +693,15 @@ public final class TreeKernel
                 duplicates.received(commit);
             }
             timeline.receive(commit, context.sequenceNumber());
+            if (receiving != null) {
+                CommitEffects.ofReceived(timeline, commit, receiving);
+            }
             repetition.keep(previous);
         } catch (ProtocolException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         } finally {
             forest.adopting = null;
+            receiving = null;
         }
     }
 

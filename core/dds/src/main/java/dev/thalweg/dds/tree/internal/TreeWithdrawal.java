@@ -27,6 +27,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     private final List<Commit> affected = new ArrayList<>();
     /* For the values of withdrawn commits, what their slots have without them. */
     private final Map<@Nullable Node, @Nullable Node> replaced = new HashMap<>();
+    /* The nodes whose moves are withdrawn, and the nodes into which they were moved. */
+    private final Map<Node, Node> unmoved = new HashMap<>();
     private boolean schemaLost;
 
     TreeWithdrawal(TreeKernel kernel, Timeline timeline, Repetition repetition) {
@@ -56,6 +58,9 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         Commit commit = TreeKernel.commitOf(operation);
         if (Commit.changesSchema(commit.changes)) {
             return schemaLost ? null : operation;
+        }
+        if (removesUnmoved(commit)) {
+            return null;
         }
         for (Change change : commit.changes) {
             // Kept cells can be between a withdrawn one and the cell after which that was made.
@@ -90,6 +95,28 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         return commit.refusal != null || commit.reverts != null && commit.reverts.rolledBack ? null : operation;
     }
 
+    /* A user who has moved the cards out of a column, and has then removed it, does not want to remove them. */
+    private boolean removesUnmoved(Commit commit) {
+        if (unmoved.isEmpty()) {
+            return false;
+        }
+        Set<@Nullable Node> placed = new HashSet<>();
+        commit.steps().forEach(step -> placed.add(step.node));
+        for (Step step : commit.steps()) {
+            Node removed = step.removes();
+            if (removed == null || removed.value() != null) {
+                continue;
+            }
+            for (Map.Entry<Node, Node> move : unmoved.entrySet()) {
+                if (!placed.contains(move.getKey()) && removed.contains(move.getKey())
+                        && !removed.contains(move.getValue())) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private static boolean creates(Change change, Cell cell) {
         for (Change.NewCell created : change.cells) {
             if (created.cell() == cell) {
@@ -103,6 +130,7 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
     protected List<TreeEvent> putBack(ChannelOperation operation) {
         timeline.pending.addLast(TreeKernel.commitOf(operation));
         timeline.push(TreeKernel.commitOf(operation), Commit.TRUNK);
+        TreeKernel.commitOf(operation).steps().forEach(step -> unmoved.remove(step.node));
         return List.of();
     }
 
@@ -115,6 +143,8 @@ final class TreeWithdrawal extends Withdrawal<ChannelOperation, TreeEvent> {
         for (Step step : commit.steps()) {
             if (step.target instanceof Slot slot && step.node != null && !step.node.exists()) {
                 replaced.put(step.node, slot.node);
+            } else if (step.target != null && step.node != null && step.node.placed()) {
+                unmoved.put(step.node, step.target.owner);
             }
         }
         commit.rollBack();

@@ -1,0 +1,34 @@
+package dev.thalweg.dds.internal;
+
+import dev.thalweg.dds.ChannelOperation;
+import dev.thalweg.json.JsonValue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Learns what one operation writes and destroys. A place is a key, a field, a cell or a subdirectory, and is named by
+ * equal objects in all calls of one kernel. A place that holds a node or a subdirectory has an empty object as its value.
+ */
+public interface Effects {
+    /** Returns whether the operation can have missed an edit. If not, only {@link #writes} has to be called. */
+    boolean isLate();
+
+    /** Returns whether another client has put a value into a place that the operation's author has not seen. */
+    boolean isUnseen(Object place);
+
+    /** The operation gives a place a value, or empties it. */
+    void writes(Object place, @Nullable JsonValue value);
+
+    /** The operation replaces a plain value. The last write wins, so only the structures behind its handles can be lost. */
+    void replaces(Object place, @Nullable JsonValue value);
+
+    /** The operation removes a place, with its value. */
+    void removes(Object place, @Nullable JsonValue value);
+
+    /** The operation moves a node out of the document, because the destination is removed or is now inside that node. */
+    void strands();
+
+    /**
+     * A pending operation, and what learns its effects.
+     */
+    record Of(ChannelOperation operation, Effects effects) {}
+}

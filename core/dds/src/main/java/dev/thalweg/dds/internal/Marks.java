@@ -1,0 +1,21 @@
+package dev.thalweg.dds.internal;
+
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+
+/** What the envelope of an operation says about how it was made. The members are specified in {@code late-edits.md}. */
+public final class Marks {
+    /** A user has entered the value in a form. */
+    public static final String FORM = "form";
+    /** A removal that was returned has been made again. */
+    public static final String REPEATED = "repeated";
+    /** A link has computed the value: from an edit of the user with this id, or for {@code true} in a read-only column. */
+    public static final String DERIVED = "derived";
+    /** The code with which the operation is returned. Only stores have it. */
+    public static final String LATE = "late";
+
+    /** Those of a form's write. */
+    public static final JsonObject OF_FORM = JsonObject.of(FORM, JsonValue.of(true));
+
+    private Marks() {}
+}

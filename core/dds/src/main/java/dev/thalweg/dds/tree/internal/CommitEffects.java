@@ -1,0 +1,165 @@
+package dev.thalweg.dds.tree.internal;
+
+import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.internal.Effects;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Finds what a commit takes out of the document, by comparing the states before and after it. */
+final class CommitEffects {
+    private final Forest forest;
+    private final Commit commit;
+    private final Effects effects;
+    /* The nodes of the document that the commit removes or replaces, and those that it moves. */
+    private final Set<Node> removed = new HashSet<>();
+    private final List<Node> moved = new ArrayList<>();
+
+    /* The forest must show the state before the commit. */
+    private CommitEffects(Forest forest, Commit commit, Effects effects) {
+        this.forest = forest;
+        this.commit = commit;
+        this.effects = effects;
+        for (Step step : steps(commit)) {
+            Node gone = step.removes();
+            if (gone != null && forest.inDocument(gone)) {
+                removed.add(gone);
+            }
+            if (step.node != null && step.node != gone && forest.inDocument(step.node)) {
+                moved.add(step.node);
+            }
+        }
+    }
+
+    /** Reports the effects of the last commit of the trunk. */
+    static void ofReceived(Timeline timeline, Commit commit, Effects effects) {
+        if (effects.isLate() && mayDestroy(commit, effects)) {
+            timeline.showTrunk(timeline.end() - 1);
+            CommitEffects found = new CommitEffects(timeline.forest, commit, effects);
+            timeline.showTrunk(timeline.end());
+            if (!found.strands()) {
+                found.reportRemovals();
+            }
+        }
+        reportWrites(commit, effects);
+    }
+
+    /**
+     * Reports the effects of pending commits. The forest must show the trunk, and does so afterwards.
+     *
+     * @param reconciled whether those that {@linkplain Commit#yields yield} have been adapted to the trunk
+     */
+    static void ofPending(Timeline timeline, List<Effects.Of> pending, boolean reconciled) {
+        List<CommitEffects> applied = new ArrayList<>();
+        for (Effects.Of each : pending) {
+            CommitEffects found = new CommitEffects(timeline.forest, TreeKernel.commitOf(each.operation()),
+                    each.effects());
+            timeline.push(found.commit, Commit.TRUNK);
+            if (found.strands()) {
+                timeline.pop();
+            } else {
+                applied.add(found);
+            }
+        }
+        // Only now is it known which nodes a later undo brings back.
+        for (CommitEffects found : applied) {
+            if (reconciled || !found.commit.yields) {
+                found.reportRemovals();
+            }
+            // The fields of an object that a form creates are merged into that of another client.
+            if (!found.commit.creates) {
+                reportWrites(found.commit, found.effects);
+            }
+        }
+        timeline.showTrunk(timeline.end());
+    }
+
+    /** Returns the nodes that an applied commit has removed, and the slots in which it has replaced one. */
+    static List<Object> targets(Commit commit) {
+        List<Object> targets = new ArrayList<>();
+        for (Step step : steps(commit)) {
+            Object subject = step.subject();
+            if (subject != null && step.kind != Step.PLACE && hasContent(step.name.tree)) {
+                targets.add(subject);
+            }
+        }
+        return targets;
+    }
+
+    /* Of concurrent initializations, the first one counts. */
+    private static List<Step> steps(Commit commit) {
+        return commit.revertible() && commit.droppedAt == Commit.NEVER ? commit.steps() : List.of();
+    }
+
+    /* Changing the view takes time, and typing in a form needs none. The forest shows the view of the commit's author. */
+    private static boolean mayDestroy(Commit commit, Effects effects) {
+        for (Step step : steps(commit)) {
+            if (step.kind == Step.DETACH || step.node != null && step.node != step.name.built
+                    && step.kind == Step.PLACE || step.target instanceof Slot slot
+                            && (effects.isUnseen(slot) || hasContent(step.name.tree))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasContent(@Nullable Node node) {
+        return node != null && (node.value() == null || Handle.read(node.value()) != null);
+    }
+
+    private static void reportWrites(Commit commit, Effects effects) {
+        for (Step step : steps(commit)) {
+            if (step.target != null && step.kind != Step.NAME_CELL) {
+                effects.writes(step.target, step.node == null ? null : valueOf(step.node));
+            }
+        }
+    }
+
+    private static JsonValue valueOf(Node node) {
+        JsonValue value = node.value();
+        return value == null ? JsonObject.EMPTY : value;
+    }
+
+    /* Reports and returns whether a moved node has left the document with something that the commit does not remove. */
+    private boolean strands() {
+        for (Node node : moved) {
+            Node top = node.climb(null, false);
+            if (top != forest.top && !removed.contains(top)) {
+                effects.strands();
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void reportRemovals() {
+        List<Node> open = new ArrayList<>();
+        for (Node node : removed) {
+            Place place = node.place;
+            if (place == null || node.placed()) {
+                continue;
+            } else if (place instanceof Slot && node.value() == null) {
+                open.add(node);
+                continue;
+            }
+            // A move of the removed node itself is not lost, and its cell tells nothing else.
+            effects.replaces(place instanceof Slot ? place : node, node.value());
+            if (node.value() == null) {
+                open.addAll(node.children());
+            }
+        }
+        while (!open.isEmpty()) {
+            Node node = open.remove(open.size() - 1);
+            if (node.place != null) {
+                effects.removes(node.place, valueOf(node));
+            }
+            if (node.value() == null) {
+                open.addAll(node.children());
+            }
+        }
+    }
+}
