@@ -1205,8 +1205,29 @@ export interface UserReplacementPage {
 /** What is restored. */
 export interface RestoreRequest {
   sequenceNumber: number;
-  /** By default all parts. */
-  parts?: string[];
+  /** The names of parts, by default all; or one StoredChange, for its field, row or text. */
+  parts?: unknown[];
+  /** That of a preview. The response is 409 if it is outdated. */
+  digest?: string;
+}
+
+/** A line of omitted, for programs. */
+export interface RestoreOmission {
+  key: string;
+  /** The name of the part comes first. */
+  arguments: string[];
+}
+
+/** What a restore would do. */
+export interface RestorePreview {
+  /** They apply to the present state. */
+  changes: StoredChange[];
+  /** Each thing that differs and would not be restored. */
+  omitted: string[];
+  /** One for each of these. */
+  omissions: RestoreOmission[];
+  /** Stands for all this. */
+  digest: string;
 }
 
 /** What a restore has done. */
@@ -1215,6 +1236,8 @@ export interface RestoreResult {
   sequenceNumber: number;
   /** Each thing that differs and was not restored. */
   omitted: string[];
+  /** One for each of these. */
+  omissions?: RestoreOmission[];
   /** True if it has made no edit. */
   unchanged?: boolean;
 }

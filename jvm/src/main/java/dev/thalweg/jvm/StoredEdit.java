@@ -29,7 +29,7 @@ public record StoredEdit(int sequenceNumber, Instant time, Author user, List<Cha
                 Author.read(json.object("user")), HistoryJson.list(json, "changes", StoredEdit::change));
     }
 
-    private static Change change(JsonObject json) throws ProtocolException {
+    static Change change(JsonObject json) throws ProtocolException {
         String structure = json.optionalString("structure");
         return new StoredChange(json.string("part"), HistoryJson.strings(json, "path"),
                 structure == null ? null : new Handle(structure), json.optionalBool("listsContent", false),

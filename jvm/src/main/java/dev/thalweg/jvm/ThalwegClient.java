@@ -537,15 +537,17 @@ public final class ThalwegClient implements AutoCloseable {
      * @return fails like {@link #openAt}, or because the edit is refused
      */
     public CompletableFuture<RestoreResult> restore(String id, int sequenceNumber) {
-        return documents.history(HistoryRequest.RESTORE, id, JsonObject.builder().put("sequenceNumber", sequenceNumber),
-                RestoreResult::read);
+        return restoreRequest(id, sequenceNumber).send();
     }
 
     /** Like {@link #restore(String, int)}, but only for the parts with these names. */
     public CompletableFuture<RestoreResult> restore(String id, int sequenceNumber, List<String> parts) {
-        return documents.history(HistoryRequest.RESTORE, id,
-                JsonObject.builder().put("sequenceNumber", sequenceNumber).put("parts", JsonArray.ofStrings(parts)),
-                RestoreResult::read);
+        return restoreRequest(id, sequenceNumber).parts(parts).send();
+    }
+
+    /** Returns a restore that you can preview, or limit to one field, row or text. */
+    public RestoreRequest restoreRequest(String id, int sequenceNumber) {
+        return new RestoreRequest(documents, id, sequenceNumber, null);
     }
 
     /**

@@ -418,9 +418,22 @@ public final class JsClient {
     /** Gives a document the content that it had at a point. */
     @JSExport
     public JSPromise<Object> restore(JSObject id, JSObject sequenceNumber, JSObject options) {
-        return request(HistoryRequest.RESTORE, id, options,
-                members(POINT, sequenceNumber, "parts", Js.member(options, "parts")));
+        return request(HistoryRequest.RESTORE, id, options, withDigest(restored(sequenceNumber, options), options));
     }
+
+    /** Tells what that would do. */
+    @JSExport
+    public JSPromise<Object> previewRestore(JSObject id, JSObject sequenceNumber, JSObject options) {
+        return request(HistoryRequest.PREVIEW_RESTORE, id, options, restored(sequenceNumber, options));
+    }
+
+    private static JSObject restored(JSObject sequenceNumber, JSObject options) {
+        return members(POINT, sequenceNumber, "parts", Js.member(options, "parts"));
+    }
+
+    @JSBody(params = {"members",
+        "options"}, script = "if (options && options.digest) members.digest = options.digest; return members;")
+    private static native JSObject withDigest(JSObject members, JSObject options);
 
     /* The service checks the arguments, so that pages need not download that code. */
     private JSPromise<Object> request(HistoryRequest request, JSObject id, JSObject options, JSObject arguments) {

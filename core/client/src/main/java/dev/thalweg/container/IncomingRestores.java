@@ -117,6 +117,11 @@ final class IncomingRestores {
             return RestoreClient.point(client);
         }
 
+        @Override
+        public int last() {
+            return RestoreClient.last(client);
+        }
+
         /* A document that opens from a store first receives the restores of earlier sessions. */
         @Override
         public boolean own() {

@@ -27,10 +27,15 @@ final class SimulatedEdit implements Draft, Ids {
         container.begin(surroundings, SummaryBase.of(summary), minimum, List.of(), null);
         for (SequencedMessage message : SummaryBase.logTail(summary)) {
             if (message.sequenceNumber() == container.sequenceNumber() + 1) {
-                container.deltas.receive(List.of(message));
-                minimum = message.minimumSequenceNumber();
+                apply(message);
             }
         }
+    }
+
+    @Override
+    public void apply(SequencedMessage message) {
+        container.deltas.receive(List.of(message));
+        minimum = message.minimumSequenceNumber();
     }
 
     @Override

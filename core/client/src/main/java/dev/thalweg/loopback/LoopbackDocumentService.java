@@ -71,7 +71,7 @@ final class LoopbackDocumentService implements DocumentService {
     @Override
     public void history(HistoryRequest request, JsonObject arguments, Outcome<JsonObject> outcome) {
         request(outcome, (document, response) -> {
-            if (request.reads() || link.mayWrite(request == HistoryRequest.RESTORE, response)) {
+            if (request.reads() || link.mayWrite(request.restores(), response)) {
                 document.history.answer(request, link, arguments, response);
             }
         });

@@ -45,7 +45,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
         JsonObject user = link.user;
         Replaying replaying = service.replaying;
         try {
-            if (replaying != null && (request == HistoryRequest.CHANGES || request == HistoryRequest.RESTORE)) {
+            if (replaying != null && (request == HistoryRequest.CHANGES || request.restores())) {
                 // A restore is an edit with the scopes of the caller.
                 ServiceFactory caller = link.scopes == null || request.reads() ? service
                         : service.link(user, link.scopes);
@@ -79,7 +79,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
                 yield JsonObject.EMPTY;
             }
             case ERASE -> throw new HistoryException(501, "The in-memory service cannot erase a history");
-            case CHANGES, CHANGES_HTML, RESTORE -> throw new HistoryException(501,
+            case CHANGES, CHANGES_HTML, RESTORE, PREVIEW_RESTORE -> throw new HistoryException(501,
                     "This in-memory service does not know the data structures of documents");
         };
     }

@@ -8,6 +8,9 @@ public interface Draft {
     /** Returns the state, which accepts edits. */
     Container container();
 
+    /** Applies the next message of the log. Call it only before the edit. */
+    void apply(SequencedMessage message);
+
     /** Chooses the id of the next channel or data store that is created. */
     void nextId(String id);
 

@@ -7,11 +7,13 @@ public final class RestoreClient {
     /** Its type. */
     public static final String TYPE = "restore";
     /**
-     * The code with which a link rejects a restore that would empty one of its texts. The field is the name of that part.
-     * The restore is repeated without it.
+     * The code with which a link rejects a restore that would empty one of its texts, if either belongs to an earlier
+     * release. The field is the name of that part. The restore is repeated without it.
      */
     public static final String EMPTIES_TEXT = "restore-empties-text";
     private static final String POINT = ";restores:";
+    private static final String SINGLE = ";restore:single:";
+    private static final String VERSION = ";restore:version";
     /* Longer numbers would overflow. */
     private static final int MAX_DIGITS = 9;
 
@@ -19,9 +21,32 @@ public final class RestoreClient {
 
     /** Returns a client that restores the state at a sequence number. */
     public static Client of(Client client, int point) {
+        return of(client, VERSION, point);
+    }
+
+    /**
+     * Returns one that restores only one field, row or text.
+     *
+     * @param last the sequence number up to which it reverts the edits of its data structure; 0 for all
+     */
+    public static Client single(Client client, int point, int last) {
+        return of(client, SINGLE + last, point);
+    }
+
+    private static Client of(Client client, String extent, int point) {
         String environment = client.environment();
         return new Client(client.mode(), client.interactive(), TYPE,
-                (environment == null ? "" : environment) + POINT + point, client.user(), client.scopes());
+                (environment == null ? "" : environment) + extent + POINT + point, client.user(), client.scopes());
+    }
+
+    /** Returns whether a client restores only one field, row or text, which the history lists like any other edit. */
+    public static boolean isSingle(Client client) {
+        return is(client) && String.valueOf(client.environment()).contains(SINGLE);
+    }
+
+    /** Returns whether a client is that of an earlier release, which does not know what a link may delete or empty. */
+    public static boolean isUnchecked(Client client) {
+        return is(client) && !isSingle(client) && !String.valueOf(client.environment()).contains(VERSION);
     }
 
     /** Returns whether a client makes a restore. */
@@ -31,19 +56,29 @@ public final class RestoreClient {
 
     /** Returns the sequence number of the state that a client restores, or 0 if it does not say. */
     public static int point(Client client) {
-        String environment = String.valueOf(client.environment());
-        int start = environment.lastIndexOf(POINT) + POINT.length();
-        if (start < POINT.length() || environment.length() > start + MAX_DIGITS) {
+        return number(client, POINT);
+    }
+
+    /** Returns the argument {@code last} of {@link #single}, or 0. */
+    public static int last(Client client) {
+        return number(client, SINGLE);
+    }
+
+    private static int number(Client client, String name) {
+        String environment = client.environment() + ";";
+        int start = environment.lastIndexOf(name) + name.length();
+        int end = environment.indexOf(';', start);
+        if (start < name.length() || end > start + MAX_DIGITS) {
             return 0;
         }
-        int point = 0;
-        for (int i = start; i < environment.length(); i++) {
+        int number = 0;
+        for (int i = start; i < end; i++) {
             int digit = environment.charAt(i) - '0';
             if (digit < 0 || digit > 9) {
                 return 0;
             }
-            point = 10 * point + digit;
+            number = 10 * number + digit;
         }
-        return point;
+        return number;
     }
 }

@@ -1,5 +1,6 @@
 package dev.thalweg.history.internal;
 
+import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.history.internal.HistorySource.Base;
 import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class Authors {
     private static final Author UNKNOWN = new Author(user(JsonObject.EMPTY), false);
 
-    /** @param restores whether the connection was opened for a restore */
+    /** @param restores whether the connection was opened to restore a version */
     record Author(JsonObject user, boolean restores) {}
 
     private final Map<String, Author> byClient = new HashMap<>();
@@ -80,7 +81,8 @@ public final class Authors {
     }
 
     private void add(String clientId, Client client) {
-        byClient.putIfAbsent(clientId, new Author(user(client.user()), HistorySource.RESTORE.equals(client.type())));
+        byClient.putIfAbsent(clientId,
+                new Author(user(client.user()), RestoreClient.is(client) && !RestoreClient.isSingle(client)));
     }
 
     /**

@@ -10,6 +10,7 @@ import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Timers;
 import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Restorer;
 
 /**
@@ -26,10 +27,12 @@ public record InMemoryReplaying(ChannelTypes types, Timers timers, Ids ids) impl
         Replay<RuntimeException> replay = new Replay<>(call.source(), call.documentId(), types, Long.MAX_VALUE);
         if (call.request() == HistoryRequest.CHANGES) {
             outcome.succeeded(replay.changes(call.arguments()));
+        } else if (call.request() == HistoryRequest.PREVIEW_RESTORE) {
+            outcome.succeeded(replay.preview(call.arguments(), LinkedParts.NONE).answer(Scopes.ALL));
         } else {
             Restorer.run(new ContainerServices(call.service(), timers, ids, types, ContainerOptions.DEFAULT,
-                    Replay.RESTORER.granted(call.user(), Scopes.ALL)), replay.restore(call.arguments()),
-                    RESTORE_MILLIS, cause -> {}, outcome);
+                    Replay.RESTORER.granted(call.user(), Scopes.ALL)),
+                    replay.restore(call.arguments(), LinkedParts.NONE), RESTORE_MILLIS, cause -> {}, outcome);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.thalweg.history.internal;
 
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ContainerServices;
+import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.dds.Handle;
@@ -11,9 +12,13 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.ConnectionMode;
+import dev.thalweg.protocol.Scopes;
 import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.restore.internal.Comparison;
+import dev.thalweg.restore.internal.LinkedParts;
+import dev.thalweg.restore.internal.RestoreRefused;
 import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.restore.internal.Selection;
 import dev.thalweg.rules.Change;
 import dev.thalweg.rules.Parent;
 import dev.thalweg.rules.internal.BatchChanges;
@@ -83,12 +88,53 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         }
     }
 
+    /** Loads a draft at a point that {@link #replicaAt} has been able to load, and applies the messages up to another. */
+    Draft draftAt(int loaded, int point) throws X, ProtocolException, HistoryException {
+        Draft draft = types.draft(documentId, source.summary(Points.base(source, loaded).commit()));
+        for (int at = draft.container().sequenceNumber(); at < point;) {
+            for (SequencedMessage message : Points.messages(source, at, point)) {
+                draft.apply(message);
+                at = message.sequenceNumber();
+            }
+        }
+        return draft;
+    }
+
     /** Reads the arguments of a restore, and loads its point. */
-    public Restorer.Request restore(JsonObject arguments) throws X, ProtocolException, HistoryException {
-        int point = Points.read(source, arguments, "sequenceNumber");
-        List<String> parts = arguments.has("parts") ? arguments.array("parts").strings() : null;
-        Replica earlier = replicaAt(point);
-        return new Restorer.Request(documentId, earlier, new RestoreLog<>(this, earlier), parts);
+    public Restorer.Request restore(JsonObject arguments, LinkedParts link)
+            throws X, ProtocolException, HistoryException {
+        String digest = arguments.optionalString("digest");
+        Replica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
+        Restorer.Request request = request(arguments, earlier, log, link);
+        return digest == null ? request : request.confirmedBy(point -> {
+            try {
+                return digest
+                        .equals(new SimulatedRestore(this, request, log, point).answer(Scopes.ALL).string("digest"));
+            } catch (HistoryException e) {
+                throw new RestoreRefused(e.status(), String.valueOf(e.getMessage()));
+            }
+        });
+    }
+
+    /** Reads the same arguments, and loads what the preview needs. */
+    public SimulatedRestore preview(JsonObject arguments, LinkedParts link)
+            throws X, ProtocolException, HistoryException {
+        Replica earlier = replicaAt(Points.read(source, arguments, "sequenceNumber"));
+        RestoreLog<X> log = new RestoreLog<>(this, earlier, link);
+        return new SimulatedRestore(this, request(arguments, earlier, log, link), log, source.head());
+    }
+
+    /* A selection is an element of "parts", so that an earlier release refuses it instead of restoring everything. */
+    private Restorer.Request request(JsonObject arguments, Replica earlier, RestoreLog<X> log, LinkedParts link)
+            throws ProtocolException {
+        JsonArray parts = arguments.has("parts") ? arguments.array("parts") : null;
+        if (parts != null && parts.size() == 1 && parts.values().get(0) instanceof JsonObject place) {
+            Selection only = Selection.read(place);
+            return new Restorer.Request(documentId, earlier, log, List.of(only.part()), only, link, point -> true);
+        }
+        return new Restorer.Request(documentId, earlier, log, parts == null ? null : parts.strings(), null, link,
+                point -> true);
     }
 
     /** Answers the request for a page of the edits between two points. */
@@ -121,8 +167,7 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
         Replica earlier = replicaAt(from);
         Replica later = replicaAt(next);
         try {
-            Comparison comparison = Comparison
-                    .of(types.draft(documentId, source.summary(Points.base(source, from).commit())), later);
+            Comparison comparison = Comparison.of(draftAt(from, from), later);
             BatchChanges batch = ChangeRecorder.apply(earlier, comparison.message());
             requireUsable(earlier, comparison.message());
             List<JsonValue> changes = new ArrayList<>(json(batch).values());
@@ -166,22 +211,28 @@ public record Replay<X extends Exception>(HistorySource<X> source, String docume
     private static JsonArray json(BatchChanges batch) {
         List<JsonValue> changes = new ArrayList<>(batch.changes().size());
         for (Change change : batch.changes()) {
-            Handle structure = change.structure();
-            changes.add(JsonObject.builder().put("part", change.part()).put("path", JsonArray.ofStrings(change.path()))
-                    .putIfPresent("identifiers",
-                            change.identifiers().isEmpty() ? null : JsonArray.ofStrings(change.identifiers()))
-                    .putIfPresent("oldParent", json(change.oldParent()))
-                    .putIfPresent("newParent", json(change.newParent()))
-                    .putIfPresent("structure", structure == null ? null : structure.path())
-                    .putIfPresent("listsContent", change.listsContent() ? JsonValue.of(true) : null)
-                    .put("kind", KINDS.getOrDefault(change.kind(), "other"))
-                    .putIfPresent("position", change.position() < 0 ? null : JsonValue.of(change.position()))
-                    .putIfPresent("before", change.before()).putIfPresent("after", change.after()).build());
+            if (!change.part().equals(LinkedParts.MARKS)) {
+                changes.add(json(change));
+            }
         }
         if (batch.refusal() != null) {
             changes.add(UNDESCRIBED);
         }
         return new JsonArray(changes);
+    }
+
+    static JsonObject json(Change change) {
+        Handle structure = change.structure();
+        return JsonObject.builder().put("part", change.part()).put("path", JsonArray.ofStrings(change.path()))
+                .putIfPresent("identifiers",
+                        change.identifiers().isEmpty() ? null : JsonArray.ofStrings(change.identifiers()))
+                .putIfPresent("oldParent", json(change.oldParent()))
+                .putIfPresent("newParent", json(change.newParent()))
+                .putIfPresent("structure", structure == null ? null : structure.path())
+                .putIfPresent("listsContent", change.listsContent() ? JsonValue.of(true) : null)
+                .put("kind", KINDS.getOrDefault(change.kind(), "other"))
+                .putIfPresent("position", change.position() < 0 ? null : JsonValue.of(change.position()))
+                .putIfPresent("before", change.before()).putIfPresent("after", change.after()).build();
     }
 
     private static @Nullable JsonObject json(@Nullable Parent parent) {

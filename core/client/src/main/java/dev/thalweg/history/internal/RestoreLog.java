@@ -4,6 +4,7 @@ import dev.thalweg.container.internal.Replica;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.restore.internal.Lineage;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Restorer;
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +17,17 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
 
     private final Replay<X> replay;
     private final Replica earlier;
+    private final LinkedParts link;
     private final int point;
     private boolean begun;
     private @Nullable Replica follower;
     private Lineage lineage = Lineage.empty();
 
     /** Follows what is stored now, so that little is left to do while other restores wait. */
-    RestoreLog(Replay<X> replay, Replica earlier) throws X, HistoryException {
+    RestoreLog(Replay<X> replay, Replica earlier, LinkedParts link) throws X, HistoryException {
         this.replay = replay;
         this.earlier = earlier;
+        this.link = link;
         point = earlier.sequenceNumber();
         if (Lineage.isNeeded(earlier.container())) {
             require();
@@ -48,6 +51,7 @@ final class RestoreLog<X extends Exception> implements Restorer.Log {
             Replica second = replay.replicaAt(point);
             follower = second;
             lineage = Lineage.of(earlier.container(), second);
+            link.follow(second);
         } catch (HistoryException e) {
             giveUp(e);
         } catch (ProtocolException e) {

@@ -3,6 +3,7 @@ package dev.thalweg.restore.internal;
 import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,7 +17,7 @@ import java.util.List;
 public record Comparison(SequencedMessage message, boolean complete) {
     /** Compares two states. The earlier one is changed. */
     public static Comparison of(Draft earlier, Replica later) {
-        List<String> omitted = new ArrayList<>();
+        List<Reason> omitted = new ArrayList<>();
         SequencedMessage message = earlier.edit(() -> omitted.addAll(Structures.compare(later, earlier)),
                 later.container());
         return new Comparison(message, omitted.isEmpty());

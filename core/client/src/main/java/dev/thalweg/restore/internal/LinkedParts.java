@@ -1,28 +1,39 @@
 package dev.thalweg.restore.internal;
 
 import dev.thalweg.container.Container;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.protocol.internal.Reason;
+import java.util.List;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
-/** The parts of a document that show rows of a database. Only their link knows which of their values may change. */
+/**
+ * The parts of a document that show rows of a database, for one restore. Only their link knows which of their values may
+ * change.
+ */
 @FunctionalInterface
 public interface LinkedParts {
+    /** The name of the part in which a link records what is linked. The history does not list its changes. */
+    String MARKS = "thalweg:link";
+
     /** Those of a document without a link. */
-    LinkedParts NONE = (part, earlier, present, omit) -> false;
+    LinkedParts NONE = (part, only, earlier, present, omit) -> false;
 
-    /** Rejects the whole restore, with a reason for its user. */
-    final class Refused extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        public Refused(String reason) {
-            super(reason, null, false, false);
-        }
-    }
+    /** Receives a replica in the earlier state, which then applies the log as far as that can be followed. */
+    default void follow(Replica follower) {}
 
     /**
-     * Restores as much of a part as its link permits. It is called in the transaction of the restore.
+     * Restores as much of a part as its link permits. It is called in the transaction of the restore or of its preview.
      *
-     * @param omit receives a description of each difference that stays, without values
+     * @param only null for the whole part
+     * @param omit receives each difference that stays
      * @return false, without edits, if the part is restored like any other
+     * @throws RestoreRefused if nothing may be restored
      */
-    boolean restore(String part, Container earlier, Container present, Consumer<String> omit);
+    boolean restore(String part, @Nullable Selection only, Container earlier, Container present, Consumer<Reason> omit);
+
+    /** Returns the omissions as they are after the edit has been written, which has run the application's code. Blocks. */
+    default List<Reason> written(List<Reason> omitted) {
+        return omitted;
+    }
 }

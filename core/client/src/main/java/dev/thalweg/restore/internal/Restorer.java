@@ -6,19 +6,22 @@ import dev.thalweg.container.ContainerEvent;
 import dev.thalweg.container.ContainerSchema;
 import dev.thalweg.container.ContainerServices;
 import dev.thalweg.container.RejectedEdit;
+import dev.thalweg.container.internal.Draft;
 import dev.thalweg.container.internal.EditTooLarge;
 import dev.thalweg.container.internal.Replica;
 import dev.thalweg.container.internal.RestoreClient;
 import dev.thalweg.dds.Handle;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
-import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.platform.Failure;
 import dev.thalweg.platform.Outcome;
 import dev.thalweg.platform.Subscription;
 import dev.thalweg.platform.Timers;
+import dev.thalweg.protocol.Client;
 import dev.thalweg.protocol.MessageType;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.protocol.internal.Reasons;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -53,21 +56,57 @@ public final class Restorer {
         }
     }
 
+    /** Tells whether a restore would still do what its user has seen in a preview. */
+    @FunctionalInterface
+    public interface Confirmation {
+        /** Answers that for the state at a sequence number. An exception ends the restore. */
+        boolean holdsAt(int sequenceNumber) throws Exception;
+    }
+
     /**
      * What to restore.
      *
      * @param earlier the state to restore; it is not changed
      * @param parts   the names of the parts to restore, or null for all but comments
+     * @param only    the place to restore in the one part, or null for whole parts
      */
-    public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts, LinkedParts link) {
-        /** Creates one for a document without a link. */
+    public record Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts,
+            @Nullable Selection only, LinkedParts link, Confirmation confirmation) {
+        /** Creates one for whole parts of a document without a link. */
         public Request(String documentId, Replica earlier, Log log, @Nullable List<String> parts) {
-            this(documentId, earlier, log, parts, LinkedParts.NONE);
+            this(documentId, earlier, log, parts, null, LinkedParts.NONE, sequenceNumber -> true);
         }
 
-        /** Returns the same for a linked document. */
-        public Request withLink(LinkedParts linked) {
-            return new Request(documentId, earlier, log, parts, linked);
+        /** Returns the same with another confirmation. */
+        public Request confirmedBy(Confirmation other) {
+            return new Request(documentId, earlier, log, parts, only, link, other);
+        }
+
+        /** Makes its edits in a draft of the present state, and returns what they leave out. */
+        public List<Reason> simulate(Draft present, Lineage lineage) {
+            requireParts(present.container());
+            return Structures.simulate(this, present, lineage);
+        }
+
+        private void requireParts(Container present) {
+            Set<String> names = Structures.names(earlier, present);
+            for (String part : parts == null ? List.<String>of() : parts) {
+                if (!names.contains(part)) {
+                    throw new RestoreRefused(400, "The document has no part '" + part + "'; it has " + names);
+                }
+            }
+        }
+
+        /* Other clients no longer undo the edits that it reverts. The undo of a removal would double an element. */
+        private Client announce(Client client) {
+            int point = earlier.sequenceNumber();
+            if (only == null) {
+                return RestoreClient.of(client, point);
+            } else if (only.path().isEmpty() || only.in(earlier.container()) instanceof SharedString) {
+                return RestoreClient.single(client, point, 0);
+            }
+            // The first message is a join, so the point 0 can stand for 1.
+            return RestoreClient.single(client, point, only.endsWithIndex() ? point + 1 : Math.max(1, point));
         }
     }
 
@@ -85,7 +124,7 @@ public final class Restorer {
     private boolean stored;
     /* Whether any edit was stored. */
     private boolean changed;
-    private @Nullable List<String> omitted;
+    private @Nullable List<Reason> omitted;
     private int sequenceNumber;
     private boolean started;
     private boolean attached;
@@ -109,20 +148,24 @@ public final class Restorer {
      * @param limitMillis the time after which it gives up, though not before the document is loaded
      * @param errors       receives an unexpected exception, before the outcome fails with code 500
      * @param outcome      receives the response of the route. It fails with code 400 for an unknown part, 403 if the
-     *                     edit is rejected or the document is locked, 413 if the edit is too large, and 503 if it has not
-     *                     been acknowledged in time
+     *                     edit is rejected or the document is locked, 409 if the confirmation no longer holds, 413 if the
+     *                     edit is too large, and 503 if it has not been acknowledged in time
      */
     public static void run(ContainerServices services, Request request, double limitMillis,
             Consumer<Exception> errors, Outcome<JsonObject> outcome) {
         attempt(services, request, new LinkedHashSet<>(), limitMillis, errors, outcome);
     }
 
+    /** Returns whether a present state needs {@link Log#require}. */
+    public static boolean needsLog(Container present) {
+        return present.initialObjects().values().stream().anyMatch(part -> part instanceof SharedTree);
+    }
+
     private static void attempt(ContainerServices services, Request request, Set<String> kept, double limitMillis,
             Consumer<Exception> errors, Outcome<JsonObject> outcome) {
         Timers timers = services.timers();
         double end = timers.now() + limitMillis;
-        ContainerServices announced = services
-                .withClient(RestoreClient.of(services.client(), request.earlier().sequenceNumber()));
+        ContainerServices announced = services.withClient(request.announce(services.client()));
         Container.load(announced, request.documentId(), ContainerSchema.builder().build(), Outcome.then(outcome,
                 container -> new Restorer(request, kept, container, timers, errors, outcome).start(end - timers.now(),
                         () -> attempt(services, request, kept, end - timers.now(), errors, outcome))));
@@ -163,11 +206,14 @@ public final class Restorer {
         timers.schedule(0, this::advance);
     }
 
-    /* The owner of the document may link a text that the release of this instance does not. */
     private void rejected(RejectedEdit edit, Runnable again) {
         String part = edit.field();
         if (!done && RestoreClient.EMPTIES_TEXT.equals(edit.code()) && part != null
                 && container.initialObjects().containsKey(part) && kept.add(part)) {
+            // The owner of the document has an earlier release, which empties no linked text.
+            repeat(again);
+        } else if (!done && String.valueOf(edit.code()).startsWith("late-") && part == null) {
+            // Another user has just edited what it removes.
             repeat(again);
         } else {
             fail(Failure.permanent(403, edit.reason()));
@@ -195,8 +241,9 @@ public final class Restorer {
         if (omitted != null && !container.dirty() && !cancelled) {
             done = true;
             container.dispose();
-            outcome.succeeded(JsonObject.builder().put("sequenceNumber", sequenceNumber)
-                    .put("omitted", JsonArray.ofStrings(omitted))
+            outcome.succeeded(Omissions
+                    .put(JsonObject.builder().put("sequenceNumber", sequenceNumber),
+                            changed ? request.link().written(omitted) : omitted)
                     .putIfPresent("unchanged", changed ? null : JsonValue.of(true)).build());
         } else if (container.connectionState() != ConnectionState.CONNECTED) {
             // Until then, a batch that was sent may turn out to be stored.
@@ -205,12 +252,11 @@ public final class Restorer {
             fail(refusal());
         } else if (!started) {
             started = true;
-            Set<String> names = Structures.names(request.earlier(), container);
-            for (String part : request.parts() == null ? List.<String>of() : request.parts()) {
-                if (!names.contains(part)) {
-                    fail(Failure.permanent(400, "The document has no part '" + part + "'; it has " + names));
-                    return;
-                }
+            try {
+                request.requireParts(container);
+            } catch (RestoreRefused e) {
+                fail(e);
+                return;
             }
             attach(new ArrayDeque<>(request.earlier().parts().removedAttachments(container)));
         } else if (attached && (omitted == null || cancelled && !container.dirty()) && turn.isReached()) {
@@ -253,19 +299,22 @@ public final class Restorer {
         cancelled = false;
         cancellations.clear();
         try {
-            if (container.initialObjects().values().stream().anyMatch(part -> part instanceof SharedTree)) {
+            if (needsLog(container)) {
                 request.log().require();
             }
             Lineage lineage = request.log().follow(sequenceNumber);
-            Set<String> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
+            if (!changed && !request.confirmation().holdsAt(sequenceNumber)) {
+                throw new RestoreRefused(409, "The document has changed since the preview, so nothing was restored");
+            }
+            Set<Reason> all = new LinkedHashSet<>(omitted == null ? List.of() : omitted);
             all.addAll(container.runTransaction(
                     () -> Structures.restore(request, container, lineage, kept, cancellations)));
             omitted = List.copyOf(all);
         } catch (EditTooLarge e) {
-            fail(Failure.permanent(413, "The restore does not fit into one edit: " + e.getMessage()));
+            fail(RestoreRefused.of(e));
             return;
-        } catch (LinkedParts.Refused e) {
-            fail(Failure.permanent(403, String.valueOf(e.getMessage())));
+        } catch (RestoreRefused e) {
+            fail(e);
             return;
         } catch (Exception e) {
             if (request.log().isGone(e)) {
@@ -282,6 +331,10 @@ public final class Restorer {
 
     private Failure refusal() {
         return Failure.permanent(403, container.locked() ? Reasons.documentLocked() : Reasons.documentForbidden());
+    }
+
+    private void fail(RestoreRefused refused) {
+        fail(Failure.permanent(refused.status(), String.valueOf(refused.getMessage())));
     }
 
     private void fail(Failure failure) {

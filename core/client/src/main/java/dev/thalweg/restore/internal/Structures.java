@@ -26,7 +26,7 @@ import dev.thalweg.json.JsonNull;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
-import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,9 +34,9 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,28 +46,29 @@ import org.jspecify.annotations.Nullable;
 final class Structures {
     /** The start of the label of intervals that belong to another part than their string, such as anchors of comments. */
     private static final String ANCHORS = "part:";
+    static final String REMOVED_PLACE = "the selected place, which does not exist in both states";
 
     private final Container earlier;
     private final ReplicaParts earlierParts;
     private final Container present;
     private final Lineage lineage;
     private final Copies copies;
-    /* Chooses the id of what is created next, if that is possible. */
-    private final Consumer<String> nextId;
+    /* Null for a real restore. A draft can choose the ids of what it creates, but cannot attach anything again. */
+    private final @Nullable Draft draft;
     private final Set<String> restored = new LinkedHashSet<>();
     private final Set<SharedObject<?, ?>> parts;
     private final Map<SharedObject<?, ?>, Handle> handles = new HashMap<>();
     private final Map<String, Handle> stores = new HashMap<>();
     private final ArrayDeque<Pair> due = new ArrayDeque<>();
-    private final Set<String> omitted = new LinkedHashSet<>();
+    private final Set<Reason> omitted = new LinkedHashSet<>();
     private final List<BooleanSupplier> cancellations = new ArrayList<>();
 
-    private Structures(Replica earlier, Container present, Lineage lineage, Consumer<String> nextId) {
+    private Structures(Replica earlier, Container present, Lineage lineage, @Nullable Draft draft) {
         this.earlier = earlier.container();
         earlierParts = earlier.parts();
         this.present = present;
         this.lineage = lineage;
-        this.nextId = nextId;
+        this.draft = draft;
         copies = new Copies(earlier, present);
         parts = new HashSet<>(this.earlier.initialObjects().values());
     }
@@ -79,11 +80,18 @@ final class Structures {
      * @param cancellations receives the tests of {@link Place#repeatIf}
      * @return what was left out
      */
-    static List<String> restore(Restorer.Request request, Container present, Lineage lineage, Set<String> kept,
+    static List<Reason> restore(Restorer.Request request, Container present, Lineage lineage, Set<String> kept,
             List<BooleanSupplier> cancellations) {
-        Structures structures = new Structures(request.earlier(), present, lineage, id -> {});
-        structures.restore(request.parts(), kept, request.link());
+        Structures structures = new Structures(request.earlier(), present, lineage, null);
+        structures.restore(request, kept);
         cancellations.addAll(structures.cancellations);
+        return List.copyOf(structures.omitted);
+    }
+
+    /** Makes the same edits in a draft, and returns what was left out. */
+    static List<Reason> simulate(Restorer.Request request, Draft draft, Lineage lineage) {
+        Structures structures = new Structures(request.earlier(), draft.container(), lineage, draft);
+        structures.restore(request, Set.of());
         return List.copyOf(structures.omitted);
     }
 
@@ -92,8 +100,8 @@ final class Structures {
      *
      * @return what was left out
      */
-    static List<String> compare(Replica wanted, Draft draft) {
-        Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft::nextId);
+    static List<Reason> compare(Replica wanted, Draft draft) {
+        Structures structures = new Structures(wanted, draft.container(), Lineage.COMPARISON, draft);
         structures.restore(List.copyOf(names(wanted, draft.container())), Set.of(), LinkedParts.NONE);
         return List.copyOf(structures.omitted);
     }
@@ -113,6 +121,30 @@ final class Structures {
         return objects;
     }
 
+    private void restore(Restorer.Request request, Set<String> kept) {
+        Selection only = request.only();
+        if (only == null || kept.contains(only.part())) {
+            restore(request.parts(), kept, request.link());
+            return;
+        }
+        restored.add(only.part());
+        SharedObject<?, ?> now = only.in(present);
+        boolean isPart = now != null && now.equals(present.initialObjects().get(only.part()));
+        if (!isPart && present.initialObjects().containsValue(now)) {
+            throw new RestoreRefused(400, "The structure " + present.path(Objects.requireNonNull(now))
+                    + " is another part than '" + only.part() + "'");
+        }
+        if (now == null) {
+            omit(only.part(), REMOVED_PLACE);
+        } else if (!isPart || !request.link().restore(only.part(), only, earlier, present, omitted::add)) {
+            SharedObject<?, ?> then = only.in(earlier);
+            Pair pair = new Pair(only.part(), then == null ? empty(now) : then, now, then == null);
+            pair.select(only, isPart);
+            due.add(pair);
+            restoreDue();
+        }
+    }
+
     private void restore(@Nullable List<String> chosen, Set<String> kept, LinkedParts link) {
         Map<String, Handle> roots = earlierParts.roots();
         Map<String, SharedObject<?, ?>> now = present.initialObjects();
@@ -123,10 +155,10 @@ final class Structures {
         }
         for (String name : kept) {
             restored.remove(name);
-            omitted.add(name + ": the linked text, which was empty then and stays as it is");
+            omitted.add(Omissions.text(name, "was empty then and stays as it is"));
         }
         for (String name : restored) {
-            if (link.restore(name, earlier, present, what -> omitted.add(name + ": " + what))) {
+            if (link.restore(name, null, earlier, present, omitted::add)) {
                 continue;
             }
             Handle root = roots.get(name);
@@ -142,8 +174,22 @@ final class Structures {
                 due.add(new Pair(name, empty(added), added, true));
             }
         }
+        restoreDue();
+    }
+
+    private void restoreDue() {
         while (!due.isEmpty()) {
             due.remove().restore();
+        }
+    }
+
+    private void omit(String part, String what) {
+        omitted.add(Omissions.inexact(part, "", what));
+    }
+
+    private void nextId(String id) {
+        if (draft != null) {
+            draft.nextId(id);
         }
     }
 
@@ -162,7 +208,7 @@ final class Structures {
             if (labels.contains(ANCHORS + name) && !(part instanceof SharedString) || hasComments(part)) {
                 restored.remove(name);
                 if (!part.snapshot().equals(then.getOrDefault(name, empty(part)).snapshot())) {
-                    omitted.add(Reasons.commentsNotRestored(name));
+                    omitted.add(Omissions.comments(name));
                 }
             }
         });
@@ -224,13 +270,13 @@ final class Structures {
                 yield missing(handle) ? store : handle;
             }
             case Resolved.Foreign found -> {
-                omitted.add(part + ": " + found.path() + " of type " + found.type() + ", which cannot be read");
+                omit(part, found.path() + " of type " + found.type() + ", which cannot be read");
                 yield missing(handle) ? null : handle;
             }
             case Resolved.Attachment ignored -> {
-                boolean lost = missing(handle) && !lineage.comparesOnly();
+                boolean lost = missing(handle) && draft == null;
                 if (lost) {
-                    omitted.add(part + ": the attachment " + handle.path() + ", which has been deleted");
+                    omit(part, "the attachment " + handle.path() + ", which has been deleted");
                 }
                 yield lost ? null : handle;
             }
@@ -244,7 +290,7 @@ final class Structures {
 
     private boolean readable(String part, Handle handle) {
         if (present.resolve(handle) instanceof Resolved.Foreign found) {
-            omitted.add(part + ": " + found.path() + " of type " + found.type() + ", which cannot be read");
+            omit(part, found.path() + " of type " + found.type() + ", which cannot be read");
             return false;
         }
         return true;
@@ -260,7 +306,7 @@ final class Structures {
                 store(part, storeId);
             } else {
                 Handle copy = copies.of(own);
-                nextId.accept(object.id());
+                nextId(object.id());
                 add(part, object, copy != null ? copy : present.handle(present.create(object.type())));
             }
         }
@@ -290,7 +336,7 @@ final class Structures {
             }
         }
         Handle copy = copies.of(new Handle("/" + id));
-        nextId.accept(id);
+        nextId(id);
         Handle created = copy != null ? copy : present.addStore(store.packagePath(), channels.build());
         stores.put(id, created);
         objects.forEach(object -> add(part, object, new Handle(created.path() + "/" + object.id())));
@@ -310,12 +356,31 @@ final class Structures {
         private final SharedObject<?, ?> now;
         /* Whether the present structure has not arisen from the earlier one. */
         private final boolean unrelated;
+        /* The place to restore, with its path below this structure. Null for all of it. */
+        private @Nullable Selection only;
 
         Pair(String part, SharedObject<?, ?> then, SharedObject<?, ?> now, boolean unrelated) {
             this.part = part;
             this.then = then;
             this.now = now;
             this.unrelated = unrelated;
+        }
+
+        /* Behind a handle, a path does not tell where the structure begins, except for the one key of a map. */
+        void select(Selection selection, boolean isPart) {
+            List<String> path = selection.path();
+            boolean hasKeys = now instanceof SharedMap || now instanceof SharedOrMap;
+            if (path.isEmpty() || now instanceof SharedString || now instanceof SharedCell
+                    || now instanceof SharedCounter || now instanceof SharedPnCounter) {
+                return;
+            } else if (isPart && (hasKeys || now instanceof SharedDirectory || now instanceof SharedTree)) {
+                only = selection;
+            } else if (hasKeys) {
+                only = new Selection(part, List.of(path.get(path.size() - 1)), List.of(), null);
+            } else {
+                throw new RestoreRefused(400, "The content of type " + now.type().attributes().type() + " at " + path
+                        + " in '" + part + "' can be restored only with its whole part");
+            }
         }
 
         void restore() {
@@ -332,16 +397,17 @@ final class Structures {
         }
 
         private void edit(Lineage known) {
+            List<String> path = only == null ? List.of() : only.path();
             switch (now) {
-                case SharedMap map -> ValueRestore.map((SharedMap) then, map, this);
-                case SharedDirectory directory -> ValueRestore.directory((SharedDirectory) then, directory, this);
+                case SharedMap map -> ValueRestore.map((SharedMap) then, map, path, this);
+                case SharedDirectory directory -> ValueRestore.directory((SharedDirectory) then, directory, path, this);
                 case SharedCell cell -> ValueRestore.cell((SharedCell) then, cell, this);
                 case SharedCounter counter ->
                         ValueRestore.counter(((SharedCounter) then).value(), counter.value(), counter::increment);
                 case SharedPnCounter counter ->
                         ValueRestore.counter(((SharedPnCounter) then).value(), counter.value(), counter::update);
                 case SharedOrMap map when map.mode() == OrMapMode.REGISTER ->
-                        ValueRestore.registers((SharedOrMap) then, map, this);
+                        ValueRestore.registers((SharedOrMap) then, map, path, this);
                 case SharedString string ->
                         StringRestore.apply((SharedString) then, string, known, this, this::isAnchors);
                 case SharedMatrix matrix -> MatrixRestore.apply((SharedMatrix) then, matrix, known, this);
@@ -355,11 +421,11 @@ final class Structures {
             // Without an edit, the content need not be an initial value, so the tree becomes empty if it can.
             if (first == null || earlierTree.initialized()
                     || !first.withEdit() && tree.schema().root().kind() == FieldSchema.Kind.OPTIONAL) {
-                TreeRestore.apply(earlierTree, tree, known, this);
+                TreeRestore.apply(earlierTree, tree, only, known, this);
                 return;
             }
-            TreeRestore.apply(first.copy(), tree, lineage, this);
-            if (!first.withEdit()) {
+            TreeRestore.apply(first.copy(), tree, only, lineage, this);
+            if (!first.withEdit() && only == null) {
                 omit("the initialization of the tree, whose schema requires content. It has its first content again");
             }
         }
@@ -403,8 +469,8 @@ final class Structures {
 
         @Override
         public void omit(String what) {
-            omitted.add(part + (present.initialObjects().containsValue(now) ? "" : " at " + present.path(now)) + ": "
-                    + what);
+            String where = present.initialObjects().containsValue(now) ? "" : " at " + present.path(now);
+            omitted.add(Omissions.inexact(part, where, what));
         }
     }
 }

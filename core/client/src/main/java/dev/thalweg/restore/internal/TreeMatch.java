@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Chooses for the nodes of an earlier tree the present nodes that can be kept. */
@@ -29,10 +29,14 @@ final class TreeMatch {
     private final Set<TreeNode> taken = new HashSet<>();
     private final Set<TreeNode> withMatches = new HashSet<>();
 
-    /** @param known the present nodes by the earlier ones according to the log, or null without one */
-    TreeMatch(TreeNode earlierRoot, SharedTree tree, @Nullable Map<TreeNode, TreeNode> known, Place place) {
+    /**
+     * @param known  the present nodes by the earlier ones according to the log, or null without one
+     * @param values returns the value that an earlier leaf is to get
+     */
+    TreeMatch(TreeNode earlierRoot, SharedTree tree, @Nullable Map<TreeNode, TreeNode> known,
+            Function<TreeNode, JsonValue> values) {
         schema = tree.schema();
-        ValuePart<TreeNode> earlier = describe(earlierRoot, place::value);
+        ValuePart<TreeNode> earlier = describe(earlierRoot, values);
         TreeNode root = tree.root();
         if (root == null) {
             return;
@@ -41,7 +45,7 @@ final class TreeMatch {
             known.forEach(this::keep);
         }
         // The log does not know a node that was copied, for example by an earlier restore.
-        Matching.link(holder(describe(root, value -> value)), holder(earlier));
+        Matching.link(holder(describe(root, TreeNode::value)), holder(earlier));
         keepSimilar(earlier, known == null);
     }
 
@@ -67,9 +71,9 @@ final class TreeMatch {
         return holder;
     }
 
-    private ValuePart<TreeNode> describe(TreeNode node, UnaryOperator<JsonValue> values) {
+    private ValuePart<TreeNode> describe(TreeNode node, Function<TreeNode, JsonValue> values) {
         if (node.kind() == TreeNode.Kind.LEAF) {
-            JsonValue value = values.apply(node.value());
+            JsonValue value = values.apply(node);
             leaves.put(node, value);
             return new ValuePart<>(Kind.LEAF, node.type(), switch (value) {
                 case JsonString text -> text.value();

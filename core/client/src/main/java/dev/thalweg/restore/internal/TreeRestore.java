@@ -43,8 +43,16 @@ final class TreeRestore {
         this.comparesOnly = comparesOnly;
     }
 
-    /** Makes the edits, or none if the content does not fit the present schema. */
-    static void apply(SharedTree earlier, SharedTree tree, Lineage lineage, Place place) {
+    /**
+     * Makes the edits, or none if the content does not fit the present schema.
+     *
+     * @param only null for the whole tree
+     */
+    static void apply(SharedTree earlier, SharedTree tree, @Nullable Selection only, Lineage lineage, Place place) {
+        if (only != null) {
+            applyTo(only, earlier, tree, lineage, place);
+            return;
+        }
         if (lineage.comparesOnly() && tree.initialized() && !tree.schema().equals(earlier.schema())) {
             // The state to reach is the later one then. Its schema allows less if a link has rebuilt the tree.
             tree.upgradeSchema(SchemaRules.union(tree.schema(), earlier.schema()));
@@ -61,21 +69,95 @@ final class TreeRestore {
                 place.omit("the tree, which had no content and whose schema now requires some");
             }
         } else {
-            new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree), place), lineage.comparesOnly())
-                    .restore(root, tree, place);
+            TreeRestore restore = new TreeRestore(
+                    new TreeMatch(root, tree, lineage.nodes(earlier, tree), leaf -> place.value(leaf.value())),
+                    lineage.comparesOnly());
+            if (tree.initialized()) {
+                restore.run(tree, place, () -> restore.field(root, tree::root, tree::setRoot));
+            } else {
+                tree.initialize(earlier.schema(), restore.content(root));
+            }
         }
     }
 
-    private void restore(TreeNode earlier, SharedTree tree, Place place) {
-        if (!tree.initialized()) {
-            tree.initialize(earlier.tree().schema(), content(earlier));
+    private static void applyTo(Selection only, SharedTree earlier, SharedTree tree, Lineage lineage, Place place) {
+        TreeNode root = earlier.root();
+        TreeNode presentRoot = tree.root();
+        SelectedNode selected = root == null || presentRoot == null ? null : SelectedNode.of(only, root, presentRoot);
+        if (root == null || selected == null) {
+            place.omit(Structures.REMOVED_PLACE);
             return;
         }
+        TreeNode content = selected.content();
+        // What the handles of other leaves refer to stays as it is.
+        TreeRestore restore = new TreeRestore(new TreeMatch(root, tree, lineage.nodes(earlier, tree),
+                leaf -> content != null && content.contains(leaf) ? place.value(leaf.value()) : leaf.value()), false);
+        restore.run(tree, place, () -> {
+            boolean found = switch (selected) {
+                case SelectedNode.Field field -> restore.oneField(field.owner(), field.key());
+                case SelectedNode.Node node -> restore.oneNode(node.earlier(), node.present());
+            };
+            if (!found) {
+                place.omit(Structures.REMOVED_PLACE);
+            }
+        });
+    }
+
+    /* Returns false if its owner has been removed. */
+    private boolean oneField(TreeNode earlierOwner, String key) {
+        TreeNode owner = match.present(earlierOwner);
+        TreeNode earlier = earlierOwner.get(key);
+        if (owner != null && earlier != null) {
+            field(earlier, () -> owner.get(key), content -> owner.set(key, content));
+        } else if (owner != null && owner.get(key) != null) {
+            owner.remove(key);
+        }
+        return owner != null;
+    }
+
+    /* Returns false if the place to which it belongs has been removed. */
+    private boolean oneNode(@Nullable TreeNode earlier, @Nullable TreeNode added) {
+        if (earlier == null) {
+            TreeNode node = Objects.requireNonNull(added);
+            Objects.requireNonNull(node.parent()).remove(node.index(), node.index() + 1);
+            return true;
+        }
+        TreeNode node = match.present(earlier);
+        TreeNode earlierArray = earlier.index() < 0 ? null : earlier.parent();
+        TreeNode array = earlierArray == null ? null : match.present(earlierArray);
+        if (earlierArray != null && array != null) {
+            int gap = neighbour(earlierArray, earlier.index(), -1, array) + 1;
+            int next = neighbour(earlierArray, earlier.index(), 1, array);
+            if (node == null) {
+                complete(earlier, array.insert(gap, List.of(content(earlier))).get(0));
+                return true;
+            } else if (!array.equals(node.parent()) || node.index() < gap || next >= gap && node.index() > next) {
+                move(node, array, gap);
+            }
+        }
+        if (node != null) {
+            edit(earlier, node);
+        }
+        return node != null;
+    }
+
+    /* Returns the present index of the nearest earlier element on one side that is still in the array, or -1. */
+    private int neighbour(TreeNode earlierArray, int index, int step, TreeNode array) {
+        for (int i = index + step; i >= 0 && i < earlierArray.size(); i += step) {
+            TreeNode sibling = match.present(earlierArray.get(i));
+            if (sibling != null && array.equals(sibling.parent())) {
+                return sibling.index();
+            }
+        }
+        return -1;
+    }
+
+    private void run(SharedTree tree, Place place, Runnable edits) {
         // An edit that is too large throws when the transaction ends, and must fail the whole restore.
         tree.transaction(() -> {
             try {
                 tree.transaction(() -> {
-                    field(earlier, tree::root, tree::setRoot);
+                    edits.run();
                     while (!replacements.isEmpty()) {
                         replacements.remove().run();
                     }

@@ -13,32 +13,48 @@ import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Gives maps, directories, cells and counters their earlier values. */
+/** Gives maps, directories, cells and counters their earlier values. A path that is not empty selects one key. */
 final class ValueRestore {
     /* The largest increment. The difference of two values can be twice as large. */
     private static final long MAX_STEP = (1L << 53) - 1;
 
     private ValueRestore() {}
 
-    static void map(SharedMap earlier, SharedMap map, Place place) {
-        entries(earlier.keys(), earlier::get, map.keys(), map::get, map::set, map::delete, place);
-    }
-
-    static void registers(SharedOrMap earlier, SharedOrMap map, Place place) {
-        entries(earlier.keys(), earlier::register, map.keys(), map::register, map::set, map::remove, place);
-    }
-
-    static void directory(Directory earlier, Directory directory, Place place) {
-        entries(earlier.keys(), earlier::get, directory.keys(), directory::get, directory::set, directory::delete,
+    static void map(SharedMap earlier, SharedMap map, List<String> path, Place place) {
+        entries(keys(earlier.keys(), path), earlier::get, keys(map.keys(), path), map::get, map::set, map::delete,
                 place);
+    }
+
+    static void registers(SharedOrMap earlier, SharedOrMap map, List<String> path, Place place) {
+        entries(keys(earlier.keys(), path), earlier::register, keys(map.keys(), path), map::register, map::set,
+                map::remove, place);
+    }
+
+    static void directory(Directory earlier, Directory directory, List<String> path, Place place) {
+        entries(keys(earlier.keys(), path), earlier::get, keys(directory.keys(), path), directory::get, directory::set,
+                directory::delete, place);
         List<String> names = new ArrayList<>();
         directory.forEachSubDirectory((name, child) -> names.add(name));
         names.removeIf(earlier::hasSubDirectory);
-        names.forEach(directory::deleteSubDirectory);
+        if (path.size() <= 1) {
+            keys(names, path).forEach(directory::deleteSubDirectory);
+        } else if (names.contains(path.get(0))) {
+            place.omit(Structures.REMOVED_PLACE);
+        }
         earlier.forEachSubDirectory((name, child) -> {
-            Directory present = directory.getSubDirectory(name);
-            directory(child, present == null ? directory.createSubDirectory(name) : present, place);
+            if (path.isEmpty() || name.equals(path.get(0))) {
+                Directory present = directory.getSubDirectory(name);
+                directory(child, present == null ? directory.createSubDirectory(name) : present,
+                        path.isEmpty() ? path : path.subList(1, path.size()), place);
+            }
         });
+    }
+
+    private static List<String> keys(List<String> all, List<String> path) {
+        if (path.isEmpty()) {
+            return all;
+        }
+        return all.contains(path.get(0)) ? List.of(path.get(0)) : List.of();
     }
 
     static void cell(SharedCell earlier, SharedCell cell, Place place) {

@@ -10,6 +10,9 @@ public final class Restore {
         /** Returns the sequence number of the earlier state, or 0 if that is unknown. */
         int point();
 
+        /** Returns the last edit that it reverts if it restores only one place of the data structure; otherwise 0. */
+        int last();
+
         /** Returns whether this client's user has asked for the restore, so that it is a step of the undo stacks. */
         boolean own();
 
@@ -43,12 +46,16 @@ public final class Restore {
 
     /** Returns whether the restore has reverted the edit with a sequence number. */
     public boolean reverts(int sequenceNumber) {
-        return from < sequenceNumber && sequenceNumber <= to;
+        return from < sequenceNumber && sequenceNumber <= (isPartial() ? author.last() : to);
     }
 
     /** Returns whether the restore was made without the edit with a sequence number. */
     public boolean isConcurrentTo(int sequenceNumber) {
         return sequenceNumber > to;
+    }
+
+    boolean isPartial() {
+        return author.last() > 0;
     }
 
     boolean undone() {

@@ -38,7 +38,7 @@ public final class Restores {
             int from = author.point();
             for (Restore earlier : all) {
                 // The point may have what an earlier restore had brought back, and what its undo has removed again.
-                if (earlier.undone() && earlier.to < author.point()) {
+                if (author.last() == 0 && earlier.undone() && earlier.to < author.point()) {
                     from = Math.min(from, earlier.from);
                 }
             }
@@ -69,8 +69,11 @@ public final class Restores {
     public boolean haveReverted(int sequenceNumber, int count) {
         int state = Integer.MAX_VALUE;
         for (int i = all.size() - 1; i >= count && !all.get(i).isConcurrentTo(sequenceNumber); i--) {
-            if (all.get(i).to < state) {
-                state = all.get(i).author.point();
+            Restore each = all.get(i);
+            if (each.to < state && !each.isPartial()) {
+                state = each.author.point();
+            } else if (each.to < state && each.reverts(sequenceNumber)) {
+                return true;
             }
         }
         return sequenceNumber > state;

@@ -21,7 +21,9 @@ public enum HistoryRequest {
     /** Erases the history before a point. */
     ERASE("POST", "/erase"),
     /** Edits the document so that it has the content of a point again. */
-    RESTORE("POST", "/restore");
+    RESTORE("POST", "/restore"),
+    /** Tells what that would do. */
+    PREVIEW_RESTORE("POST", "/restore/preview");
 
     /** The argument that is the last segment of a path which ends with a slash. */
     public static final String VERSION = "version";
@@ -47,7 +49,12 @@ public enum HistoryRequest {
         return path;
     }
 
-    /** Returns whether it changes nothing. Its arguments are then sent in the query. */
+    /** Returns whether it is a restore or its preview. */
+    public boolean restores() {
+        return this == RESTORE || this == PREVIEW_RESTORE;
+    }
+
+    /** Returns whether a reader may send it. Its arguments are then in the query. */
     public boolean reads() {
         return method.equals("GET");
     }

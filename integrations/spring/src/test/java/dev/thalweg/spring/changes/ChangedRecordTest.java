@@ -51,7 +51,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @ExtendWith(OutputCaptureExtension.class)
 class ChangedRecordTest {
     private static final String DATABASE = "jdbc:h2:mem:changes;DB_CLOSE_DELAY=-1";
-    private static final Author ADA = new Author("ada", "Ada");
+    private static final Author ADA = new Author("ada", "ada");
     private static final int ROWS = 8;
     private static final int LOCKED = 4;
 
@@ -140,7 +140,7 @@ class ChangedRecordTest {
     }
 
     @Test
-    void aRestoreLeavesOutAValueOfAnotherTypeAndRestoresTheText() {
+    void aRestoreBringsBackAValueOfANarrowerTypeAndTheText() {
         try (var product = open(3)) {
             save(product, page -> page.body().insertText(page.body().getLength() - 1, " at night"));
             save(product, page -> page.form().root().set("weight", "9"));
@@ -151,9 +151,8 @@ class ChangedRecordTest {
                     .extracting(edit -> edit.user().id()).startsWith("thalweg#database").endsWith("ada");
 
             assertThat(result(ada.restore(product.id(), points.get(3))).omitted()).containsExactly(
-                    "form: the field weight, which had a value of another type",
                     "form: the field parts.0.code, which the record no longer has");
-            assertThat(select("weight, body", 3)).isEqualTo("9 <p>Quiet</p>");
+            assertThat(select("weight, body", 3)).isEqualTo("7 <p>Quiet</p>");
         }
     }
 

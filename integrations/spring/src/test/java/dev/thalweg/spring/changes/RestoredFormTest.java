@@ -4,7 +4,6 @@ import static dev.thalweg.spring.internal.rows.Edits.result;
 import static dev.thalweg.spring.internal.rows.Edits.save;
 import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
@@ -34,7 +33,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RestoredFormTest {
-    private static final int ROWS = 4;
+    private static final int ROWS = 3;
 
     static class Earlier {
         record PartForm(@Identifier String id, String label) {}
@@ -140,18 +139,6 @@ class RestoredFormTest {
     }
 
     @Test
-    void aRowStaysIfItsValueOfAnotherTypeDiffers() {
-        try (var product = openNext()) {
-            edit(product, RestoredFormTest::slip);
-            edit(product, form -> form.set("weight", TreeContent.of("8")));
-            assertThat(result(ada.restore(product.id(), 0)).omitted()).contains(
-                    "form: the field weight, which had a value of another type",
-                    "form: the field name, which stays with a value of another type in its row");
-            assertThat(columns()).isEqualTo("Slip 8 none red Seal:S1");
-        }
-    }
-
-    @Test
     void whatIsReadOnlyStaysAndStopsNothingInADocumentThatWasNotOpenedSince() {
         sql.update("update product set name = 'Slip', weight = 8, body = '<p>Loud</p>' where id = ?", ++key);
         sql.update("insert into part (id, product, label) values (?, ?, 'Valve')", 200 + key, key);
@@ -162,16 +149,12 @@ class RestoredFormTest {
     }
 
     @Test
-    void aDeletedRowReturnsOnlyWithAllItsValues() {
+    void aDeletedRowReturnsWithTheValuesThatTheVersionLacks() {
         try (var product = openNext()) {
-            int point = product.sequenceNumber();
             edit(product, RestoredFormTest::slip);
             edit(product, form -> form.get("parts").remove(0, 1));
-            assertThatThrownBy(() -> result(ada.restore(product.id(), 0)))
-                    .hasMessageContaining("a deleted row of parts would lack some of its values");
-            assertThat(columns()).isEqualTo("Slip 7 none red");
-
-            assertThat(result(ada.restore(product.id(), point)).omitted()).isEmpty();
+            assertThat(result(ada.restore(product.id(), 0)).omitted())
+                    .contains("form: the field parts.0.code, which the form did not have then");
             assertThat(columns()).isEqualTo("Pump 7 none red Seal:S1");
         }
     }

@@ -130,9 +130,14 @@ class ReleasedMarkupTest {
     }
 
     @Test
-    void aRestoreKeepsATextThatWasEmpty() throws Exception {
-        String stored = column(ONCE_EMPTY);
+    void aRestoreEmptiesATextOnlyIfNoRefreshHasEditedItSince() throws Exception {
+        String stored = column(ONCE_EMPTY) + "<p>Imported</p>";
         try (var sheet = open("kept-" + ONCE_EMPTY)) {
+            var preview = client.restoreRequest(sheet.id(), 0).preview().get(LIMIT_SECONDS, SECONDS);
+            assertThat(preview.omitted()).isEmpty();
+            assertThat(preview.changes()).anyMatch(change -> change.part().equals("body"));
+
+            sql.update("update leaflet set body = ? where id = ?", stored, ONCE_EMPTY);
             assertThat(client.restore(sheet.id(), 0).get(LIMIT_SECONDS, SECONDS).omitted()).singleElement().asString()
                     .contains("body");
         }

@@ -32,7 +32,6 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -207,7 +206,7 @@ class RandomRolloutsTest {
                 assertThat(newPage.document.<Integer>read(now -> COMMENTS.in(now).threads().size())).as("comments")
                         .isEqualTo(comments++);
                 Edits.save(newPage.document,
-                        now -> COMMENTS.in(now).add(Target.DOCUMENT, "", new Author("ada", "Ada"), "Final?"));
+                        now -> COMMENTS.in(now).add(Target.DOCUMENT, "", new Author("ada", "ada"), "Final?"));
             }
         }
 
@@ -298,20 +297,18 @@ class RandomRolloutsTest {
         }
 
         void restore() {
-            List<Version> candidates = versions.stream().filter(each -> !hasOutdatedValue(each)).toList();
-            Version version = candidates.get(random.nextInt(candidates.size()));
+            Version version = versions.get(random.nextInt(versions.size()));
             story.add("restores " + version);
             Release then = version.release();
             Release now = deployed.release();
             // Only the two types of an amount can be equal, as numbers.
             boolean fieldsStay = now.fields().stream()
-                    .anyMatch(field -> then.use(field).isField() && !hasSameType(then.use(field), now.use(field))
+                    .anyMatch(field -> then.use(field).isField() && !isReadable(version, field)
                             && (field != Column.amount || !version.row().get(field).equals(before.get(field))));
             Map<Column, Object> expected = new EnumMap<>(before);
             for (Column column : Column.values()) {
                 Use use = now.use(column);
-                if (use.isText() ? use == then.use(column)
-                        : use.isField() && !fieldsStay && hasSameType(then.use(column), use)) {
+                if (use != Use.ABSENT && (use.isText() || !fieldsStay) && isReadable(version, column)) {
                     expected.put(column, version.row().get(column));
                     restored += expected.get(column).equals(before.get(column)) ? 0 : 1;
                 }
@@ -327,16 +324,27 @@ class RandomRolloutsTest {
             }
         }
 
-        /* No version tells which of its values were only kept from an earlier release. That is one of the rare faults. */
-        private boolean hasOutdatedValue(Version version) {
-            return versions.subList(0, versions.indexOf(version)).stream().map(Version::release)
-                    .anyMatch(earlier -> isKept(earlier, version, Release::fields)
-                            || isKept(earlier, version, Release::texts));
+        /* Returns whether the deployed release can write the value that a column had in a version. */
+        private boolean isReadable(Version version, Column column) {
+            Use then = version.release().use(column);
+            Use now = deployed.release().use(column);
+            if (hasSameType(then, now)) {
+                return true;
+            } else if (hasSameType(then, Use.STRING)) {
+                return now == Use.TEXT
+                        || (now == Use.HTML && version.row().get(column).toString().matches("<p>[^<]*</p>"));
+            }
+            return hasSameType(now, Use.STRING)
+                    && (then == Use.TEXT || (hasSameType(then, Use.NUMBER) && wasMigrated(version, column)));
         }
 
-        private boolean isKept(Release earlier, Version version, Function<Release, List<Column>> linked) {
-            return linked.apply(deployed.release()).stream().anyMatch(column -> linked.apply(earlier).contains(column)
-                    && !linked.apply(version.release()).contains(column));
+        /* Only a deployment that changes the type of a linked field shows that its value has stayed equal. */
+        private boolean wasMigrated(Version version, Column column) {
+            List<Use> uses = versions.stream().skip(versions.indexOf(version)).map(each -> each.release().use(column))
+                    .toList();
+            return IntStream.range(1, uses.size()).anyMatch(
+                    i -> uses.get(i - 1).isField() && uses.get(i).isField()
+                            && !hasSameType(uses.get(i - 1), uses.get(i)));
         }
 
         private static boolean hasSameType(Use first, Use second) {

@@ -25,7 +25,7 @@ public interface WriteThrough extends BatchCheck {
         return Decision.ACCEPT;
     }
 
-    /** Brings a document up to date for a restore, and returns what makes its edits. Null if it cannot yet. Blocks. */
+    /** Brings a document up to date for one restore or preview, and returns what makes its edits. Null if it cannot yet. Blocks. */
     @Nullable
     LinkedParts prepareRestore(DocumentKey document);
 

@@ -1,14 +1,14 @@
 package dev.thalweg.testkit.schema;
 
-import static dev.thalweg.testkit.schema.JsonType.object;
-import static dev.thalweg.testkit.schema.JsonType.optional;
-import static dev.thalweg.testkit.schema.JsonType.ref;
-import static dev.thalweg.testkit.schema.JsonType.required;
 import static dev.thalweg.testkit.schema.JsonType.Simple.ANY;
 import static dev.thalweg.testkit.schema.JsonType.Simple.BOOLEAN;
 import static dev.thalweg.testkit.schema.JsonType.Simple.INTEGER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.NUMBER;
 import static dev.thalweg.testkit.schema.JsonType.Simple.TEXT;
+import static dev.thalweg.testkit.schema.JsonType.object;
+import static dev.thalweg.testkit.schema.JsonType.optional;
+import static dev.thalweg.testkit.schema.JsonType.ref;
+import static dev.thalweg.testkit.schema.JsonType.required;
 
 import dev.thalweg.testkit.schema.JsonType.Choice;
 import dev.thalweg.testkit.schema.JsonType.Dictionary;
@@ -89,10 +89,20 @@ final class HistoryBodies {
                             required("message", TEXT, "")).list(), "The documents that can still name the user."),
                     optional("next", TEXT, "Missing on the last page."))),
             new Definition("RestoreRequest", "What is restored.", object(required("sequenceNumber", INTEGER, ""),
-                    optional("parts", TEXT.list(), "By default all parts."))),
+                    optional("parts", ANY.list(),
+                            "The names of parts, by default all; or one StoredChange, for its field, row or text."),
+                    optional("digest", TEXT, "That of a preview. The response is 409 if it is outdated."))),
+            new Definition("RestoreOmission", "A line of omitted, for programs.", object(required("key", TEXT, ""),
+                    required("arguments", TEXT.list(), "The name of the part comes first."))),
+            new Definition("RestorePreview", "What a restore would do.", object(
+                    required("changes", ref("StoredChange").list(), "They apply to the present state."),
+                    required("omitted", TEXT.list(), "Each thing that differs and would not be restored."),
+                    required("omissions", ref("RestoreOmission").list(), "One for each of these."),
+                    required("digest", TEXT, "Stands for all this."))),
             new Definition("RestoreResult", "What a restore has done.", object(
                     required("sequenceNumber", INTEGER, "A point that includes its edit."),
                     required("omitted", TEXT.list(), "Each thing that differs and was not restored."),
+                    optional("omissions", ref("RestoreOmission").list(), "One for each of these."),
                     optional("unchanged", BOOLEAN, "True if it has made no edit."))));
 
     private HistoryBodies() {}

@@ -109,6 +109,8 @@ public final class Routes {
                 "ErasureRequest", 200, "ErasureResult");
         post("/restore", "Gives the document the content of a point, with one edit of the caller.", "RestoreRequest",
                 200, "RestoreResult");
+        post("/restore/preview", "Tells what that would change and leave out.", "RestoreRequest", 200,
+                "RestorePreview");
     }
 
     private void management() {

@@ -68,6 +68,10 @@ final class Attributes {
         ReflectionUtils.setField(field(owner, name), owner, value);
     }
 
+    static boolean exists(Class<?> owner, String name) {
+        return ReflectionUtils.findField(owner, name) != null || BeanUtils.getPropertyDescriptor(owner, name) != null;
+    }
+
     static Class<?> typeOf(Class<?> owner, String name) {
         Field field = ReflectionUtils.findField(owner, name);
         return field == null ? BeanUtils.findPropertyType(name, owner) : field.getType();

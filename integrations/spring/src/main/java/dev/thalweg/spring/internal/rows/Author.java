@@ -19,8 +19,9 @@ import org.springframework.security.core.authority.AuthorityUtils;
  *
  * @param locale        that of the author's page, if it has named one
  * @param isApplication whether it comes from a Java client of the application, for which a listener may be waiting
+ * @param point         the point in the history before the edit
  */
-record Author(Authentication authentication, @Nullable Locale locale, boolean isApplication) {
+record Author(Authentication authentication, @Nullable Locale locale, boolean isApplication, int point) {
     static Author of(Submission submission) {
         TokenClaims claims = submission.claims();
         // The service also makes the restores of pages in this process.
@@ -28,7 +29,7 @@ record Author(Authentication authentication, @Nullable Locale locale, boolean is
                 || (Credential.isInProcess(claims) && !RestoreClient.is(submission.client()));
         return new Author(UsernamePasswordAuthenticationToken.authenticated(Credential.user(claims), "",
                 AuthorityUtils.createAuthorityList(authorities(claims))), LocaleScope.in(claims.scopes()),
-                isApplication);
+                isApplication, submission.messages().getFirst().sequenceNumber() - 1);
     }
 
     /** Returns the user's id. The name of the principal that the option {@code author} makes of it need not be stable. */

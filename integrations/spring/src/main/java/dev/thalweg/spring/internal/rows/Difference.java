@@ -1,6 +1,8 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.RestoreClient;
+import dev.thalweg.protocol.Client;
+import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -53,47 +55,54 @@ final class Difference {
     final Map<String, Row> after;
     /** Whether the edit restores an earlier version. */
     final boolean restores;
+    /* Whether an earlier release has made that restore, which has shown no preview, and knows no marks. */
+    private final boolean unchecked;
     private final Map<String, Row> before;
 
     /** @throws Rejected if the options of the link do not permit the edit */
-    Difference(Row oldRoot, Row newRoot, boolean restores) {
-        this.restores = restores;
+    Difference(Row oldRoot, Row newRoot, Client author) {
+        restores = RestoreClient.is(author);
+        unchecked = RestoreClient.isUnchecked(author);
         before = oldRoot.byId();
         after = newRoot.byId();
         for (Row row : after.values()) {
             Row old = before.get(row.id);
             if (old == null) {
-                permit(!row.table.readOnly, row::listField, "Rows cannot be added here");
+                permit(!row.table.readOnly, row::listField, "Rows cannot be added here", "linkNoAdding");
                 added.add(row);
             } else {
-                compare(old, row, restores);
+                compare(old, row);
             }
         }
         for (Row row : before.values()) {
             if (!after.containsKey(row.id)) {
                 permit(row.table.deletable && !row.table.readOnly, row::listField,
-                        "Rows of " + row.table.path + " cannot be deleted here");
-                permit(!restores, row::listField,
-                        "This version cannot be restored, because that would delete rows of " + row.table.path);
+                        "Rows of " + row.table.path + " cannot be deleted here", "linkNoDeleting");
+                permit(!unchecked, row::listField,
+                        "This version cannot be restored, because that would delete rows of " + row.table.path,
+                        "linkNoRestore");
                 removed.add(row);
             }
         }
     }
 
-    private void compare(Row old, Row row, boolean restores) {
+    private void compare(Row old, Row row) {
         if (!row.isRoot() && (old.table != row.table || !old.parent().id.equals(row.parent().id))) {
-            permit(old.table == row.table && !row.table.readOnly, row::listField, "This row cannot be moved there");
+            permit(old.table == row.table && !row.table.readOnly, row::listField, "This row cannot be moved there",
+                    "linkNoMoving");
             moved.add(row);
         }
         for (Table.Column column : row.table.columns) {
             if (!Row.same(old.get(column), row.get(column))) {
                 Cell cell = new Cell(row, column);
-                if (restores && column.text != null && row.text(column.text).isEmpty()) {
+                if (unchecked && column.text != null && row.text(column.text).isEmpty()) {
                     // A version from before the text was linked lacks what the column had then.
-                    throw new Rejected(column.name, RestoreClient.EMPTIES_TEXT,
-                            "This version cannot be restored, because that would empty " + column.name);
+                    throw new Rejected(column.name, RestoreClient.EMPTIES_TEXT, Reason.of(
+                            "This version cannot be restored, because that would empty " + column.name,
+                            "linkNoRestore"));
                 }
-                permit(column.updatable, cell::field, row.table.pathOf(column) + " cannot be changed here");
+                permit(column.updatable, cell::field, row.table.pathOf(column) + " cannot be changed here",
+                        "linkReadOnly");
                 changed.add(cell);
             }
         }
@@ -102,15 +111,15 @@ final class Difference {
             // A list that is sorted by a column gets its earlier order with the earlier values.
             if ((child.ordered || !restores) && !list.agreesWith(old)) {
                 permit(child.ordered && !child.readOnly, () -> row.field(child.field),
-                        "The order of these rows cannot be changed");
+                        "The order of these rows cannot be changed", "linkNoMoving");
                 reordered.add(list);
             }
         }
     }
 
-    private static void permit(boolean permitted, Supplier<String> field, String reason) {
+    private static void permit(boolean permitted, Supplier<String> field, String sentence, String key) {
         if (!permitted) {
-            throw new Rejected(field.get(), Rejected.READ_ONLY, reason);
+            throw new Rejected(field.get(), Rejected.READ_ONLY, Reason.of(sentence, key));
         }
     }
 

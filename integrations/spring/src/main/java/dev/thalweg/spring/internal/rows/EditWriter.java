@@ -64,6 +64,12 @@ final class EditWriter {
 
     Decision write(Submission submission, Replica.Batch batch, boolean isRefresh) {
         List<Change> all = isRefresh ? List.of() : ChangeRecorder.apply(batch).changes();
+        // An earlier release restores the marks like any other part.
+        if (all.stream().anyMatch(each -> each.part().equals(LinkMarks.PART))
+                && !RestoreClient.isUnchecked(submission.client())) {
+            return new Rejected(null, Rejected.READ_ONLY,
+                    Reason.of("You are not permitted to make this change", "reasonForbidden")).decision("");
+        }
         List<Change> changes = all.stream().filter(each -> each.part().equals(tree.part)).toList();
         Set<String> texts = tree.texts.edited(all);
         boolean linked = !changes.isEmpty() || !texts.isEmpty();
@@ -141,7 +147,7 @@ final class EditWriter {
                             Reason.of("This field has no column in the database", "reasonFormChanged"));
                 }
             }
-            Difference edit = new Difference(before, after, RestoreClient.is(submission.client()));
+            Difference edit = new Difference(before, after, submission.client());
             return edit.isEmpty() ? Decision.ACCEPT
                     : tables.write(polls.form(submission.document()), Author.of(submission), edit);
         } catch (Rejected e) {

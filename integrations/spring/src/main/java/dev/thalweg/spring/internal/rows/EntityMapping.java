@@ -71,12 +71,15 @@ final class EntityMapping {
     final Map<Table.Column, Class<?>> types = new HashMap<>();
     /** The columns that Hibernate reads and writes with SQL of the application. */
     final Set<Table.Column> transformed = new HashSet<>();
+    /** The columns that an insertion can write, whatever the options of the link permit to users. */
+    final Set<Table.Column> storable = new HashSet<>();
     /** For the inverse sides of many-to-many associations: the attribute of the other entity that owns them. */
     final Map<Table.Column, String> owningSides = new HashMap<>();
     /** For each set, the query for pairs of a row's key and an element. */
     final Map<Table.Column, String> setQueries = new HashMap<>();
     /** Selects the key, then the parent's key or the root's tenant, and the single values, for the roots in {@code :keys}. */
     final String query;
+    private final @Nullable String tenantAttribute;
     private final String alias;
     private final String from;
     private final String where;
@@ -84,6 +87,7 @@ final class EntityMapping {
     /** Maps a table, and makes those columns read-only that are not safe to write. */
     EntityMapping(LinkDefinition link, Table table, EntityType<?> root, @Nullable EntityMapping parent) {
         this.table = table;
+        tenantAttribute = link.tenantAttribute;
         List<String> order = new ArrayList<>();
         String second;
         if (parent == null) {
@@ -151,6 +155,23 @@ final class EntityMapping {
         return entity.type.getAttributes().stream().anyMatch(each -> each.getName().equals(attribute));
     }
 
+    /** Returns whether the record has a component for the attribute with a path. */
+    boolean isLinked(String name) {
+        return table.columns.stream().anyMatch(column -> column.name.equals(name))
+                || table.children.stream().anyMatch(list -> StringUtils.unqualify(list.path).equals(name));
+    }
+
+    /** Returns whether the link, Hibernate, Spring Data or the database gives a new row the value of an attribute. */
+    boolean isSetByOthers(Attribute<?, ?> attribute, String name) {
+        return isManaged(attribute, name) || !permits(annotations(attribute), "insertable");
+    }
+
+    private boolean isManaged(Attribute<?, ?> attribute, String name) {
+        return name.equals(mappedBy) || (tenantAttribute != null && Table.isWithin(tenantAttribute, name))
+                || (attribute instanceof SingularAttribute<?, ?> single && single.isVersion())
+                || annotations(attribute).stream().anyMatch(each -> MANAGED.contains(each.getType().getSimpleName()));
+    }
+
     private void map(LinkDefinition link, Table.Column column) {
         String path = table.pathOf(column);
         ManagedType<?> owner = entity.type;
@@ -166,9 +187,7 @@ final class EntityMapping {
         noteTransformer(column, attribute);
         MergedAnnotations annotations = annotations(attribute);
         LinkDefinition.Reference<?> check = link.references.get(path);
-        boolean writable = !column.name.equals(mappedBy)
-                && !(link.tenantAttribute != null && Table.isWithin(link.tenantAttribute, column.name))
-                && annotations.stream().noneMatch(each -> MANAGED.contains(each.getType().getSimpleName()));
+        boolean writable = !isManaged(attribute, column.name);
         Optional<String> owningSide = owningSide(annotations);
         Type<?> values;
         if (column.isSet) {
@@ -179,10 +198,13 @@ final class EntityMapping {
             });
         } else if (attribute instanceof SingularAttribute<?, ?> single) {
             values = single.getType();
-            writable &= !single.isVersion() && owningSide.isEmpty();
+            writable &= owningSide.isEmpty();
             column.updatable &= !single.isId();
         } else {
             throw new IllegalArgumentException("'" + path + "' must be a list");
+        }
+        if (writable && permits(annotations, "insertable")) {
+            storable.add(column);
         }
         if (values instanceof EntityType<?> type) {
             Keyed target = Keyed.of(type, path);
@@ -212,7 +234,7 @@ final class EntityMapping {
         }
     }
 
-    private static Optional<String> owningSide(MergedAnnotations annotations) {
+    static Optional<String> owningSide(MergedAnnotations annotations) {
         return annotations.stream().flatMap(each -> each.getValue("mappedBy", String.class).stream())
                 .filter(name -> !name.isEmpty()).findFirst();
     }
@@ -240,7 +262,7 @@ final class EntityMapping {
         throw new IllegalArgumentException("'" + path + "' is no attribute of " + owner.getJavaType().getName());
     }
 
-    private static MergedAnnotations annotations(Attribute<?, ?> attribute) {
+    static MergedAnnotations annotations(Attribute<?, ?> attribute) {
         return MergedAnnotations.from((AnnotatedElement) attribute.getJavaMember());
     }
 

@@ -1,5 +1,6 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.spring.Rows;
 import jakarta.persistence.CacheRetrieveMode;
 import jakarta.persistence.CacheStoreMode;
@@ -47,7 +48,8 @@ final class JpaStore implements RowStore {
     /* Those that an edit can write. */
     private final Set<Class<?>> entityClasses = new HashSet<>();
     private final @Nullable EntityConstraints constraints;
-    private final RowClasses classes;
+    private final Map<Table, RowClasses> classes = new HashMap<>();
+    private final Map<Table, List<String>> unlinked = new HashMap<>();
 
     JpaStore(LinkDefinition link, Table table, Class<?> entity, PlatformTransactionManager manager,
             @Nullable BeanValidation validation) {
@@ -58,8 +60,9 @@ final class JpaStore implements RowStore {
         EntityType<?> type = factory.getMetamodel().entity(entity);
         table.all().forEach(each -> mappings.put(each, new EntityMapping(link, each, type, mappings.get(each.parent))));
         root = mapping(table);
-        classes = new RowClasses(mappings.values(), factory.getMetamodel());
         for (EntityMapping mapping : mappings.values()) {
+            classes.put(mapping.table, new RowClasses(mapping, factory.getMetamodel()));
+            unlinked.put(mapping.table, UnlinkedAttributes.of(mapping, factory.getMetamodel()));
             entityClasses.add(mapping.entity.type().getJavaType());
             mapping.owningSides.keySet().forEach(column -> entityClasses
                     .add(Objects.requireNonNull(mapping.references.get(column)).type().getJavaType()));
@@ -95,13 +98,39 @@ final class JpaStore implements RowStore {
         return Objects.requireNonNull(mappings.get(table));
     }
 
+    private RowClasses classes(Table table) {
+        return Objects.requireNonNull(classes.get(table));
+    }
+
     private EntityManager entities() {
         return Objects.requireNonNull(EntityManagerFactoryUtils.getTransactionalEntityManager(factory));
     }
 
     @Override
     public List<String> warnings() {
-        return mappings.values().stream().flatMap(mapping -> EntityWarnings.of(mapping, factory).stream()).toList();
+        return mappings.values().stream().flatMap(mapping -> Stream.concat(EntityWarnings.of(mapping, factory).stream(),
+                new RequiredAttributes(mapping).warnings(link.tenantScope == null ? factory : null))).toList();
+    }
+
+    @Override
+    public List<String> unlinkedData(Table table) {
+        return Objects.requireNonNull(unlinked.get(table));
+    }
+
+    @Override
+    public boolean isIrreversible(Table table) {
+        return table.all().anyMatch(each -> !unlinkedData(each).isEmpty());
+    }
+
+    @Override
+    public boolean keeps(Table table, Table.Column column) {
+        return mapping(table).storable.contains(column);
+    }
+
+    @Override
+    public boolean canInsert(Row row, @Nullable String type) {
+        Class<?> entity = classes(row.table).of(type);
+        return entity != null && new RequiredAttributes(mapping(row.table)).areSetBy(row, entity);
     }
 
     @Override
@@ -226,7 +255,7 @@ final class JpaStore implements RowStore {
     /* Hibernate may write such a collection as a whole, and would revert what the form of another root has added. */
     private void lockOwningSides(Merge merge, WriteLocks locks) {
         Map<Difference.Cell, ValueSets.Change> sets = new HashMap<>(merge.sets);
-        merge.inserts.forEach(row -> sets.putAll(initialSets(row)));
+        merge.inserts.forEach(row -> sets.putAll(initialSets(merge, row)));
         merge.deletes.forEach(row -> sets.putAll(emptiedSets(row)));
         sets.forEach((cell, change) -> {
             EntityMapping mapping = mapping(cell.row().table);
@@ -287,7 +316,7 @@ final class JpaStore implements RowStore {
             changeSet(entity, cell, change, write);
             changeOwningSide(entity, cell, change);
         });
-        merge.inserts.forEach(row -> insert(row, find(merge.root), write));
+        merge.inserts.forEach(row -> insert(merge, row, write));
         for (Merge.Move move : merge.moves) {
             Row row = move.row();
             String mappedBy = mapping(row.table).mappedBy;
@@ -308,7 +337,10 @@ final class JpaStore implements RowStore {
         }
         for (Row row : merge.deletes) {
             Object entity = find(row);
-            classes.deleting(write.tenantId(), row, entity);
+            String type = classes(row.table).typeOf(entity);
+            if (type != null) {
+                merge.deletedTypes.put(row, type);
+            }
             emptiedSets(row).forEach((cell, change) -> changeOwningSide(entity, cell, change));
             remove(children(row.parent(), row.table), entity);
             entities().remove(entity);
@@ -333,17 +365,23 @@ final class JpaStore implements RowStore {
                 .findFirst().map(attribute -> Attributes.get(find(row), attribute.getName())).orElse(null);
     }
 
-    private void insert(Row row, Object rootEntity, Rows.Write<?> write) {
+    private void insert(Merge merge, Row row, Rows.Write<?> write) {
         EntityMapping mapping = mapping(row.table);
-        Object entity = BeanUtils.instantiateClass(classes.toInsert(write.tenantId(), row, mapping));
+        Object entity = BeanUtils.instantiateClass(classes(row.table).toInsert(merge.returning.get(row)));
+        for (Table.Column column : mapping.references.keySet()) {
+            // A constraint would otherwise complain of the missing value, although the user has chosen one.
+            if (keeps(row.table, column) && !inserts(merge, row, column) && !DeletedRows.isBlank(row.get(column))) {
+                throw Merge.cannotSet(new Difference.Cell(row, column));
+            }
+        }
         set(entity, row.table.columns.stream()
-                .filter(column -> column.insertable && !column.isSet && row.get(column) != null)
+                .filter(column -> inserts(merge, row, column) && !column.isSet && row.get(column) != null)
                 .map(column -> new Difference.Cell(row, column)).toList(), write);
         String tenant = link.tenantAttribute == null ? "" : link.tenantAttribute.split("\\.", -1)[0];
         if (mapping.has(tenant) && !tenant.equals(mapping.entity.id().getName())) {
-            Attributes.set(entity, tenant, Attributes.get(rootEntity, tenant));
+            Attributes.set(entity, tenant, Attributes.get(find(merge.root), tenant));
         }
-        Map<Difference.Cell, ValueSets.Change> sets = initialSets(row);
+        Map<Difference.Cell, ValueSets.Change> sets = initialSets(merge, row);
         Stream.concat(row.table.children.stream().map(child -> mapping(child).collection),
                 mapping.setQueries.keySet().stream().map(column -> column.name))
                 .filter(name -> Attributes.get(entity, name) == null).forEach(name -> createCollection(entity, name));
@@ -371,9 +409,14 @@ final class JpaStore implements RowStore {
         Attributes.set(entity, name, CollectionFactory.createCollection(Attributes.typeOf(entity.getClass(), name), 1));
     }
 
-    private static Map<Difference.Cell, ValueSets.Change> initialSets(Row added) {
+    private boolean inserts(Merge merge, Row row, Table.Column column) {
+        Set<Table.Column> readOnly = merge.returningValues(row);
+        return column.insertable || (readOnly != null && readOnly.contains(column) && keeps(row.table, column));
+    }
+
+    private Map<Difference.Cell, ValueSets.Change> initialSets(Merge merge, Row added) {
         return added.table.columns.stream()
-                .filter(column -> column.isSet && column.insertable && !added.elements(column).isEmpty())
+                .filter(column -> column.isSet && inserts(merge, added, column) && !added.elements(column).isEmpty())
                 .collect(Collectors.toMap(column -> new Difference.Cell(added, column),
                         column -> new ValueSets.Change(added.elements(column), List.of())));
     }
@@ -432,11 +475,31 @@ final class JpaStore implements RowStore {
         }
         Object entity = find(target, value);
         LinkDefinition.Reference<?> check = link.references.get(table.pathOf(cell.column()));
-        if (entity == null || check == null || !check.permits(entity, write)) {
-            // The same text for both, so that users cannot find out which keys other customers have.
-            throw new Rejected(cell.field(), Rejected.INVALID, "This choice is not available");
+        // No user has chosen the read-only reference of a row that returns.
+        boolean isChosen = cell.column().insertable || cell.column().updatable;
+        if (entity == null || isOfOtherTenant(entity, write.tenantId())
+                || (isChosen && (check == null || !check.permits(entity, write)))) {
+            // The same text for all, so that users cannot find out which keys other customers have.
+            throw new Rejected(cell.field(), Rejected.INVALID, Reason.of("This choice is not available", "linkChoice"));
         }
         return entity;
+    }
+
+    /* An entity without the attribute of the tenant, or without a value of it, belongs to all. */
+    private boolean isOfOtherTenant(Object entity, String tenantId) {
+        // If the root is the tenant itself, the keys of other entities say nothing.
+        if (link.tenantAttribute == null || (link.tenantAttribute.equals(root.entity.id().getName())
+                && !root.entity.type().getJavaType().isInstance(entity))) {
+            return false;
+        }
+        Object value = entity;
+        for (String name : link.tenantAttribute.split("\\.", -1)) {
+            value = Attributes.exists(value.getClass(), name) ? Hibernate.unproxy(Attributes.get(value, name)) : null;
+            if (value == null) {
+                return false;
+            }
+        }
+        return !value.toString().equals(tenantId);
     }
 
     private Object find(Row row) {

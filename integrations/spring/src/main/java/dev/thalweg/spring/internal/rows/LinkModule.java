@@ -39,7 +39,9 @@ public final class LinkModule {
                         .ofStrings(Stream.of(link.record.getRecordComponents()).map(RecordComponent::getName).toList()))
                 .put("text", texts(link, PlainText.class)).put("html", texts(link, HtmlText.class))
                 .put("comments", link.hasComments()).put("full", schema.needsFullClient())
-                .put("parts", LinkedScope.of(link).parts()).build();
+                .put("parts", LinkedScope.of(link).parts())
+                .put("irreversible", JsonArray.ofStrings(((RunningLink) link.running()).tables.irreversibleLists()))
+                .build();
     }
 
     private static JsonArray texts(LinkDefinition link, Class<? extends TextFormat> format) {

@@ -1,97 +1,174 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.Container;
-import dev.thalweg.dds.string.Segment;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.restore.internal.LinkedParts;
+import dev.thalweg.restore.internal.Omissions;
+import dev.thalweg.restore.internal.RestoreRefused;
+import dev.thalweg.restore.internal.Selection;
+import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
+import dev.thalweg.spring.internal.rows.Omission.Cause;
 import java.lang.System.Logger.Level;
-import java.util.Objects;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Makes the edits of a restore in the form of a link, and tells which texts stay. Thread-safe. */
+/** Makes the edits of one restore in the form of a link, and tells which texts stay. One thread at a time uses it. */
 final class LinkRestore implements LinkedParts {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
-    private static final Pattern END_TAG = Pattern.compile("</\\w+>");
-    private static final Pattern BLOCK_START = Pattern
-            .compile("(?i)\\s*<(?:p|div|h[1-6]|[ou]l|table|pre|blockquote)[\\s>]");
+
+    /** What the latest edit has done with the form. */
+    private record Plan(VersionRow earlier, Row before, RestoredRows rows) {}
 
     private final LinkedTree tree;
+    private final LinkedTables tables;
     private final Table table;
+    private final OpenForm form;
+    private @Nullable RefreshesSince refreshes;
+    private @Nullable Plan plan;
 
-    LinkRestore(LinkedTree tree, Table table) {
+    LinkRestore(LinkedTree tree, LinkedTables tables, OpenForm form) {
         this.tree = tree;
-        this.table = table;
+        this.tables = tables;
+        this.form = form;
+        table = tables.root;
     }
 
     @Override
-    public boolean restore(String part, Container earlier, Container present, Consumer<String> omit) {
-        Object then = earlier.initialObjects().get(part);
-        Object now = present.initialObjects().get(part);
-        if (part.equals(tree.part) && now instanceof SharedTree form) {
-            restoreForm(VersionRow.root(table, then instanceof SharedTree old ? old : null), present, form, omit);
+    public void follow(Replica follower) {
+        refreshes = new RefreshesSince(follower.container(), table, tree.part);
+        follower.observe(refreshes);
+    }
+
+    @Override
+    public boolean restore(String part, @Nullable Selection only, Container earlier, Container present,
+            Consumer<Reason> omit) {
+        SharedObject<?, ?> now = present.initialObjects().get(part);
+        RefreshesSince log = refreshes != null && refreshes.hasReached(present) ? refreshes : null;
+        VersionRow.Widened widened = log == null ? VersionRow.Widened.NONE : log::hasLeftEqual;
+        if (part.equals(tree.part) && now instanceof SharedTree) {
+            restoreForm(VersionRow.earlier(table, part, earlier, widened), only, present, widened, omit);
             return true;
         }
-        Table.Text text = table.texts.keySet().stream().filter(each -> each.name().equals(part)).findFirst()
-                .orElse(null);
-        return text != null && now instanceof SharedString string
-                && keepsText(text, then instanceof SharedString old ? old : null, string, omit);
+        if (!(now instanceof SharedString string)) {
+            return part.equals(LinkMarks.PART);
+        }
+        for (Map.Entry<Table.Text, Table.Column> text : table.texts.entrySet()) {
+            if (text.getKey().name().equals(part)) {
+                return new RestoredText(text.getKey(), string,
+                        text.getValue().updatable && !form.uneditable().contains(part),
+                        log != null && !log.hasEdited(part), reason -> omit.accept(Omissions.text(part, reason)))
+                        .restore(earlier, VersionRow.earlier(table, tree.part, earlier, widened));
+            }
+        }
+        return keepsUnlinked(part, earlier, present, string, omit);
     }
 
-    private void restoreForm(VersionRow earlier, Container container, SharedTree form, Consumer<String> omit) {
+    /* The text of another release may be linked there, or may have been removed because it is secret. */
+    private boolean keepsUnlinked(String part, Container earlier, Container present, SharedString now,
+            Consumer<Reason> omit) {
+        if (tree.texts.isDeclared(part) && !LinkMarks.wasLinked(present, part)) {
+            return false;
+        }
+        String before = earlier.initialObjects().get(part) instanceof SharedString then ? then.getText() : "";
+        boolean isField = table.columns.stream().anyMatch(column -> column.field.equals(part));
+        if (!before.equals(now.getText()) && !isField) {
+            omit.accept(Omissions.text(part, Cause.REMOVED.words));
+        }
+        return true;
+    }
+
+    private void restoreForm(VersionRow earlier, @Nullable Selection only, Container container,
+            VersionRow.Widened widened, Consumer<Reason> omit) {
         if (!tree.changes(container).isEmpty()) {
             // As in a rolling deployment, when another release owns the document.
-            omit.accept("the tree, which does not fit the record of this instance");
+            omit.accept(Reason.of(tree.part + ": the tree, which does not fit the record of this instance",
+                    Omissions.INEXACT, tree.part));
             return;
         }
-        VersionRow present = VersionRow.root(table, form);
-        tree.in(container).root().update(record -> {
-            RestoredRows rows = new RestoredRows(earlier, present, table.read(record));
-            rows.omitted().forEach(omit);
-            try {
-                return table.record(rows.root, row -> row.isRoot() ? present.identifier() : row.id);
-            } catch (RuntimeException e) {
-                // A constructor can check several values together.
-                LOG.log(Level.DEBUG, "The record refuses the values of a restore", e);
-                throw new Refused("This form does not fit its record");
+        VersionRow present = VersionRow.present(table, tree.part, container);
+        RestoreScope scope = RestoreScope.of(only, earlier);
+        Row before = table.read(tree.in(container).root().value());
+        RestoredRows rows;
+        try {
+            rows = new RestoredRows(earlier, present, before, scope, tables.store,
+                    tables.deletedRows(form.document(), container.sequenceNumber(), widened));
+        } catch (RuntimeException e) {
+            throw Failures.isTransient(e) ? new RestoreRefused(503, LinkedTables.UNAVAILABLE) : e;
+        }
+        rows.omitted.forEach(each -> omit.accept(each.reason(tree.part)));
+        plan = new Plan(earlier, before, rows);
+        Object record;
+        try {
+            record = table.record(rows.root, row -> row.isRoot() ? present.identifier() : row.id);
+        } catch (RuntimeException e) {
+            // A constructor can check several values together.
+            LOG.log(Level.DEBUG, "The record refuses the values of a restore", e);
+            throw new RestoreRefused(403, "This form does not fit its record");
+        }
+        tree.in(container).root().update(old -> record);
+    }
+
+    /** Hooks can give a read-only field its earlier value, and a restored one another. */
+    @Override
+    public List<Reason> written(List<Reason> omitted) {
+        Row stored = plan == null ? null : load();
+        if (plan == null || stored == null) {
+            return omitted;
+        }
+        Set<Reason> result = new LinkedHashSet<>(omitted);
+        Map<String, VersionRow> earlier = plan.earlier.byId();
+        Map<String, Row> before = plan.before.byId();
+        Map<String, Row> after = stored.byId();
+        for (Row planned : plan.rows.root.all().toList()) {
+            VersionRow then = earlier.get(planned.id);
+            Row row = after.get(planned.id);
+            if (then == null || row == null) {
+                continue;
             }
-        });
-    }
-
-    private boolean keepsText(Table.Text text, @Nullable SharedString then, SharedString now, Consumer<String> omit) {
-        String before = then == null ? "" : text.format().export(then);
-        if (before.equals(text.format().export(now))) {
-            // Only suggestions can differ.
-            return then == null;
+            for (Table.Column column : then.components().toList()) {
+                if (then.value(column) instanceof VersionRow.Decoded(Object wanted)) {
+                    correct(result, new Difference.Cell(planned, column), before.get(planned.id), wanted,
+                            row.get(column));
+                }
+            }
         }
-        String reason = then == null ? RestoredRows.NEW
-                : !Objects.requireNonNull(table.texts.get(text)).updatable ? RestoredRows.READ_ONLY
-                        : before.isEmpty() ? "was empty then and stays as it is"
-                                : hadOtherFormat(text, then, now) ? RestoredRows.OTHER_TYPE : null;
-        if (reason != null) {
-            omit.accept("the linked text, which " + reason);
+        return List.copyOf(result);
+    }
+
+    /** @param old null for a row that has returned */
+    private void correct(Set<Reason> omitted, Difference.Cell planned, @Nullable Row old, @Nullable Object wanted,
+            @Nullable Object stored) {
+        Row row = planned.row();
+        Table.Column column = planned.column();
+        if (Row.same(stored, planned.value())) {
+            return;
         }
-        return reason != null;
-    }
-
-    /* No document records the format. A rich text with one paragraph needs no marker, so tags must tell the rest. */
-    private static boolean hadOtherFormat(Table.Text text, SharedString then, SharedString now) {
-        if (text.format() instanceof HtmlText) {
-            return !hasMarkers(then) && hasTags(then) && !hasTags(now);
+        boolean wasOmitted = omitted.remove(new Omission(row, column.field, Cause.READ_ONLY).reason(tree.part));
+        boolean wasRestored = old == null || !Row.same(old.get(column), planned.value());
+        // Keys, versions and audit columns are expected to differ.
+        if ((wasOmitted || wasRestored) && !Row.same(stored, wanted) && tables.store.keeps(row.table, column)) {
+            omitted.add(new Omission(row, column.field, Cause.REWRITTEN).reason(tree.part));
         }
-        return !hasMarkers(now)
-                && (hasMarkers(then) || (!hasTags(then) && BLOCK_START.matcher(now.getText()).lookingAt()));
     }
 
-    private static boolean hasTags(SharedString text) {
-        return END_TAG.matcher(text.getText()).find();
-    }
-
-    private static boolean hasMarkers(SharedString text) {
-        return text.getSegments(0, text.getLength()).stream().anyMatch(segment -> !(segment instanceof Segment.Text));
+    private @Nullable Row load() {
+        DocumentKey document = form.document();
+        try {
+            return tables.load(List.of(document)).get(document);
+        } catch (RuntimeException e) {
+            // The restore has succeeded in any case.
+            LOG.log(Level.DEBUG, "Cannot read the rows of " + document + " after a restore", e);
+            return null;
+        }
     }
 }

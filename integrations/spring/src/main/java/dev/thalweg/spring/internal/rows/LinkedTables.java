@@ -1,8 +1,10 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.container.internal.Decision;
+import dev.thalweg.embedded.EmbeddedService;
 import dev.thalweg.jvm.internal.SafeLog;
 import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.server.http.internal.history.PastReplicas;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
@@ -29,8 +31,9 @@ final class LinkedTables {
     private static final System.Logger LOG = SafeLog.of(RowLink.class);
 
     final Table root;
+    final RowStore store;
     private final LinkDefinition link;
-    private final RowStore store;
+    private final PastReplicas past;
     private final Transactions transactions;
     private final @Nullable BeanValidation validation;
 
@@ -40,6 +43,7 @@ final class LinkedTables {
      */
     LinkedTables(LinkDefinition link, ApplicationContext context, LinkThreads threads, long millis) {
         this.link = link;
+        past = new PastReplicas(context.getBean(EmbeddedService.class).server().replicas());
         root = Table.of(link);
         validation = isPresent("jakarta.validation.Validator") ? new BeanValidation(context) : null;
         PlatformTransactionManager manager;
@@ -73,6 +77,16 @@ final class LinkedTables {
 
     List<String> warnings() {
         return store.warnings();
+    }
+
+    /** Returns the lists whose rows take data with them that the record lacks, as paths of stored keys. */
+    List<String> irreversibleLists() {
+        return root.all().filter(table -> table.deletable && store.isIrreversible(table)).map(LinkedTables::keysOf)
+                .toList();
+    }
+
+    private static String keysOf(Table table) {
+        return table.parent == null ? "" : Table.join(keysOf(table.parent), table.field);
     }
 
     private boolean hasLists() {
@@ -124,6 +138,27 @@ final class LinkedTables {
         return keys;
     }
 
+    /**
+     * Returns the rows that edits have deleted, for a restore.
+     *
+     * @param reached the latest point of the document
+     */
+    DeletedRows deletedRows(DocumentKey document, int reached, VersionRow.Widened widened) {
+        return !hasLists() ? deletedRows(document, new RowKeys(document), false, reached, widened)
+                : transactions.read(document.tenantId(),
+                        () -> deletedRows(document, keys(document), true, reached, widened));
+    }
+
+    private DeletedRows deletedRows(DocumentKey document, RowKeys keys, boolean areNeeded, int reached,
+            VersionRow.Widened widened) {
+        return new DeletedRows(keys, areNeeded ? Deletion.load(transactions.sql, document) : Map.of(),
+                point -> new FormHistory(past, LinkModule.tree(link), root).at(document, point, reached, widened));
+    }
+
+    private RowKeys keys(DocumentKey document) {
+        return Objects.requireNonNull(keys(List.of(document)).get(document));
+    }
+
     void deleteKeys(DocumentKey document) {
         if (hasLists()) {
             int unused = transactions.read(document.tenantId(), () -> RowKeys.delete(transactions.sql, document));
@@ -167,13 +202,14 @@ final class LinkedTables {
             validation.check(edit, locale);
         }
         String key = key(document);
-        RowKeys keys = Objects.requireNonNull(keys(List.of(document)).get(document));
+        RowKeys keys = keys(document);
+        DeletedRows deleted = deletedRows(document, keys, edit.added.stream().anyMatch(row -> keys.isDeleted(row.id)),
+                author.point(), VersionRow.Widened.NONE);
         Merge merge = store.lock(document.tenantId(), key, contended,
-                rows -> new Merge(edit, author, keys.identify(existing(rows)), keys, normalized, texts));
+                rows -> new Merge(edit, author, keys.identify(existing(rows)), keys, deleted, normalized, texts));
         if (merge.isEmpty()) {
             return normalized;
         }
-        merge.inserts.forEach(row -> row.wasDeleted = keys.isDeleted(row.id));
         try {
             store.write(document.tenantId(), locale, merge);
         } catch (RuntimeException e) {

@@ -25,6 +25,7 @@ final class LinkedTree {
     final DocumentType<Container> documents;
     final String part;
     final LinkedTexts texts;
+    final LinkMarks marks;
     private final TreeType<Object> type;
     private final TreeSchema schema;
     private final Table table;
@@ -42,8 +43,9 @@ final class LinkedTree {
         type = (TreeType<Object>) Objects.requireNonNull(trees.getFirst().root());
         schema = type.schema();
         texts = new LinkedTexts(link, table);
+        marks = new LinkMarks(part, table, parts);
         // A release may have renamed the only part.
-        documents = DocumentType.of(link.type.schema().forAnyDocument());
+        documents = DocumentType.of(LinkMarks.schemaOf(link.type).forAnyDocument());
     }
 
     TypedTree<Object> in(Container container) {

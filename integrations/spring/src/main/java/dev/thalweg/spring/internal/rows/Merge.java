@@ -1,6 +1,8 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -22,6 +24,14 @@ final class Merge {
     /** A row with the parent that it has left. */
     record Move(Row row, Row from) {}
 
+    /**
+     * A row that is inserted with the identifier of one that an edit has deleted, as by an undo.
+     *
+     * @param type     see {@link Deletion#type}
+     * @param readOnly the read-only columns that have the values which the service has stored; null if these are unknown
+     */
+    record Return(@Nullable String type, @Nullable Set<Table.Column> readOnly) {}
+
     /** The stored rows with the edit. All lists refer to these. */
     final Row root;
     /** The record of the stored rows without the edit, with keys as identifiers. */
@@ -30,8 +40,12 @@ final class Merge {
     /** The changed sets of existing rows, which are not among the updates. */
     final Map<Difference.Cell, ValueSets.Change> sets = new LinkedHashMap<>();
     final List<Row> inserts = new ArrayList<>();
+    /** Those of the inserts that have been deleted before. */
+    final Map<Row, Return> returning = new HashMap<>();
     final List<Move> moves = new ArrayList<>();
     final List<Row> deletes = new ArrayList<>();
+    /** The {@link Deletion#type} of those that have one. The store adds them in the write. */
+    final Map<Row, String> deletedTypes = new HashMap<>();
     /** The lists with a stored order in which rows have other positions. */
     final Set<Difference.RowList> orders = new LinkedHashSet<>();
     /** The values that the store has written for other code than the edit, such as a hook. It adds them in the write. */
@@ -39,6 +53,7 @@ final class Merge {
     private final Difference edit;
     private final Author author;
     private final RowKeys keys;
+    private final DeletedRows deleted;
     private final NormalizedValues normalized;
     private final TextColumns texts;
     private final Map<String, Row> stored;
@@ -47,11 +62,13 @@ final class Merge {
      * @param root the stored rows, which are changed
      * @throws Rejected if other code has changed what the edit changes
      */
-    Merge(Difference edit, Author author, Row root, RowKeys keys, NormalizedValues normalized, TextColumns texts) {
+    Merge(Difference edit, Author author, Row root, RowKeys keys, DeletedRows deleted, NormalizedValues normalized,
+            TextColumns texts) {
         this.edit = edit;
         this.author = author;
         this.root = root;
         this.keys = keys;
+        this.deleted = deleted;
         this.normalized = normalized;
         this.texts = texts;
         original = root.table.record(root, Row::key);
@@ -124,7 +141,8 @@ final class Merge {
             }
         } else if (!Row.same(row.get(column), cell.value())) {
             if (!normalized.agree(before, row, column)) {
-                throw new Rejected(cell.field(), Rejected.CONFLICT, "This value has just been changed elsewhere");
+                throw new Rejected(cell.field(), Rejected.CONFLICT,
+                        Reason.of("This value has just been changed elsewhere", "linkChanged"));
             }
             row.set(column, cell.value());
             updates.add(new Difference.Cell(row, column));
@@ -138,7 +156,7 @@ final class Merge {
         }
         if (!list.agreesWith(edit.before(wanted.owner()))) {
             throw new Rejected(wanted.owner().field(wanted.table().field), Rejected.CONFLICT,
-                    "These rows have just been reordered elsewhere");
+                    Reason.of("These rows have just been reordered elsewhere", "linkChanged"));
         }
         Set<String> known = Set.copyOf(wanted.ids());
         Set<String> present = Set.copyOf(list.ids());
@@ -160,9 +178,37 @@ final class Merge {
         row.id = added.id;
         added.table.columns.forEach(column -> row.set(column,
                 column.isSet ? added.elements(column).stream().distinct().toList() : added.get(column)));
+        if (keys.isDeleted(row.id)) {
+            bringBack(row);
+        }
         stored.put(row.id, row);
         place(row, added);
         inserts.add(row);
+    }
+
+    private void bringBack(Row row) {
+        Map<Table.Column, Object> readOnly = deleted.readOnlyValues(row, edit.restores);
+        returning.put(row, new Return(deleted.type(row.id), readOnly == null ? null : readOnly.keySet()));
+        if (readOnly != null) {
+            row.table.columns.stream().filter(column -> !column.insertable)
+                    .forEach(column -> row.set(column, readOnly.getOrDefault(column, column.isSet ? List.of() : null)));
+            DeletedRows.fillReadOnly(row);
+        }
+    }
+
+    /** Returns the read-only columns of an inserted row that have the values from before its deletion, or null. */
+    @Nullable
+    Set<Table.Column> returningValues(Row inserted) {
+        Return found = returning.get(inserted);
+        return found == null ? null : found.readOnly;
+    }
+
+    /** Returns what lets one of the deleted rows return. */
+    Deletion deletion(Row row) {
+        Row shown = edit.before(row);
+        return new Deletion(author.point(), row.table.columns.stream()
+                .allMatch(column -> column.insertable || Row.same(shown.get(column), row.get(column))),
+                deletedTypes.get(row));
     }
 
     private void move(Row moved) {
@@ -215,13 +261,15 @@ final class Merge {
     private Row existing(Row shown) {
         Row row = stored.get(shown.id);
         if (row == null || row.table != shown.table) {
-            throw new Rejected(null, Rejected.MISSING, "This row has been deleted or moved elsewhere");
+            throw new Rejected(null, Rejected.MISSING,
+                    Reason.of("This row has been deleted or moved elsewhere", "linkRowMissing"));
         }
         return row;
     }
 
     private static Rejected conflict(Row shown) {
-        return new Rejected(shown.field(""), Rejected.CONFLICT, "This row has just been changed elsewhere");
+        return new Rejected(shown.field(""), Rejected.CONFLICT,
+                Reason.of("This row has just been changed elsewhere", "linkChanged"));
     }
 
     /**
@@ -241,21 +289,20 @@ final class Merge {
         if (!placed || !ordered || written.all().map(RowKeys::address).anyMatch(gone::contains)) {
             throw new IllegalStateException("the rows differ from the edit after it was written");
         }
-        for (Row row : inserts) {
+        for (Row row : inserts.stream().filter(each -> returningValues(each) == null).toList()) {
             Row found = Objects.requireNonNull(rows.get(row.id));
             for (Table.Column column : row.table.columns) {
-                if (!column.insertable && !isBlank(row.get(column)) && !Row.same(row.get(column), found.get(column))) {
-                    throw new Rejected(row.field(column.field), Rejected.READ_ONLY,
-                            row.table.pathOf(column) + " cannot be set here");
+                if (!column.insertable && !DeletedRows.isBlank(row.get(column))
+                        && !Row.same(row.get(column), found.get(column))) {
+                    throw cannotSet(new Difference.Cell(row, column));
                 }
             }
         }
         Object unused = written.table.record(written, Row::key);
     }
 
-    /* A required component of a new row needs some value. */
-    private static boolean isBlank(@Nullable Object value) {
-        return value == null || value.equals("") || value.equals(false) || value.equals(List.of())
-                || (value instanceof Number number && number.doubleValue() == 0);
+    static Rejected cannotSet(Difference.Cell cell) {
+        return new Rejected(cell.field(), Rejected.READ_ONLY,
+                Reason.of(cell.row().table.pathOf(cell.column()) + " cannot be set here", "linkReadOnly"));
     }
 }

@@ -79,7 +79,7 @@ final class Refresher {
     }
 
     /* A client that is kept would have to follow the suspension and deletion of its tenant. */
-    private ThalwegClient client(DocumentKey document) {
+    ThalwegClient client(DocumentKey document) {
         try {
             return service.client(new DocumentAccess(document.tenantId(), USER,
                     List.of(Scopes.READ, Scopes.WRITE, Scopes.SUMMARY_WRITE, Scopes.MANAGE, WriteThrough.REFRESH,
@@ -220,6 +220,7 @@ final class Refresher {
             waitFor(client.open(document.documentId(), tree.documents, created -> {
                 tree.initialize(created, record);
                 result.set(new Current(rows, tree.texts.update(created, rows, known)));
+                tree.marks.update(created, true);
             })).close();
         }
         return Objects.requireNonNull(result.get());
@@ -239,6 +240,7 @@ final class Refresher {
                 removal.accept(container, rows);
                 changes.addAll(tree.update(container, rows));
                 uneditable.addAll(tree.texts.update(container, rows, known));
+                tree.marks.update(container, true);
             });
             if (draft.isDirty()) {
                 // A tenant with a full quota must not occupy the threads that all share.
@@ -277,7 +279,7 @@ final class Refresher {
         tables.deleteKeys(document);
     }
 
-    private static <T> T waitFor(CompletableFuture<T> future) {
+    static <T> T waitFor(CompletableFuture<T> future) {
         try {
             return future.get(WAIT_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException e) {

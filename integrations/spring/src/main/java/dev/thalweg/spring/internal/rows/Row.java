@@ -22,8 +22,6 @@ final class Row {
     /** Its key in the database; null in a document, and until a new row is inserted. */
     @Nullable
     String key;
-    /** Whether it is being inserted with the identifier of a row that an edit has deleted, as by an undo. */
-    boolean wasDeleted;
     private @Nullable Row parent;
     private final Map<Table.Column, @Nullable Object> values = new HashMap<>();
     private final Map<Table, List<Row>> lists = new HashMap<>();

@@ -63,6 +63,7 @@ final class RowKeys {
     }
 
     static int delete(JdbcClient sql, DocumentKey document) {
+        Deletion.forgetAll(sql, document);
         return sql.sql("delete from thalweg_row_keys" + OF_DOCUMENT).params(document.tenantId(), document.documentId())
                 .update();
     }
@@ -91,7 +92,11 @@ final class RowKeys {
 
     /** Records the rows that were inserted and deleted. */
     void store(JdbcClient sql, Merge merge) {
-        merge.deletes.forEach(row -> put(sql, row.id, DELETED));
+        for (Row row : merge.deletes) {
+            put(sql, row.id, DELETED);
+            merge.deletion(row).store(sql, document, row.id);
+        }
+        merge.returning.keySet().forEach(row -> Deletion.forget(sql, document, row.id));
         for (Row row : merge.inserts) {
             String earlier = identifiers.put(address(row), row.id);
             if (earlier != null && address(row).equals(addresses.get(earlier))) {

@@ -36,6 +36,30 @@ interface RowStore {
         return load(tenantId, Set.of(merge.root.key())).get(merge.root.key());
     }
 
+    /** Returns the names of the data that is deleted with a row of a table, although its record lacks it. */
+    default List<String> unlinkedData(Table table) {
+        return List.of();
+    }
+
+    /** Returns whether the deletion of a row, with the rows in its lists, also deletes {@link #unlinkedData}. */
+    default boolean isIrreversible(Table table) {
+        return false;
+    }
+
+    /** Returns whether a row that returns gets its value of a column, unlike a generated key or an audit column. */
+    default boolean keeps(Table table, Table.Column column) {
+        return true;
+    }
+
+    /**
+     * Returns false if a deleted row is known to lack something that its insertion needs.
+     *
+     * @param type see {@link Deletion#type}
+     */
+    default boolean canInsert(Row row, @Nullable String type) {
+        return true;
+    }
+
     /** Returns what the log of the start must say about the tables. */
     default List<String> warnings() {
         return List.of();

@@ -24,7 +24,7 @@ final class RunningLink implements LinkDefinition.Running {
     final Comparison comparison;
     private final Refresher refresher;
     private final LinkedTexts texts;
-    private final LinkRestore restore;
+    private final LinkedTree tree;
     private final LinkThreads threads;
     private final @Nullable String onlyTenant;
     private final Set<DocumentKey> requested = ConcurrentHashMap.newKeySet();
@@ -36,9 +36,8 @@ final class RunningLink implements LinkDefinition.Running {
         onlyTenant = hasTenants ? null : service.tenant();
         long millis = TimeLimit.within(service.server().replicas().limits().get(Limit.CHECK_TIME)).millis();
         tables = new LinkedTables(link, context, threads, millis);
-        LinkedTree tree = new LinkedTree(link, tables.root);
+        tree = new LinkedTree(link, tables.root);
         texts = tree.texts;
-        restore = new LinkRestore(tree, tables.root);
         refresher = new Refresher(service, tree, tables);
         comparison = new Comparison(service.server().replicas(), tree, tables, refresher);
         polls = new Polls(prefix, open, tables, refresher, comparison, problems, threads);
@@ -136,7 +135,7 @@ final class RunningLink implements LinkDefinition.Running {
     /** A backend can restore a document that nobody has opened since its rows or its record have changed. */
     LinkRestore prepareRestore(DocumentKey document) {
         refreshNow(document);
-        return restore;
+        return new LinkRestore(tree, tables, polls.form(document));
     }
 
     @Override

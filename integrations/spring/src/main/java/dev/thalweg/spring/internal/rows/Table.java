@@ -4,6 +4,7 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.jvm.tree.internal.Leaf;
 import dev.thalweg.jvm.tree.internal.RecordClass;
 import dev.thalweg.jvm.tree.internal.RecordField;
+import dev.thalweg.protocol.internal.Reason;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -277,8 +278,8 @@ final class Table {
                 case Value single -> {
                     if (!optional && row.get(single.column) == null) {
                         throw new Rejected(row.field(single.column.field), Rejected.UNREADABLE,
-                                "This record cannot be read, because " + row.table.pathOf(single.column)
-                                        + " is empty in the database");
+                                Reason.of("This record cannot be read, because " + row.table.pathOf(single.column)
+                                        + " is empty in the database", "linkUnreadable"));
                     }
                     yield row.get(single.column);
                 }

@@ -1,5 +1,7 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.container.Container;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.FieldSchema;
 import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
@@ -7,12 +9,14 @@ import dev.thalweg.dds.tree.TreeNode;
 import dev.thalweg.dds.tree.TreeSchema;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonNull;
+import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonString;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.jvm.tree.internal.Leaf;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,8 +36,24 @@ final class VersionRow {
     /** The present record cannot read the value. */
     record OtherType() implements Value {}
 
-    /** The form has no such field. */
+    /** The form has no such field, or has only kept it for another release. */
     record NoField() implements Value {}
+
+    /** Tells whether a value of a narrower type means the same in the present one. */
+    @FunctionalInterface
+    interface Widened {
+        Widened NONE = (rowId, column) -> false;
+
+        boolean test(String rowId, Table.Column column);
+    }
+
+    /**
+     * What all rows of a version share.
+     *
+     * @param unlinked the paths of the fields that were not linked, without indexes
+     * @param texts    the plain linked texts that are fields now
+     */
+    private record Version(TreeSchema schema, List<String> unlinked, Map<String, JsonValue> texts, Widened widened) {}
 
     /* A field of the schema. Its node is null if it is empty. */
     private record Field(@Nullable TreeNode node) {}
@@ -45,31 +65,63 @@ final class VersionRow {
     /** Its identifier as the present record has it; empty for the root. */
     final String id;
     final @Nullable VersionRow parent;
+    private final Version version;
     private final TreeSchema schema;
     private final @Nullable TreeNode node;
-    private final Map<Table, List<VersionRow>> lists = new HashMap<>();
+    private final Map<Table, List<VersionRow>> lists = new LinkedHashMap<>();
 
-    private VersionRow(Table table, TreeSchema schema, @Nullable TreeNode node, @Nullable VersionRow parent) {
+    private VersionRow(Table table, Version version, @Nullable TreeNode node, @Nullable VersionRow parent) {
         this.table = table;
-        this.schema = schema;
+        this.version = version;
+        schema = version.schema;
         this.node = node;
         this.parent = parent;
-        id = parent == null ? ""
-                : LIST_PATH.matcher(identifier()).replaceFirst("$1" + Matcher.quoteReplacement(table.path) + ":");
+        id = parent == null ? "" : idIn(table, identifier());
         for (Table child : table.children) {
             TreeNode list = nodeAt(child.field);
             if (list != null && schema.nodes().get(list.type()) instanceof NodeSchema.ArrayNode array
                     && array.types().stream().allMatch(type -> identifierKey(type) != null)) {
                 lists.put(child,
-                        list.children().stream().map(each -> new VersionRow(child, schema, each, this)).toList());
+                        list.children().stream().map(each -> new VersionRow(child, version, each, this)).toList());
             }
         }
     }
 
-    /** Returns the root row. It has no fields if the version has no tree, or an empty one. */
-    static VersionRow root(Table table, @Nullable SharedTree tree) {
-        return tree == null ? new VersionRow(table, TreeSchema.EMPTY, null, null)
-                : new VersionRow(table, tree.schema(), tree.root(), null);
+    /** Returns the root row of an earlier state. It has no fields if that has no tree, or an empty one. */
+    static VersionRow earlier(Table table, String part, Container state, Widened widened) {
+        Map<String, JsonValue> texts = new HashMap<>();
+        for (Table.Column column : table.columns) {
+            if (column.component != null && column.type == String.class && LinkMarks.isPlainText(state, column.field)
+                    && state.initialObjects().get(column.field) instanceof SharedString text && text.getLength() > 0) {
+                texts.put(column.field, JsonValue.of(text.getText()));
+            }
+        }
+        return root(table, state.initialObjects().get(part), LinkMarks.unlinkedFields(state), texts, widened);
+    }
+
+    /** Returns the root row with all that a state has. */
+    static VersionRow present(Table table, String part, Container state) {
+        return root(table, state.initialObjects().get(part), List.of(), Map.of(), Widened.NONE);
+    }
+
+    private static VersionRow root(Table table, @Nullable Object part, List<String> unlinked,
+            Map<String, JsonValue> texts, Widened widened) {
+        SharedTree tree = part instanceof SharedTree found ? found : null;
+        return new VersionRow(table,
+                new Version(tree == null ? TreeSchema.EMPTY : tree.schema(), unlinked, texts, widened),
+                tree == null ? null : tree.root(), null);
+    }
+
+    /** Returns a stored identifier as the present record has it. */
+    static String idIn(Table table, String identifier) {
+        return LIST_PATH.matcher(identifier).replaceFirst("$1" + Matcher.quoteReplacement(table.path) + ":");
+    }
+
+    /** Returns {@link #all} by identifier. */
+    Map<String, VersionRow> byId() {
+        Map<String, VersionRow> rows = new LinkedHashMap<>();
+        all().forEach(row -> rows.putIfAbsent(row.id, row));
+        return rows;
     }
 
     /** Returns this row and all below it, parents first. */
@@ -97,27 +149,67 @@ final class VersionRow {
         return lists.containsKey(child);
     }
 
-    /** Returns the identifiers in a list; none if the form lacks it. */
+    /** Returns the rows of a list; none if the form lacks it. */
+    List<VersionRow> rows(Table child) {
+        return lists.getOrDefault(child, List.of());
+    }
+
     List<String> ids(Table child) {
-        return lists.getOrDefault(child, List.of()).stream().map(row -> row.id).toList();
+        return rows(child).stream().map(row -> row.id).toList();
+    }
+
+    @Nullable
+    VersionRow rowAt(Table child, String index) {
+        return RowStore.parse(Integer.class, index) instanceof Integer at && at >= 0 && at < rows(child).size()
+                ? rows(child).get(at) : null;
+    }
+
+    boolean hasField(String path) {
+        return field(path) != null;
     }
 
     /** Returns the stored value at a path of keys, or null if there is none. */
     @Nullable
     JsonValue json(String path) {
         TreeNode found = nodeAt(path);
-        JsonValue json = found == null ? null : found.toJson();
+        JsonValue json = found == null ? formerText(path) : found.toJson();
         return json instanceof JsonNull ? null : json;
     }
 
+    private @Nullable JsonValue formerText(String path) {
+        return parent == null ? version.texts.get(path) : null;
+    }
+
+    /** Returns whether the same row has another value in another version, whatever their types are. */
+    boolean differs(VersionRow other, String path) {
+        return !StoredValues.same(json(path), other.json(path));
+    }
+
+    /** Returns the values for which the present record has components, by their paths. */
+    JsonObject linkedValues() {
+        JsonObject.Builder values = JsonObject.builder();
+        components().forEach(column -> values.putIfPresent(column.field, json(column.field)));
+        return values.build();
+    }
+
     Value value(Table.Column column) {
-        if (field(column.field) == null) {
-            return new NoField();
-        }
         JsonValue json = json(column.field);
         if (json == null) {
-            return new Decoded(column.isSet ? List.of() : null);
+            return hasField(column.field) ? new Decoded(column.isSet ? List.of() : null) : new NoField();
         }
+        Value value = read(column, json);
+        return value instanceof OtherType && version.widened.test(id, column) ? read(column, StoredValues.widened(json))
+                : value;
+    }
+
+    /** Returns whether a value has a type that is narrower than that of its component. */
+    boolean canBeWidened(Table.Column column) {
+        JsonValue json = json(column.field);
+        return json != null && read(column, json) instanceof OtherType
+                && read(column, StoredValues.widened(json)) instanceof Decoded;
+    }
+
+    private static Value read(Table.Column column, JsonValue json) {
         try {
             if (!column.isSet) {
                 return new Decoded(decode(column, json));
@@ -140,10 +232,13 @@ final class VersionRow {
         return Objects.requireNonNull(Leaf.of(column.type)).codec().decode(json, column.name);
     }
 
-    /** Returns the paths of the values for which the present record has no component. */
+    /** Returns the paths of the linked values for which the present record has neither a component nor a text. */
     List<String> undeclared() {
         String identifier = node == null ? null : identifierKey(node.type());
-        return node == null ? List.of() : undeclared(node, "").filter(path -> !path.equals(identifier)).toList();
+        return node == null ? List.of() : undeclared(node, "")
+                .filter(path -> !path.equals(identifier) && hasField(path)
+                        && table.texts.keySet().stream().noneMatch(text -> text.name().equals(path)))
+                .toList();
     }
 
     private Stream<String> undeclared(TreeNode object, String outer) {
@@ -170,7 +265,12 @@ final class VersionRow {
     }
 
     private @Nullable Field field(String path) {
-        return node == null ? null : field(List.of(node.type()), node, path);
+        boolean isUnlinked = version.unlinked.stream().anyMatch(each -> Table.isWithin(inForm(path), each));
+        return node == null || isUnlinked ? null : field(List.of(node.type()), node, path);
+    }
+
+    private String inForm(String path) {
+        return parent == null ? path : parent.inForm(Table.join(table.field, path));
     }
 
     /* The schema also tells the fields of a nested record that is empty. A key may contain dots. */

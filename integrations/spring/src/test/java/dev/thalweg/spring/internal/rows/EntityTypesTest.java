@@ -115,7 +115,7 @@ class EntityTypesTest {
     }
 
     @Test
-    void aRowThatAnotherInstanceHasDeletedIsNotAddedWithAnotherClass() {
+    void aRowThatAnEarlierReleaseHasDeletedIsNotAddedWithAnotherClass() {
         var form = open(2);
         sql.update("insert into thalweg_row_keys values ('acme', 'part-2', 'supplies:7', '')");
         assertThat(rejection(form, add("supplies", SupplyRow.class, new SupplyRow("supplies:7", "Sea"))))

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link ShapedTable} must have after a restore. It is computed from the table and the records alone. */
@@ -48,6 +47,7 @@ final class ExpectedRestore {
     final Set<String> omitted = new HashSet<>();
     boolean mustBeRejected;
     boolean returnsRow;
+    boolean removesRow;
     boolean keepsRow;
     private final State then;
     private final State now;
@@ -58,7 +58,7 @@ final class ExpectedRestore {
         this.then = then;
         this.now = now;
         this.readOnly = readOnly;
-        shown = existing(then.shape, now.shape, ShapedTable.ROOT);
+        shown = row(then.shape, now.shape, ShapedTable.ROOT, false);
     }
 
     /* Returns the values and lists of a row by their paths. */
@@ -74,7 +74,8 @@ final class ExpectedRestore {
         return fields;
     }
 
-    private String existing(RecordShape earlierShape, RecordShape shape, String row) {
+    /* The table still has the last values of a deleted row. */
+    private String row(RecordShape earlierShape, RecordShape shape, String row, boolean returns) {
         Map<String, Component> earlier = fields(earlierShape);
         boolean stays = fields(shape).entrySet().stream().anyMatch(field -> {
             Component old = earlier.get(field.getKey());
@@ -88,13 +89,16 @@ final class ExpectedRestore {
             Object today = now.value(row, each);
             Object before = old == null ? null : then.value(row, old);
             if (old != null && !isReadOnly(path) && each.kind() == Kind.ROWS) {
-                values.put(path, rows(row, old, each));
+                values.put(path, rows(row, old, each, returns));
             } else if (old != null && !isReadOnly(path) && !stays && canRead(row, old, each)
                     && (before != null || each.optional())) {
                 values.put(path, written(each, before));
             } else {
-                values.put(path, today);
-                if (!Objects.equals(before, today) && !(before == null && List.of().equals(today))) {
+                values.put(path, returns && each.kind() == Kind.ROWS ? List.of() : today);
+                boolean isRenamed = old == null && earlier.entrySet().stream()
+                        .anyMatch(other -> !fields(shape).containsKey(other.getKey()) && each.kind() != Kind.ROWS
+                                && Objects.equals(then.value(row, other.getValue()), today));
+                if (!Objects.equals(before, today) && !(before == null && List.of().equals(today)) && !isRenamed) {
                     omitted.add(each.name());
                 }
             }
@@ -102,29 +106,12 @@ final class ExpectedRestore {
         return values.toString();
     }
 
-    private List<String> rows(String owner, Component old, Component list) {
-        List<?> present = now.keys(owner, list);
-        mustBeRejected |= !then.keys(owner, old).containsAll(present);
+    private List<String> rows(String owner, Component old, Component list, boolean returns) {
+        List<?> present = returns ? List.of() : now.keys(owner, list);
+        removesRow |= !then.keys(owner, old).containsAll(present);
+        returnsRow |= !present.containsAll(then.keys(owner, old));
         return then.keys(owner, old).stream()
-                .map(key -> present.contains(key) ? existing(old.inner(), list.inner(), (String) key)
-                        : deleted(old.inner(), list.inner(), (String) key))
-                .sorted().toList();
-    }
-
-    private String deleted(RecordShape earlierShape, RecordShape shape, String row) {
-        returnsRow = true;
-        Map<String, @Nullable Object> values = new TreeMap<>();
-        fields(shape).forEach((path, each) -> {
-            Component old = fields(earlierShape).get(path);
-            if (old == null || !canRead(row, old, each) || (then.value(row, old) == null && !each.optional())) {
-                mustBeRejected = true;
-            } else {
-                values.put(path, each.kind() != Kind.ROWS ? written(each, then.value(row, old))
-                        : then.keys(row, old).stream().map(key -> deleted(old.inner(), each.inner(), (String) key))
-                                .sorted().toList());
-            }
-        });
-        return values.toString();
+                .map(key -> row(old.inner(), list.inner(), (String) key, !present.contains(key))).sorted().toList();
     }
 
     /* The table refuses the name of a constant in a text, as a constraint would. */
@@ -137,12 +124,14 @@ final class ExpectedRestore {
         return readOnly.contains(path.split("\\.", -1)[0]);
     }
 
+    /* No migration changes a value, so a number is also restored to a wider type. */
     private boolean canRead(String row, Component old, Component component) {
         Object value = then.value(row, old);
         return old.kind() == component.kind() || value == null || value.equals(List.of())
                 || switch (component.kind()) {
-                    case TEXT -> Stream.of(Kind.NUMBER, Kind.FLAG).noneMatch(old.kind()::equals);
-                    case DECIMAL -> old.kind() == Kind.TEXT;
+                    case TEXT -> old.kind() != Kind.FLAG;
+                    case DECIMAL -> old.kind() == Kind.TEXT || old.kind() == Kind.NUMBER;
+                    case TEXTS -> old.kind() == Kind.NUMBERS;
                     case COLOR, HUE -> value.equals("RED");
                     default -> false;
                 };

@@ -391,7 +391,7 @@ abstract class JpaLinkTest {
     }
 
     @Test
-    void aRestoreWritesValuesButNeitherDeletesRowsNorRevivesThoseThatSqlHasDeleted() {
+    void aRestoreWritesValuesButNeitherDeletesUnmappedDataNorRevivesRowsThatSqlHasDeleted() {
         save(ada, form -> form.owner().set("city", "First"));
         int point = ada.sequenceNumber();
         save(ada, form -> form.owner().set("city", "Second"));
@@ -399,9 +399,10 @@ abstract class JpaLinkTest {
         assertThat(owner("city")).isEqualTo("First");
         sql.update("delete from pet where name = 'Max' and owner_id = ?", key);
         refresh();
-        assertThatThrownBy(() -> result(backend.restore(ada.id(), point))).hasMessageContaining("deleted or moved");
         save(ada, form -> form.pets().add(Clinic.pet("Ida")));
-        assertThatThrownBy(() -> result(backend.restore(ada.id(), point))).hasMessageContaining("would delete rows");
+        assertThat(result(backend.restore(ada.id(), point)).omitted()).containsExactlyInAnyOrder(
+                "form: the field pets, which lacks a row that other code has deleted or moved away",
+                "form: the field pets.1, which was added since, and would take data with it that the form lacks");
         assertThat(pets("name")).containsExactly("Leo", "Ida");
     }
 

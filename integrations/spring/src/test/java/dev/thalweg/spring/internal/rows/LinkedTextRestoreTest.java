@@ -66,16 +66,12 @@ class LinkedTextRestoreTest {
     }
 
     @Test
-    void textsThatWereEmptyStayAndAreReported() {
+    void textsThatWereEmptyAreEmptied() {
         try (var ada = create("", "")) {
             int point = ada.sequenceNumber();
             save(ada, page -> List.of(page.teaser(), page.notes(), page.body()).forEach(text -> append(text, "er")));
-            assertThat(result(user.restore(ada.id(), point)).omitted()).containsExactlyInAnyOrder(
-                    "notes: the linked text, which was empty then and stays as it is",
-                    "body: the linked text, which was empty then and stays as it is");
-            assertThat(columns()).isEqualTo("New|er|<p>er</p>");
-            save(ada, page -> append(page.notes(), "ror"));
-            assertThat(columns()).isEqualTo("New|error|<p>er</p>");
+            assertThat(result(user.restore(ada.id(), point)).omitted()).isEmpty();
+            assertThat(columns()).isEqualTo("New||");
         }
     }
 
@@ -90,12 +86,11 @@ class LinkedTextRestoreTest {
     }
 
     @Test
-    void nothingChangesIfOnlySuchATextDiffers() {
+    void soIsOneThatOtherCodeHasFilledWhileItWasLinked() {
         try (var ada = create("", "<p>Seal</p>")) {
-            int point = ada.sequenceNumber();
-            save(ada, page -> append(page.notes(), "Ordered"));
-            assertThat(result(user.restore(ada.id(), point)).omitted()).singleElement().asString().startsWith("notes:");
-            assertThat(columns()).isEqualTo("New|Ordered|<p>Seal</p>");
+            sql.update("update article set notes = 'Ordered' where id = ?", key);
+            assertThat(result(user.restore(ada.id(), ada.sequenceNumber())).omitted()).isEmpty();
+            assertThat(columns()).isEqualTo("New||<p>Seal</p>");
         }
     }
 }

@@ -6,7 +6,6 @@ import static dev.thalweg.spring.internal.rows.Edits.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.thalweg.container.UnsentEdit;
-import dev.thalweg.dds.tree.NodeSchema;
 import dev.thalweg.dds.tree.SharedTree;
 import dev.thalweg.dds.tree.TreeContent;
 import dev.thalweg.dds.tree.TreeNode;
@@ -52,7 +51,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -83,8 +81,7 @@ class RandomRecordsTest {
      */
     private record Intention(String cell, String description, Predicate<@Nullable Object> isSaved, boolean isKept) {}
 
-    /** @param fields the names in its stored schema */
-    private record Version(int point, ExpectedRestore.State state, Set<String> fields) {}
+    private record Version(int point, ExpectedRestore.State state) {}
 
     private static final DocumentType<Page> PAGE = DocumentType
             .of(parts -> new Page(parts.object("form", SharedTree.TYPE), Comments.in(parts, "comments")));
@@ -116,7 +113,7 @@ class RandomRecordsTest {
         assertThat(all.stream().mapToInt(each -> each.saved).sum()).as("saved edits").isGreaterThan(all.size());
         assertThat(all.stream().mapToInt(each -> each.lost).sum()).as("returned edits").isGreaterThan(all.size() / 2);
         System.out.println("Restores: " + restores);
-        assertThat(restores).containsKeys("changed", "omitted", "rejected");
+        assertThat(restores).containsKeys("changed", "omitted", "a row has returned", "a row was removed");
     }
 
     private URLClassLoader compile(List<Scenario> all) throws Exception {
@@ -214,14 +211,11 @@ class RandomRecordsTest {
             page = result(client.openExisting(link.prepare(ShapedTable.ROOT).orElseThrow(), PAGE));
             page.onUnsentEdit(returned::add);
             page.onRejectedEdit(rejected -> returned.addAll(rejected.edits()));
-            save(page, parts -> parts.comments().add(Target.DOCUMENT, "", new Author("ada", "Ada"), "Final?"));
+            save(page, parts -> parts.comments().add(Target.DOCUMENT, "", new Author("ada", "ada"), "Final?"));
         }
 
         void editOffline() {
-            versions.add(new Version(page.sequenceNumber(), state(), page.read(parts -> parts.form().schema().nodes()
-                    .values().stream().flatMap(node -> node instanceof NodeSchema.ObjectNode object
-                            ? object.fields().keySet().stream() : Stream.empty())
-                    .collect(Collectors.toSet()))));
+            versions.add(new Version(page.sequenceNumber(), state()));
             page.disconnect();
             cellsBefore = table.cells();
             edit(page.read(parts -> parts.form().root()), ShapedTable.ROOT, shapes.get(version),
@@ -341,12 +335,6 @@ class RandomRecordsTest {
 
         void restore() {
             RecordShape shape = shapes.get(version);
-            // No version tells which of its fields were only kept for another release. That is one of the rare faults.
-            versions.removeIf(each -> shape.all().map(Component::name).anyMatch(name -> each.fields().contains(name)
-                    && each.state().shape().all().map(Component::name).noneMatch(name::equals)));
-            if (versions.isEmpty()) {
-                return;
-            }
             Version chosen = versions.get(random.nextInt(versions.size()));
             // Other code changes values, also read-only ones. The document may not show that yet.
             shape.components().stream().filter(each -> each.kind().isSingle() && random.nextInt(3) == 0)
@@ -357,7 +345,7 @@ class RandomRecordsTest {
             try {
                 omitted = result(client.restore(page.id(), chosen.point())).omitted();
             } catch (CompletionException e) {
-                assertThat(expected.mustBeRejected || expected.returnsRow).as("may be rejected with %s", e).isTrue();
+                assertThat(expected.mustBeRejected).as("may be rejected with %s", e).isTrue();
                 assertThat(((ServiceException) e.getCause()).failure().code()).isEqualTo(403);
                 assertThat(table.cells()).isEqualTo(before.cells());
                 count("rejected", true);
@@ -377,6 +365,7 @@ class RandomRecordsTest {
             count("changed", !expected.shown.equals(before.shown()));
             count("omitted", !omitted.isEmpty());
             count("a row has returned", expected.returnsRow);
+            count("a row was removed", expected.removesRow);
             count("a row has stayed", expected.keepsRow);
             checkShown();
         }

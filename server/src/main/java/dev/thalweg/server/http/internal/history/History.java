@@ -12,6 +12,7 @@ import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.protocol.internal.HistoryRequest;
+import dev.thalweg.protocol.internal.WriteScopes;
 import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.server.auth.internal.DocumentIndex;
 import dev.thalweg.server.http.internal.rest.AuditLog;
@@ -26,6 +27,7 @@ import dev.thalweg.server.session.internal.WriteThrough;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.server.storage.DocumentStore;
 import dev.thalweg.server.storage.StoreException;
+import dev.thalweg.server.storage.internal.StoredLock;
 import java.io.IOException;
 import java.util.List;
 import java.util.ServiceLoader;
@@ -66,7 +68,7 @@ public final class History {
     /** Returns whether a request may take seconds, and therefore belongs on {@link #threads}. */
     public static boolean isSlow(HistoryRequest request) {
         return request == HistoryRequest.CHANGES || request == HistoryRequest.CHANGES_HTML
-                || request == HistoryRequest.RESTORE || request == HistoryRequest.SAVE_VERSION
+                || request.restores() || request == HistoryRequest.SAVE_VERSION
                 || request == HistoryRequest.DELETE_VERSION || request == HistoryRequest.ERASE;
     }
 
@@ -89,6 +91,8 @@ public final class History {
 
     private JsonObject perform(HistoryRequest request, DocumentKey key, TokenClaims caller, JsonObject arguments)
             throws Refusal, ProtocolException, StoreException {
+        // A link brings the document up to date, so it comes before the latest point is read.
+        LinkedParts link = request.restores() ? link(key) : LinkedParts.NONE;
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
         try {
             return switch (request) {
@@ -112,7 +116,9 @@ public final class History {
                 case ERASE ->
                         erasures.erase(key, erasedPoint(source, arguments), pointOrLatest(source, JsonObject.EMPTY));
                 case RESTORE -> restores.answer(caller,
-                        loading(key, source, load -> replay(key, source).restore(arguments)).withLink(link(key)));
+                        loading(key, source, load -> replay(key, source).restore(arguments, link)));
+                case PREVIEW_RESTORE -> loading(key, source, load -> replay(key, source).preview(arguments, link))
+                        .answer(scopesOfEdit(key, caller));
             };
         } catch (HistoryException e) {
             throw refusal(e);
@@ -126,6 +132,11 @@ public final class History {
             throw new Refusal(503, "The link of this document has not started yet", RETRY_SECONDS);
         }
         return link;
+    }
+
+    private List<String> scopesOfEdit(DocumentKey key, TokenClaims caller) throws StoreException, ProtocolException {
+        StoredLock lock = StoredLock.of(store.header(key));
+        return (lock.locked() ? WriteScopes.locked(caller, lock.except()) : caller).scopes();
     }
 
     private static JsonObject html(TextChanges changes) throws Refusal, ProtocolException {

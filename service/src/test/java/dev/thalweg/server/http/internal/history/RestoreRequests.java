@@ -5,6 +5,7 @@ import dev.thalweg.history.internal.Replay;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
 import dev.thalweg.json.ProtocolException;
+import dev.thalweg.restore.internal.LinkedParts;
 import dev.thalweg.restore.internal.Restorer;
 import dev.thalweg.server.session.internal.Loads;
 import dev.thalweg.server.session.internal.Replicas;
@@ -24,7 +25,7 @@ public final class RestoreRequests {
         return replicas.loads().<Restorer.Request, HistoryException>run(Loads.Purpose.HISTORY, key, load -> {
             source.readFor(load);
             return new Replay<>(source, key.documentId(), Replicas.TYPES, replicas.maxBytes())
-                    .restore(JsonObject.of("sequenceNumber", JsonValue.of(point)));
+                    .restore(JsonObject.of("sequenceNumber", JsonValue.of(point)), LinkedParts.NONE);
         });
     }
 }

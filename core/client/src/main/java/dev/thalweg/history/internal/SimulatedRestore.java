@@ -1,0 +1,98 @@
+package dev.thalweg.history.internal;
+
+import dev.thalweg.bytes.Hex;
+import dev.thalweg.bytes.Sha256;
+import dev.thalweg.bytes.Utf8;
+import dev.thalweg.container.internal.Draft;
+import dev.thalweg.container.internal.EditTooLarge;
+import dev.thalweg.container.internal.Replica;
+import dev.thalweg.json.JsonArray;
+import dev.thalweg.json.JsonObject;
+import dev.thalweg.json.JsonValue;
+import dev.thalweg.json.ProtocolException;
+import dev.thalweg.protocol.Scopes;
+import dev.thalweg.protocol.SequencedMessage;
+import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.protocol.internal.Reasons;
+import dev.thalweg.protocol.internal.WriteScopes;
+import dev.thalweg.restore.internal.Lineage;
+import dev.thalweg.restore.internal.Omissions;
+import dev.thalweg.restore.internal.RestoreRefused;
+import dev.thalweg.restore.internal.Restorer;
+import dev.thalweg.rules.Change;
+import dev.thalweg.rules.internal.ChangeRecorder;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Tells what a restore would do. It makes the edit in a draft, and applies it to a replica in the same state. */
+public final class SimulatedRestore {
+    private final Restorer.Request request;
+    private final Lineage lineage;
+    private final Draft draft;
+    private final Replica replica;
+
+    /** Loads the state in which the restore would begin. That may be later than the head of the source. */
+    <X extends Exception> SimulatedRestore(Replay<X> replay, Restorer.Request request, RestoreLog<X> log, int point)
+            throws X, ProtocolException, HistoryException {
+        this.request = request;
+        int loaded = Math.min(point, replay.source().head());
+        replica = replay.replicaAt(loaded);
+        try {
+            replay.follow(replica, point);
+        } catch (Replica.TooLarge e) {
+            throw Replay.unreadable(e);
+        }
+        draft = replay.draftAt(loaded, point);
+        if (Restorer.needsLog(draft.container())) {
+            log.require();
+        }
+        lineage = log.follow(point);
+    }
+
+    /**
+     * Returns the response of the route. Call it once. A link may load further states for it.
+     *
+     * @param scopes those with which the caller would edit
+     */
+    public JsonObject answer(List<String> scopes) throws ProtocolException, HistoryException {
+        List<Reason> omitted = new ArrayList<>();
+        List<Change> changes = simulate(omitted);
+        boolean locked = Scopes.contain(scopes, WriteScopes.LOCKED);
+        if (!WriteScopes.allowAny(scopes)) {
+            throw new HistoryException(403, locked ? Reasons.documentLocked() : Reasons.documentForbidden());
+        }
+        List<JsonValue> described = new ArrayList<>();
+        for (Change change : changes) {
+            String part = change.part();
+            if (!WriteScopes.allow(scopes, part) && !WriteScopes.allowSuggesting(scopes, part)) {
+                throw new HistoryException(403,
+                        (locked ? Reasons.partLocked(part) : Reasons.partForbidden(part)).sentence());
+            }
+            described.add(Replay.json(change));
+        }
+        JsonObject preview = Omissions.put(JsonObject.builder().put("changes", new JsonArray(described)), omitted)
+                .build();
+        return preview.with("digest", JsonValue.of(Hex.encode(Sha256.digest(Utf8.encode(preview.toJson())))));
+    }
+
+    private List<Change> simulate(List<Reason> omitted) throws HistoryException {
+        try {
+            SequencedMessage message = draft.edit(() -> omitted.addAll(request.simulate(draft, lineage)),
+                    draft.container());
+            List<Change> changes = new ArrayList<>(ChangeRecorder.apply(replica, message).changes());
+            // Users do not see the anchors of comments follow their words, and a new comment must not outdate the preview.
+            changes.removeIf(change -> change.kind() == Change.Kind.INTERVAL || change.part().isEmpty());
+            return changes;
+        } catch (EditTooLarge e) {
+            throw refusal(RestoreRefused.of(e));
+        } catch (RestoreRefused e) {
+            throw refusal(e);
+        } catch (Replica.TooLarge e) {
+            throw Replay.unreadable(e);
+        }
+    }
+
+    private static HistoryException refusal(RestoreRefused cause) {
+        return new HistoryException(cause.status(), String.valueOf(cause.getMessage()));
+    }
+}
