@@ -9,6 +9,7 @@ import dev.thalweg.history.internal.HistorySource;
 import dev.thalweg.history.internal.Periods;
 import dev.thalweg.history.internal.Points;
 import dev.thalweg.history.internal.Replaying;
+import dev.thalweg.history.internal.ScannedRange;
 import dev.thalweg.history.internal.VersionName;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
@@ -64,7 +65,7 @@ final class LoopbackHistory implements HistorySource<RuntimeException> {
     private JsonObject answer(HistoryRequest request, JsonObject user, JsonObject arguments)
             throws ProtocolException, HistoryException {
         return switch (request) {
-            case PERIODS -> Periods.answer(this, arguments);
+            case PERIODS -> Periods.answer(this, ScannedRange.Cache.NONE, arguments);
             case POINT -> Points.answer(this, arguments);
             case VERSIONS -> JsonObject.of("versions", new JsonArray(new ArrayList<JsonValue>(named)));
             case SAVE_VERSION -> save(name(arguments),

@@ -21,10 +21,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The users of operations. An operation names only its connection, whose user is in the message that it joined with. */
 public final class Authors {
-    private static final Author UNKNOWN = new Author(user(JsonObject.EMPTY), false);
+    private static final Author UNKNOWN = new Author(user(JsonObject.EMPTY), false, 0);
 
-    /** @param restores whether the connection was opened to restore a version */
-    record Author(JsonObject user, boolean restores) {}
+    /**
+     * @param restores whether the connection was opened to restore a version
+     * @param joinedAt the sequence number of its join, or 0
+     */
+    record Author(JsonObject user, boolean restores, int joinedAt) {}
 
     private final Map<String, Author> byClient = new HashMap<>();
 
@@ -54,13 +57,13 @@ public final class Authors {
     /** Learns the client of a message if it is a join. */
     public void note(SequencedMessage message) throws ProtocolException {
         if (message.type() == MessageType.JOIN && message.body() instanceof MessageBody.Join join) {
-            add(join.clientId(), join.client());
+            add(join.clientId(), join.client(), message.sequenceNumber());
         }
     }
 
     /** Learns the clients of a summary. */
     public void note(ProtocolState state) {
-        state.members().forEach(member -> add(member.clientId(), member.client()));
+        state.members().forEach(member -> add(member.clientId(), member.client(), member.sequenceNumber()));
     }
 
     /** Returns whether all of these clients have been noted. */
@@ -80,9 +83,20 @@ public final class Authors {
         return ids;
     }
 
-    private void add(String clientId, Client client) {
-        byClient.putIfAbsent(clientId,
-                new Author(user(client.user()), RestoreClient.is(client) && !RestoreClient.isSingle(client)));
+    private void add(String clientId, Client client, int joinedAt) {
+        boolean restores = RestoreClient.is(client) && !RestoreClient.isSingle(client);
+        byClient.putIfAbsent(clientId, new Author(user(client.user()), restores, joinedAt));
+    }
+
+    /** Returns the author of edits that an earlier request has read. */
+    <X extends Exception> Author of(ScannedRange.Run run, HistorySource<X> source)
+            throws X, ProtocolException, HistoryException {
+        if (!byClient.containsKey(run.clientId()) && run.joinedAt() > source.oldest()) {
+            for (SequencedMessage join : source.messages(run.joinedAt() - 1, run.joinedAt())) {
+                note(join);
+            }
+        }
+        return of(run.clientId(), source, run.first() - 1);
     }
 
     /**
@@ -92,7 +106,11 @@ public final class Authors {
      */
     <X extends Exception> Author of(SequencedMessage edit, HistorySource<X> source, int point)
             throws X, ProtocolException, HistoryException {
-        String clientId = String.valueOf(edit.clientId());
+        return of(String.valueOf(edit.clientId()), source, point);
+    }
+
+    private <X extends Exception> Author of(String clientId, HistorySource<X> source, int point)
+            throws X, ProtocolException, HistoryException {
         if (!byClient.containsKey(clientId)) {
             // A join before the summary may have been deleted.
             Base base = source.base(point);

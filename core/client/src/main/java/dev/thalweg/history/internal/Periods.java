@@ -1,6 +1,7 @@
 package dev.thalweg.history.internal;
 
 import dev.thalweg.history.internal.Authors.Author;
+import dev.thalweg.history.internal.ScannedRange.Run;
 import dev.thalweg.json.JsonArray;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -10,6 +11,7 @@ import dev.thalweg.protocol.SequencedMessage;
 import dev.thalweg.protocol.internal.Creator;
 import dev.thalweg.storage.GitCommit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /*
  * No period extends over the end of a block of messages. So a page needs only the blocks that it shows, and long sessions
  * offer several points to go back to. Only a page with very large messages ends inside a period, and divides it.
+ * Each view of a page asks for the latest periods, so a cache keeps what has been read of each block.
  */
 public final class Periods<X extends Exception> {
     /** The number of messages in a block. */
@@ -35,6 +38,7 @@ public final class Periods<X extends Exception> {
     private static final int FIRST_STEP = 32;
 
     private final HistorySource<X> source;
+    private final ScannedRange.Cache cache;
     private final List<JsonObject> versions;
     private final Authors authors = new Authors();
     private final List<Period> found = new ArrayList<>();
@@ -44,15 +48,16 @@ public final class Periods<X extends Exception> {
     private @Nullable Period open;
     private long characters;
 
-    private Periods(HistorySource<X> source, List<JsonObject> versions) {
+    private Periods(HistorySource<X> source, ScannedRange.Cache cache, List<JsonObject> versions) {
         this.source = source;
+        this.cache = cache;
         this.versions = versions;
     }
 
     /** Answers the request for a page. */
-    public static <X extends Exception> JsonObject answer(HistorySource<X> source, JsonObject arguments)
-            throws X, ProtocolException, HistoryException {
-        return new Periods<>(source, source.versions()).page(
+    public static <X extends Exception> JsonObject answer(HistorySource<X> source, ScannedRange.Cache cache,
+            JsonObject arguments) throws X, ProtocolException, HistoryException {
+        return new Periods<>(source, cache, source.versions()).page(
                 Math.min(source.head(),
                         arguments.optionalInteger("before", 0, Integer.MAX_VALUE, Integer.MAX_VALUE) - 1),
                 arguments.optionalInteger("limit", 1, MAX_LIMIT, DEFAULT_LIMIT),
@@ -64,19 +69,10 @@ public final class Periods<X extends Exception> {
         while (version < versions.size() && Points.of(versions.get(version)) > last) {
             version++;
         }
+        Extent extent = new Extent(last, limit, factor);
         int end = last;
-        while (end > oldest && found.size() <= limit) {
-            boolean between = end % BLOCK == 0;
-            long allowed = found.isEmpty() ? WITH_LIMIT : factor;
-            if (characters >= allowed * CHARACTERS
-                    || between && (found.size() == limit || last - end >= allowed * MESSAGES)) {
-                break;
-            }
-            open = between ? null : open;
-            long step = end == last ? FIRST_STEP : 1 + (long) (last - end) * CHARACTERS / (characters + 1);
-            int after = (int) Math.max(end - step, Math.max(oldest, (end - 1) / BLOCK * BLOCK));
-            divide(after, end);
-            end = after;
+        while (end > oldest && wantsMore(end, extent)) {
+            end = addBlock(end, extent);
         }
         if (end <= oldest) {
             addVersions(0);
@@ -97,19 +93,93 @@ public final class Periods<X extends Exception> {
         return page.build();
     }
 
-    /* Adds the periods of a range. */
-    private void divide(int after, int last) throws X, ProtocolException, HistoryException {
-        List<Edit> edits = edits(after, last);
-        for (int i = edits.size() - 1; i >= 0; i--) {
-            Edit edit = edits.get(i);
-            addVersions(edit.point());
-            (open != null && open.continues(edit) ? open : add(edit.point(), edit.time())).prepend(edit);
-        }
-        addVersions(after + 1);
+    private boolean wantsMore(int end, Extent page) {
+        long allowed = found.isEmpty() ? WITH_LIMIT : page.factor;
+        return found.size() <= page.limit && characters < allowed * CHARACTERS
+                && !(end % BLOCK == 0 && (found.size() == page.limit || page.last - end >= allowed * MESSAGES));
     }
 
-    private List<Edit> edits(int after, int last) throws X, ProtocolException, HistoryException {
-        List<Edit> edits = new ArrayList<>();
+    /* Adds the periods of a block from a point downwards until the page is full, and returns the point that it has reached. */
+    private int addBlock(int top, Extent page) throws X, ProtocolException, HistoryException {
+        int block = (top - 1) / BLOCK;
+        int start = Math.max(source.oldest(), block * BLOCK);
+        ScannedRange cached = cache.get(block);
+        // A later page must not displace what the first one needs.
+        boolean hasLater = cached != null && cached.last() > top && cached.last() <= source.head();
+        ScannedRange known = cached != null && cached.after() >= start && cached.last() <= top && isTrue(cached)
+                ? cached
+                : null;
+        List<Run> runs = new ArrayList<>();
+        long before = characters;
+        int end = top;
+        open = null;
+        do {
+            if (known != null && known.last() == end && characters + known.characters() < page.factor * CHARACTERS) {
+                characters += known.characters();
+                end = divide(known.runs(), known.after(), runs);
+            } else {
+                long step = end == page.last ? FIRST_STEP
+                        : 1 + (long) (page.last - end) * CHARACTERS / (characters + 1);
+                int after = (int) Math.max(end - step, known != null && known.last() < end ? known.last() : start);
+                end = divide(read(after, end), after, runs);
+            }
+        } while (end > start && wantsMore(end, page));
+        if (known == null ? !hasLater : end <= known.after() && (end < known.after() || top > known.last())) {
+            cache.put(block, new ScannedRange(end, top, timeOf(top), versionsIn(end, top), runs, characters - before));
+        }
+        return end;
+    }
+
+    private boolean isTrue(ScannedRange range) throws X, ProtocolException, HistoryException {
+        return range.versions().equals(versionsIn(range.after(), range.last()))
+                && range.lastTime() == timeOf(range.last());
+    }
+
+    private double timeOf(int point) throws X, ProtocolException, HistoryException {
+        List<SequencedMessage> messages = source.messages(point - 1, point);
+        return messages.isEmpty() ? Double.NaN : messages.get(0).timestamp();
+    }
+
+    /* Returns the points of the named versions that lie between the messages of a range. */
+    private List<Integer> versionsIn(int after, int last) throws ProtocolException {
+        List<Integer> points = new ArrayList<>();
+        for (JsonObject named : versions) {
+            int point = Points.of(named);
+            if (after < point && point < last) {
+                points.add(point);
+            }
+        }
+        return points;
+    }
+
+    /*
+     * Adds the periods of a range, and returns the point before it. It also appends the runs to those of its block, where
+     * a run continues across the end of a range.
+     */
+    private int divide(List<Run> range, int after, List<Run> block) throws X, ProtocolException, HistoryException {
+        for (Run run : range) {
+            addVersions(run.last());
+            Edits edits = new Edits(run, authors.of(run, source));
+            Period period = open != null && open.continues(edits) ? open : add(run.last(), run.end());
+            Edits later = period.first;
+            period.prepend(edits);
+            if (later != null && !block.isEmpty() && later.run().clientId().equals(run.clientId())) {
+                block.add(join(run, block.remove(block.size() - 1)));
+            } else {
+                block.add(run);
+            }
+        }
+        addVersions(after + 1);
+        return after;
+    }
+
+    private static Run join(Run earlier, Run later) {
+        return new Run(earlier.first(), earlier.start(), later.last(), later.end(), later.clientId(), later.joinedAt());
+    }
+
+    /* Returns a run for each edit, the latest first. */
+    private List<Run> read(int after, int last) throws X, ProtocolException, HistoryException {
+        List<Run> edits = new ArrayList<>();
         // The messages after it have all been read.
         int start = after;
         for (int at = after; at < last;) {
@@ -126,10 +196,12 @@ public final class Periods<X extends Exception> {
                 characters += contents == null ? 0 : contents.text().length();
                 authors.note(message);
                 if (Authors.isEdit(message)) {
-                    edits.add(new Edit(at, message.timestamp(), authors.of(message, source, start)));
+                    edits.add(new Run(at, message.timestamp(), at, message.timestamp(),
+                            String.valueOf(message.clientId()), authors.of(message, source, start).joinedAt()));
                 }
             }
         }
+        Collections.reverse(edits);
         return edits;
     }
 
@@ -158,7 +230,10 @@ public final class Periods<X extends Exception> {
         return period;
     }
 
-    private record Edit(int point, double time, Author author) {}
+    /* What a request has asked for. It may read its factor times more than a page without a limit. */
+    private record Extent(int last, int limit, long factor) {}
+
+    private record Edits(Run run, Author author) {}
 
     /** A period, which grows towards the past. */
     private static final class Period {
@@ -169,7 +244,7 @@ public final class Periods<X extends Exception> {
         int lowest;
 
         private double end;
-        private @Nullable Edit first;
+        private @Nullable Edits first;
 
         Period(int to, double time) {
             this.to = to;
@@ -178,31 +253,30 @@ public final class Periods<X extends Exception> {
         }
 
         /* A restore stands alone, so that the state before it can be restored in turn. */
-        boolean continues(Edit earlier) {
-            return first == null || first.time() - earlier.time() < PAUSE_MILLIS
+        boolean continues(Edits earlier) {
+            return first == null || first.run().start() - earlier.run().end() < PAUSE_MILLIS
                     && (!first.author().restores() && !earlier.author().restores() || isSame(earlier, first));
         }
 
-        /* Authors are equal for all connections of a user, and the same object only for one of them. */
-        @SuppressWarnings("ReferenceEquality")
-        private static boolean isSame(Edit one, Edit other) {
-            return one.author() == other.author();
+        private static boolean isSame(Edits one, Edits other) {
+            return one.run().clientId().equals(other.run().clientId());
         }
 
-        void prepend(Edit edit) {
+        void prepend(Edits edits) {
             if (first == null) {
-                end = edit.time();
+                end = edits.run().end();
             }
-            if ((first == null || !isSame(first, edit)) && !users.contains(edit.author().user())) {
-                users.add(edit.author().user());
+            if ((first == null || !isSame(first, edits)) && !users.contains(edits.author().user())) {
+                users.add(edits.author().user());
             }
-            first = edit;
-            lowest = edit.point();
+            first = edits;
+            lowest = edits.run().first();
         }
 
         JsonObject toJson() {
             return JsonObject.builder().put("sequenceNumber", to).put("time", end)
-                    .put("from", first == null ? to : lowest - 1).put("start", first == null ? end : first.time())
+                    .put("from", first == null ? to : lowest - 1)
+                    .put("start", first == null ? end : first.run().start())
                     .putIfPresent("name", versions.isEmpty() ? null : versions.get(0).get("name"))
                     .put("users", new JsonArray(users))
                     .put("versions", new JsonArray(new ArrayList<JsonValue>(versions)))

@@ -50,6 +50,7 @@ public final class History {
     private final Restores restores;
     private final Erasures erasures;
     private final SummaryChains chains;
+    private final ScannedBlocks scanned = new ScannedBlocks();
     private final TenantExecutor threads;
 
     /** Creates the history of the documents of a service. */
@@ -96,7 +97,7 @@ public final class History {
         StoredHistory source = source(key, documents.limits().oldest(key, caller.scopes()));
         try {
             return switch (request) {
-                case PERIODS -> Periods.answer(source, arguments);
+                case PERIODS -> Periods.answer(source, scanned.of(key), arguments);
                 case CHANGES -> loading(key, source, load -> replay(key, source).changes(arguments));
                 case CHANGES_HTML ->
                         html(loading(key, source, load -> TextChanges.read(replay(key, source), arguments)));
