@@ -6,13 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.microsoft.playwright.Browser.NewContextOptions;
-import com.microsoft.playwright.Dialog;
-import com.microsoft.playwright.ElementHandle;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
-import com.microsoft.playwright.options.ElementState;
 import com.sun.net.httpserver.HttpServer;
 import dev.thalweg.container.ChannelTypes;
 import dev.thalweg.container.ConnectionState;
@@ -24,7 +21,6 @@ import dev.thalweg.dds.map.SharedMap;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.driver.ServiceEndpoint;
 import dev.thalweg.e2e.support.Axe;
-import dev.thalweg.e2e.support.TestBrowser;
 import dev.thalweg.eventgraph.RichText;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -35,17 +31,12 @@ import dev.thalweg.jvm.ThalwegClient;
 import dev.thalweg.protocol.TokenClaims;
 import dev.thalweg.schema.DocumentType;
 import dev.thalweg.server.auth.TokenSigner;
-import dev.thalweg.service.Main;
-import dev.thalweg.testkit.process.ChildProcess;
-import dev.thalweg.testkit.process.ProcessCommand;
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,139 +44,11 @@ import java.util.Map;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The web console of a service without tenants and users, from its first start, while clients edit documents. */
-class ConsoleIT {
-    private static final String PASSWORD = "correct horse";
-    private static final String MARKUP = "<img src=x onerror=alert(1)>";
-    private static final DocumentType<SharedMap> TYPE = DocumentType
-            .of(parts -> parts.object("gauges", SharedMap.TYPE));
-
-    @TempDir
-    static Path folder;
-
-    private static ChildProcess service;
-    private static String address;
-    private static String link;
-    /* The cookies of the administrator, who is created by the first test. */
-    private static String administrator;
-
-    @RegisterExtension
-    final TestBrowser browser = new TestBrowser();
-
-    @BeforeAll
-    static void start() throws IOException {
-        // A second try runs in the same JVM, with a new service.
-        administrator = null;
-        service = ProcessCommand.java(List.of("--enable-native-access=ALL-UNNAMED", "-Xmx256m",
-                "-XX:TieredStopAtLevel=1", "-cp", System.getProperty("java.class.path"), Main.class.getName(), "--port",
-                "0", "--metrics", "off", "--webhook-internal", "--data", folder.resolve("data").toString())).start();
-        address = "http://" + service.awaitLine("http://");
-        link = service.awaitLine("Open this link within 10 minutes to administer the service: ");
-    }
-
-    @AfterAll
-    static void stop() {
-        service.close();
-    }
-
-    private Page page(NewContextOptions options) {
-        browser.expect("status of 401");
-        Page page = browser.blank(options.setViewportSize(1280, 800));
-        page.onDialog(ConsoleIT::refuse);
-        return page;
-    }
-
-    /* Only a script of a user could open one. */
-    private static void refuse(Dialog dialog) {
-        throw new AssertionError("a script was run: " + dialog.message());
-    }
-
-    /* Opens a view as the administrator. */
-    private Page console(String view) {
-        return console(view, new NewContextOptions());
-    }
-
-    private Page console(String view, NewContextOptions options) {
-        if (administrator == null) {
-            Page first = page(new NewContextOptions());
-            first.navigate(link);
-            fill(first, Map.of("Email", "ada@example.org", "Password", PASSWORD));
-            click(first, "Continue");
-            assertThat(heading(first)).hasText("Overview");
-            administrator = first.context().storageState();
-        }
-        Page page = page(options.setStorageState(administrator));
-        page.navigate(address + "console/#/" + view);
-        return page;
-    }
-
-    /* The previous view stays on the page until the next one has its data, and both can have the same fields. */
-    private static void go(Page page, String view) {
-        String next = address + "console/#/" + view;
-        ElementHandle previous = heading(page).elementHandle();
-        if (!page.url().equals(next)) {
-            page.navigate(next);
-            previous.waitForElementState(ElementState.HIDDEN);
-        }
-    }
-
-    private static Locator heading(Page page) {
-        return page.getByRole(AriaRole.HEADING, new Page.GetByRoleOptions().setLevel(1));
-    }
-
-    private static void fill(Page page, Map<String, String> fields) {
-        fields.forEach((label, value) -> page.getByLabel(label, new Page.GetByLabelOptions().setExact(true)).last()
-                .fill(value));
-    }
-
-    private static void click(Page page, String button) {
-        page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(button).setExact(true)).last().click();
-    }
-
-    private static void createTenant(Page page, String id, String name) {
-        go(page, "tenants");
-        fill(page, Map.of("Name", name, "Id", id));
-        click(page, "Create tenant");
-        assertThat(heading(page)).hasText(name);
-    }
-
-    private static void createUser(Page page, String name, String tenant, String role) {
-        go(page, "users");
-        fill(page, Map.of("Name", name, "Email", name.replaceAll("\\W", "") + "@example.org", "Password", PASSWORD));
-        page.getByLabel("Tenant", new Page.GetByLabelOptions().setExact(true)).selectOption(tenant);
-        page.getByLabel("Role", new Page.GetByLabelOptions().setExact(true)).selectOption(role);
-        click(page, "Create user");
-        assertThat(page.getByRole(AriaRole.ROWHEADER).filter(new Locator.FilterOptions().setHasText(name))).isVisible();
-    }
-
-    private Page login(String name) {
-        Page page = page(new NewContextOptions());
-        page.navigate(address + "console/");
-        fill(page, Map.of("Email", name.replaceAll("\\W", "") + "@example.org", "Password", PASSWORD));
-        click(page, "Sign in");
-        return page;
-    }
-
-    private static ThalwegClient client(String tenant, String key) {
-        return ThalwegClient.at(ServiceEndpoint.at(address, tenant), new InsecureTokenProvider(key, "Ben"));
-    }
-
-    private static void set(SharedDocument<SharedMap> document, String key, int value) throws Exception {
-        document.edit(map -> map.set(key, JsonValue.of(value)));
-        document.synced().get(30, TimeUnit.SECONDS);
-    }
-
-    private static Locator value(Page page, String key) {
-        return page.locator("[data-key='" + key + "'] dd");
-    }
-
+class ConsoleIT extends ConsoleFixture {
     @Tag("slow")
     @Test
     void theFirstLinkIsValidOnce() {
@@ -470,7 +333,8 @@ class ConsoleIT {
         go(page, "documents/surveys/weir/access");
         page.getByLabel("Add a user").selectOption("Gus, gus@example.org");
         click(page, "Share");
-        page.getByLabel("Role of Gus").selectOption("viewer");
+        changeRole(page, "Gus", "viewer");
+        assertThat(row(page, "Members of the document", "Gus")).containsText("viewer");
         click(page, "Invite");
         assertThat(page.locator("[data-secret]")).containsText("#invitation=");
         Axe.findsNothingSerious(page, "access");
@@ -482,7 +346,7 @@ class ConsoleIT {
         try (ThalwegClient guest = ThalwegClient.at(ServiceEndpoint.at(address, "surveys"), gus)) {
             SharedDocument<SharedMap> weir = guest.open("weir", TYPE).get(30, TimeUnit.SECONDS);
             await().atMost(Duration.ofSeconds(60)).until(weir::isReadOnly);
-            click(page, "Remove");
+            click(page, "Remove…");
             click(page, "Remove member");
             assertThat(page.getByText("It is not shared with anyone else.")).isVisible();
             await().atMost(Duration.ofSeconds(60)).until(weir.closed()::isDone);

@@ -1,6 +1,6 @@
 /* The user's own account: roles, name, password and sessions. */
 import { get, path, post, request } from "./api.js";
-import { date, field, form, h, table } from "./dom.js";
+import { actionButton, date, field, form, h, section, table } from "./dom.js";
 
 const BROWSERS = { "Edg/": "Edge", "OPR/": "Opera", "Firefox/": "Firefox", "Chrome/": "Chrome", "Safari/": "Safari" };
 const SYSTEMS = ["Windows", "Android", "iPhone", "iPad", "Mac OS", "Linux"];
@@ -15,34 +15,26 @@ function program(client) {
 export async function accountView(at) {
   const { user, tenants, managed } = at.session;
   const { sessions } = await get("accounts/sessions", at.signal);
-  const changed = h("p", { role: "status" });
   return [h("section", null, h("h1", null, user.name), h("p", { class: "note facts" }, user.email ?? "without an email address"),
     !user.administrator && managed.length === 0 && h("p", { class: "lead" },
       "This console is for administrators, and for owners and admins of tenants. You open documents with the applications of your tenants."),
     tenants.length > 0 && table("Your tenants", [
       { title: "Tenant", cell: ({ name }) => name }, { title: "Your role", cell: ({ role }) => role }], tenants)),
-  h("section", null, h("h2", null, "Name"),
+  section("Name",
     form([field("Your name", { name: "name", value: user.name, required: true, maxlength: 100, autocomplete: "name" }, null, "Other users see it")],
-      "Change name", async (values) => {
-        at.session.user = (await request("PATCH", "accounts/me", values)).user;
-        await at.reload();
-      }, { class: "filter" })),
-  user.email && h("section", null, h("h2", null, "Password"),
+      "Change name", (values) => request("PATCH", "accounts/me", values), { class: "filter" })),
+  user.email && section("Password",
     form([field("Current password", { name: "current", type: "password", required: true, autocomplete: "current-password" }),
       field("New password", { name: "password", type: "password", required: true, minlength: 10, maxlength: 200, autocomplete: "new-password" }, null, "At least 10 characters")],
     "Change password", async (values, shown) => {
       await post("accounts/password", values);
       shown.reset();
-      changed.textContent = "The password was changed. Your other sessions have ended.";
-    }, { class: "filter" }), changed),
-  h("section", null, h("h2", null, "Sessions"), table("Sessions", [
+      return "The password was changed. Your other sessions have ended.";
+    }, { class: "filter" })),
+  section("Sessions", table("Sessions", [
     { title: "Program", cell: ({ client }) => h("span", { title: client }, program(client)) },
     { title: "Since", cell: ({ created }) => date(created) },
     { title: "Ends", cell: ({ expires }) => date(expires) },
-    { title: "", plain: true, cell: ({ id, current }) => (current ? "this one" : h("button", {
-      type: "button", onclick: async () => {
-        await request("DELETE", `accounts/${path("sessions", id)}`).catch(at.report);
-        await at.reload();
-      },
-    }, "End")) }], sessions))].filter(Boolean);
+    { title: "", plain: true, cell: ({ id, current }) => (current ? "this one" : actionButton("End", () => request("DELETE", `accounts/${path("sessions", id)}`))) },
+  ], sessions))];
 }

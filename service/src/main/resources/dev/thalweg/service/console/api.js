@@ -1,5 +1,6 @@
 /* Requests to the service. The session is in a cookie that scripts cannot read. */
 const base = new URL("../api/", import.meta.url);
+const READ_MILLIS = 60_000;
 
 /** An error response, or status 0 without a connection. */
 export class RequestError extends Error {
@@ -18,18 +19,20 @@ export async function request(method, to, body, signal) {
   const dots = to.split("?")[0].split("/").find((part) => part === "." || part === "..");
   if (dots) throw new RequestError(400, `A browser cannot send the name '${dots}'`);
   let response;
+  let text;
   try {
     response = await fetch(new URL(to, base), {
       method,
-      signal,
+      signal: signal && AbortSignal.any([signal, AbortSignal.timeout(READ_MILLIS)]),
       body: body === undefined ? undefined : JSON.stringify(body),
       headers: body === undefined ? {} : { "content-type": "application/json" },
     });
+    text = await response.text();
   } catch (error) {
     if (signal?.aborted) throw error;
     throw new RequestError(0, "The service does not respond");
   }
-  const text = await response.text();
+  signal?.throwIfAborted();
   let json;
   try {
     json = JSON.parse(text);
@@ -44,27 +47,17 @@ export const get = (to, signal) => request("GET", to, undefined, signal);
 export const post = (to, body = {}) => request("POST", to, body);
 
 /**
- * Repeats a task until the signal aborts. It waits longer if the task takes long, less if the task returns true because
- * there was news, and pauses while nobody sees the page.
+ * Reads the first pages of a list, each of which has the parameters of the following one as `next`.
  *
- * @param failed receives an error, or null after the next success
+ * @returns the rows in a member of these pages, and whether there may be more
  */
-export function poll(signal, millis, task, failed) {
-  let timer;
-  const run = async () => {
-    const started = performance.now();
-    let wait = millis;
-    if (!document.hidden) {
-      try {
-        if (await task()) wait = 250;
-        if (!signal.aborted) failed(null);
-      } catch (error) {
-        if (signal.aborted) return;
-        failed(error);
-      }
-    }
-    if (!signal.aborted) timer = setTimeout(run, Math.max(wait, 4 * (performance.now() - started)));
-  };
-  signal.addEventListener("abort", () => clearTimeout(timer));
-  return run();
+export async function pages(to, parameters, member, number, signal) {
+  const rows = [];
+  let next = {};
+  for (let read = 0; read < number && next; read++) {
+    const page = await get(`${to}?${new URLSearchParams({ ...parameters, ...next })}`, signal);
+    rows.push(...page[member]);
+    next = page.next;
+  }
+  return { rows, more: Boolean(next) };
 }

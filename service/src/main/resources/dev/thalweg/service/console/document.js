@@ -1,60 +1,51 @@
 /* One document: its contents and operations while clients edit it, its history, summaries and clients. */
-import { get, path, poll } from "./api.js";
+import { get, path } from "./api.js";
 import { clientTable } from "./clients.js";
 import { difference, liveContents } from "./contents.js";
-import { documentAddress } from "./documents.js";
-import { confirmed, count, dateText, field, form, h } from "./dom.js";
+import { documentAddress, documentHead } from "./documents.js";
+import { count, dateText, field, form, h } from "./dom.js";
 import { historyTab, operationsTab } from "./operations.js";
 import { accessSection } from "./tenants.js";
 
-const TABS = { contents: "Contents", history: "History", operations: "Operations", summaries: "Summaries", clients: "Clients", access: "Access" };
+/* Each receives the address of the document's routes, and its details. */
+const TABS = {
+  contents: { title: "Contents", show: (at, address) => liveContents(at, `${address}/contents`) },
+  history: { title: "History", show: historyTab },
+  operations: { title: "Operations", show: operationsTab },
+  summaries: { title: "Summaries", show: summariesTab },
+  clients: { title: "Clients", show: (at, address, details) => clientTable(details, false) },
+  access: { title: "Access", show: (at) => accessSection(at, at.path[1], at.path[2]) },
+};
 
+/* A comparison reads both states in full, so it is repeated only on request. */
 async function summariesTab(at, address) {
-  const { summaries } = await get(`${address}/summaries`, at.signal);
+  const { summaries } = await at.recent("summaries", 10, () => get(`${address}/summaries`, at.signal));
   const states = [["now", "Current state"], ...summaries.map(({ id, sequenceNumber, time }) =>
     [id, sequenceNumber === 0 ? `New document, ${dateText(time)}` : `#${sequenceNumber}, ${dateText(time)}`])];
-  const read = (id) => get(id === "now" ? `${address}/contents` : `${address}/summaries/${id}`, at.signal);
-  const result = h("div", { "aria-live": "polite" });
-  const compare = async ({ from, to }) => {
-    const [before, after] = await Promise.all([read(from), read(to)]);
-    result.replaceChildren(difference(before.objects, after.objects));
-  };
-  const selected = { from: (states[2] ?? states[1])[0], to: states[summaries.length > 1 ? 1 : 0][0] };
-  const choice = form([field("From", { name: "from", value: selected.from }, states), field("To", { name: "to", value: selected.to }, states)],
-    "Compare", compare, { class: "filter" });
-  await compare(selected);
-  return h("div", null, h("p", { class: "lead" }, `Clients have written ${count(summaries.length - 1, "summary", "summaries")} of this document. Compare any two states.`), choice, result);
+  const { state } = at;
+
+  async function compare({ from, to }, signal) {
+    const read = (id) => get(`${address}/${id === "now" ? "contents" : path("summaries", id)}?whole=true`, signal);
+    const [before, after] = [await read(from), await read(to)];
+    state.compared = { from, to, result: difference(before, after) };
+  }
+
+  if (!state.compared) await compare({ from: (states[2] ?? states.at(-1))[0], to: states[summaries.length > 1 ? 1 : 0][0] }, at.signal);
+  const { from, to, result } = state.compared;
+  return h("div", null, h("p", { class: "lead" }, `This document has ${count(summaries.length, "summary", "summaries")}. Compare any two states.`),
+    form([field("From", { name: "from", value: from }, states), field("To", { name: "to", value: to }, states)], "Compare", (values) => compare(values), { class: "filter" }),
+    h("div", { "aria-live": "polite" }, result.cloneNode(true)));
 }
 
 export async function documentView(at) {
   const [, tenant, id, chosen] = at.path;
-  const tab = TABS[chosen] ? chosen : "contents";
+  const tab = Object.hasOwn(TABS, chosen) ? chosen : "contents";
   const address = `console/${path("documents", tenant, id)}`;
-  const facts = h("p", { class: "note facts" });
-  const clients = h("div");
   at.title = id;
-
-  await poll(at.signal, 2000, async () => {
-    const info = await get(address, at.signal);
-    facts.textContent = `sequence number ${info.sequenceNumber} · ${count(info.clients.length, "client")} connected · created ${dateText(info.created)}`;
-    if (tab === "clients") clients.replaceChildren(clientTable(info.clients, false));
-  }, (error) => {
-    if (error?.status === 404) facts.textContent = "This document does not exist, or it was deleted.";
-    else at.report(error);
-  });
-  const content = tab === "clients" ? clients : tab === "contents" ? await liveContents(at, `${address}/contents`)
-    : tab === "access" ? await accessSection(at, tenant, id) : tab === "summaries" ? await summariesTab(at, address)
-      : tab === "history" ? await historyTab(at, `${address}/history`) : await operationsTab(at, address, (await get(`${address}/contents`, at.signal)).objects);
-
-  const remove = h("button", {
-    type: "button", onclick: () => confirmed("Delete this document?",
-      `All contents and the history of '${id}' are deleted permanently. Clients that have it open are disconnected.`, id, "Delete document",
-      () => at.remove(address, `#/${path("documents", tenant)}`)),
-  }, "Delete…");
-  return [h("section", null,
-    h("p", { class: "note trail" }, h("a", { href: "#/documents" }, "Documents"), " / ", h("a", { href: `#/${path("documents", tenant)}` }, tenant)),
-    h("div", { class: "head" }, h("h1", null, id), remove), facts,
-    h("nav", { class: "tabs", "aria-label": "Views of the document" }, Object.entries(TABS).map(([name, title]) =>
+  const details = await get(address, at.signal);
+  return h("section", null, documentHead(tenant, id, address, "Clients that have it open are disconnected."),
+    h("p", { class: "note facts" }, `sequence number ${details.sequenceNumber} · ${count(details.clients.length, "client")} connected · created ${dateText(details.created)}`),
+    h("nav", { class: "tabs", "aria-label": "Views of the document" }, Object.entries(TABS).map(([name, { title }]) =>
       h("a", { href: documentAddress(tenant, id, name), "aria-current": name === tab ? "page" : null }, title))),
-    content)];
+    await TABS[tab].show(at, address, details));
 }

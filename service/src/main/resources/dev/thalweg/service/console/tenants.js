@@ -1,7 +1,8 @@
 /* Tenants with their members, invitations and keys, and the members of single documents. */
 import { get, path, post, request } from "./api.js";
-import { confirmed, count, date, field, form, h, number, secret, table } from "./dom.js";
-import { webhooks } from "./webhooks.js";
+import { actionButton, button, confirmed, count, date, dialog, field, form, h, number, person, secret, section, table } from "./dom.js";
+import { documentAddress } from "./documents.js";
+import { webhookSection } from "./webhooks.js";
 
 const ROLES = ["viewer", "member", "admin", "owner"];
 const MEANINGS = { viewer: "reads documents", member: "edits documents", admin: "also manages viewers and members", owner: "manages everything" };
@@ -10,7 +11,6 @@ const roleOptions = (roles) => roles.map((role) => [role, `${role}: ${MEANINGS[r
 export async function tenantsView(at) {
   const { tenants } = await get("console/tenants", at.signal);
   const role = new Map(at.session.tenants.map(({ id, role: own }) => [id, own]));
-  const added = h("div");
   return [h("section", null, h("h1", null, "Tenants"),
     h("p", { class: "lead" }, "A tenant owns documents. Its keys sign the tokens with which clients open them."),
     table("Tenants", [
@@ -19,85 +19,103 @@ export async function tenantsView(at) {
       { title: "Clients", cell: ({ clients }) => number(clients) },
       { title: "Managed in", cell: ({ id, configured }) => (configured ? "the configuration" : `the console${role.has(id) ? `, you are ${role.get(id)}` : ""}`) },
     ], tenants, "There are no tenants yet.")),
-  at.session.user.administrator && h("section", null, h("h2", null, "New tenant"),
+  at.session.user.administrator && section("New tenant",
     form([field("Name", { name: "name", required: true, maxlength: 100 }),
       field("Id", { name: "id", required: true, maxlength: 100, spellcheck: "false", autocapitalize: "off" }, null, "Clients use it. It cannot be changed.")],
     "Create tenant", async ({ id, name }) => {
       await post("accounts/tenants", { id, name });
       location.hash = `#/${path("tenants", id)}`;
-    }, { class: "filter" }), added)].filter(Boolean);
+    }, { class: "filter" }))];
 }
 
-function members(at, address, own, all, users) {
+const userOptions = (users) => users.map(({ id, name, email }) => [id, `${name}, ${email ?? id}`]);
+
+/* A dialog, so that a table shows only roles that the service has accepted, and no key changes one by accident. */
+const roleButton = (user, options, change) => button("Change role…", () => dialog(`Role of ${user.name}`,
+  field("Role", { name: "role", value: user.role }, options), "Change role", change));
+
+/* What a removal does not take from a member. */
+const remainingAccess = (member, webhooks) => [
+  h("p", null, "The user keeps the account, but loses all documents of this tenant, also those that are open. Their invitations end."),
+  h("p", null, "These stay as they are, and the user may know them:"),
+  h("ul", { class: "remaining" },
+    h("li", null, `The tenant's two keys, which open all its documents. ${member.role === "owner" ? "As an owner, this user can read them" : "Owners can read them"}. To end that, replace the older key twice.`),
+    webhooks.map(({ url }) => h("li", null, "The webhook ", h("code", null, url), ", and its secret.")))];
+
+function memberSection(address, own, members, users, webhooks) {
   const manages = (role) => own === "owner" || (own === "admin" && (role === "viewer" || role === "member"));
-  const options = ROLES.filter(manages);
-  const problem = h("p", { class: "error", role: "alert" });
-  const act = async (action) => {
-    problem.textContent = "";
-    try {
-      await action();
-      await at.reload();
-    } catch (error) {
-      problem.textContent = error.message;
-    }
-  };
-  const candidates = (users ?? []).filter(({ id }) => !all.some((member) => member.id === id));
-  return h("section", null, h("h2", null, "Members"),
+  const ids = new Set(members.map(({ id }) => id));
+  const candidates = users.filter(({ id }) => !ids.has(id));
+  const ofMember = ({ id }) => `${address}/${path("members", id)}`;
+  return section("Members",
     table("Members", [
-      { title: "User", cell: ({ name }) => name },
-      { title: "Role", cell: ({ id, name, role }) => (manages(role) ? h("select", {
-        "aria-label": `Role of ${name}`, onchange: (event) => act(() => request("PATCH", `${address}/${path("members", id)}`, { role: event.target.value })),
-      }, roleOptions(options).map(([value, text]) => h("option", { value, selected: value === role }, text))) : role) },
-      { title: "", plain: true, cell: ({ id, name, role }) => manages(role) && h("button", {
-        type: "button", onclick: () => confirmed(`Remove ${name}?`, "The user keeps the account, but loses all documents of this tenant, also those that are open.", null, "Remove member",
-          () => act(() => request("DELETE", `${address}/${path("members", id)}`))),
-      }, "Remove") },
-    ], all, "The tenant has no members yet."), problem,
-    candidates.length > 0 && form([field("Add a user", { name: "user" }, candidates.map(({ id, name, email }) => [id, email ? `${name}, ${email}` : name])),
-      field("Role", { name: "role", value: "member" }, roleOptions(ROLES))], "Add member", async (values) => {
-      await post(`${address}/members`, values);
-      await at.reload();
-    }, { class: "filter" }));
-}
-
-function invitations(at, address, own, all) {
-  const created = h("div", { "aria-live": "polite" });
-  const roles = own === "owner" ? ROLES : ROLES.slice(0, 2);
-  return h("section", null, h("h2", null, "Invitations"),
-    h("p", { class: "lead" }, "An invitation is a link with which one person joins, with or without an account. It is valid for 7 days."),
-    all.length > 0 && table("Open invitations", [
+      { title: "User", cell: person },
       { title: "Role", cell: ({ role }) => role },
-      { title: "To", cell: ({ document }) => (document === undefined ? "all documents" : h("code", null, document)) },
-      { title: "Valid until", cell: ({ expires }) => date(expires) },
-      { title: "", plain: true, cell: ({ id }) => h("button", {
-        type: "button", onclick: async () => {
-          await request("DELETE", `${address}/${path("invitations", id)}`).catch(at.report);
-          await at.reload();
-        },
-      }, "Withdraw") },
-    ], all), form([field("Role", { name: "role", value: "member" }, roleOptions(roles))], "Invite", async (values) => {
-      const { invitation } = await post(`${address}/invitations`, values);
-      created.replaceChildren(secret("Send this link. It is shown only once.", new URL(`#invitation=${invitation}`, location.href).href));
-    }, { class: "filter" }), created);
+      { title: "", plain: true, cell: (member) => manages(member.role) && h("div", { class: "buttons" },
+        roleButton(member, roleOptions(ROLES.filter(manages)), (values) => request("PATCH", ofMember(member), values)),
+        button("Remove…", () => confirmed(`Remove ${member.name}?`, remainingAccess(member, webhooks), null, "Remove member", () => request("DELETE", ofMember(member))))) },
+    ], members, "The tenant has no members yet."),
+    candidates.length > 0 && form([field("Add a user", { name: "user" }, userOptions(candidates)),
+      field("Role", { name: "role", value: "member" }, roleOptions(ROLES))], "Add member", (values) => post(`${address}/members`, values), { class: "filter" }));
 }
 
-function keys(address, id) {
-  const shown = h("div", { class: "keys", "aria-live": "polite" });
-  const draw = ({ keys: [newer, older] }) => shown.replaceChildren(secret("Newer key", newer), secret("Older key", older),
-    h("p", { class: "actions" }, h("button", {
-      type: "button", onclick: () => confirmed("Replace the older key?",
-        "A new key is added and the older one is removed. Tokens that were signed with the older key are rejected. Clients with the other key are not affected.", null, "Replace key",
-        async () => draw(await post(`${address}/keys`))),
-    }, "Replace the older key…")));
-  return h("section", null, h("h2", null, "Keys"),
-    h("p", { class: "lead" }, `Servers that sign tokens themselves need a key of '${id}'. Everyone who has one can read and change all documents.`),
-    shown, h("p", { class: "actions" }, h("button", {
-      type: "button", onclick: async (event) => {
-        draw(await get(`${address}/keys`));
-        event.target.parentNode.remove();
-      },
-    }, "Show keys")));
+const guestSection = (tenant, { guests, complete }) => guests.length > 0 && section("Guests",
+  h("p", { class: "lead" }, "These users have a role in single documents."),
+  table("Guests", [
+    { title: "User", cell: person },
+    { title: "Document", cell: ({ document }) => h("a", { href: documentAddress(tenant, document, "access") }, document) },
+    { title: "Role", cell: ({ role }) => role },
+  ], guests, "", ({ id, document }) => path(id, document)),
+  !complete && h("p", { class: "note" }, `These are the first ${number(guests.length)}.`));
+
+const issuerName = (issuer) => (!issuer ? "not recorded" : issuer.id ? h("span", { title: issuer.id }, issuer.name) : h("i", null, "the administrator key"));
+
+/*
+ * Lists open invitations, and creates others. A new link is shown for as long as it is valid.
+ *
+ * @param address of the tenant
+ * @param document to which they are, or undefined for the tenant
+ */
+function invitationList(at, address, document, open, roles) {
+  const links = (at.state.links ??= new Map());
+  const owner = document === undefined ? address : `${address}/${path("documents", document)}`;
+  return [open.length > 0 && table("Open invitations", [
+    { title: "Invited as", cell: ({ role }) => role },
+    { title: "To", cell: (invitation) => (invitation.document === undefined ? "all documents" : h("code", null, invitation.document)) },
+    { title: "Issued by", cell: ({ issuer }) => issuerName(issuer) },
+    { title: "Valid until", cell: ({ expires }) => date(expires) },
+    { title: "", plain: true, cell: ({ id }) => actionButton("Withdraw", () => request("DELETE", `${owner}/${path("invitations", id)}`)) },
+  ], open),
+  form([field("Invite as", { name: "role", value: "member" }, roles)], "Invite", async ({ role }) => {
+    const { id, invitation } = await post(`${address}/invitations`, { role, document });
+    links.set(id, new URL(`#invitation=${invitation}`, location.href).href);
+  }, { class: "filter" }),
+  h("div", { "aria-live": "polite" }, open.filter(({ id }) => links.has(id))
+    .map(({ id, role }) => secret(`Send this link to the new ${role}. It is shown only on this visit.`, links.get(id))))];
 }
+
+async function keySection(at, address, id) {
+  const { state } = at;
+  const { keys } = state.showsKeys ? await get(`${address}/keys`, at.signal) : {};
+  return section("Keys",
+    h("p", { class: "lead" }, `Servers that sign tokens themselves need a key of '${id}'. Everyone who has one can read and change all documents.`),
+    h("div", { class: "keys", "aria-live": "polite" }, keys && [secret("Newer key", keys[0]), secret("Older key", keys[1])]),
+    h("div", { class: "actions" }, keys ? button("Replace the older key…", () => confirmed("Replace the older key?",
+      "A new key is added and the older one is removed. Tokens that were signed with the older key are rejected. Clients with the other key are not affected.", null, "Replace key",
+      () => post(`${address}/keys`))) : actionButton("Show keys", async () => {
+      await get(`${address}/keys`);
+      state.showsKeys = true;
+    })));
+}
+
+const deleteSection = (address, { name }) => section("Delete",
+  h("p", { class: "lead" }, "No client can open the documents of a deleted tenant. They remain stored, and administrators can still read them in this console. To erase them, delete them first. The id remains reserved."),
+  h("p", { class: "actions" }, button("Delete tenant…", () => confirmed("Delete this tenant?", `All members lose their access to '${name}'.`, name, "Delete tenant", async () => {
+    await request("DELETE", address);
+    location.hash = "#/tenants";
+  }))));
+
+const allUsers = async (at) => (at.session.user.administrator ? (await at.recent("users", 10, () => get("accounts/users", at.signal))).users : null);
 
 export async function tenantView(at) {
   const id = at.path[1];
@@ -105,34 +123,30 @@ export async function tenantView(at) {
   const tenant = tenants.find((each) => each.id === id);
   if (!tenant) throw new Error(`There is no tenant '${id}', or you do not manage it`);
   at.title = tenant.name;
-  const head = h("section", null, h("p", { class: "note trail" }, h("a", { href: "#/tenants" }, "Tenants")), h("h1", null, tenant.name));
-  const facts = h("p", { class: "note facts" }, `${id} · ${count(tenant.clients, "client")} connected · `, h("a", { href: `#/${path("documents", id)}` }, "documents"));
-  head.append(facts);
-  get(`console/${path("tenants", id, "usage")}`, at.signal).then(({ documents, bytes }) =>
-    facts.append(` · ${count(documents, "document")}, ${number(bytes / 1e6)} MB`), () => {});
-  if (tenant.configured) {
-    head.append(h("p", { class: "lead" }, "This tenant is set in the configuration of the service, where its keys can be changed. It has no members."),
-      id === "tinylicious" ? h("p", { class: "error" }, "This is the tenant for development. Everyone knows its key, unless you have set another one.") : "");
-    return [head];
-  }
   const address = `accounts/${path("tenants", id)}`;
-  const { administrator } = at.session.user;
-  const [{ role }, { members: all }, { invitations: open }, known] = await Promise.all([get(address, at.signal),
-    get(`${address}/members`, at.signal), get(`${address}/invitations`, at.signal), administrator ? get("accounts/users", at.signal) : null]);
-  const sections = [head, members(at, address, role, all, known?.users), invitations(at, address, role, open)];
-  if (role === "owner") {
-    sections.push(keys(address, id));
+  // Adding up a large tenant takes long, so the page does not wait for it.
+  const usage = await at.recent("usage", 60, () => {
+    const later = { ...at.state.usage };
+    get(`console/${path("tenants", id, "usage")}`).then((result) => Object.assign(later, result), () => {});
+    return later;
+  });
+  at.state.usage = usage;
+  const { webhooks } = await get(`${address}/webhooks`, at.signal);
+  const head = (...content) => h("section", null, h("p", { class: "note trail" }, h("a", { href: "#/tenants" }, "Tenants")), h("h1", null, tenant.name),
+    h("p", { class: "note facts" }, `${id} · ${count(tenant.clients, "client")} connected · `, h("a", { href: `#/${path("documents", id)}` }, "documents"),
+      usage.documents !== undefined && ` · ${count(usage.documents, "document")}, ${number(usage.bytes / 1e6)} MB`), content);
+  if (tenant.configured) {
+    return [head(h("p", { class: "lead" }, "This tenant is set in the configuration of the service, where its keys can be changed. It has no members."),
+      id === "tinylicious" && h("p", { class: "error" }, "This is the tenant for development. Everyone knows its key, unless you have set another one.")),
+    await webhookSection(at, address, webhooks)];
   }
-  sections.push(await webhooks(at, address));
-  if (role === "owner") {
-    sections.push(h("section", null, h("h2", null, "Delete"),
-      h("p", { class: "lead" }, "Nobody can open the documents of a deleted tenant. They remain stored, and the id remains reserved."),
-      h("p", { class: "actions" }, h("button", {
-        type: "button", onclick: () => confirmed("Delete this tenant?", `All members lose their access to '${tenant.name}'.`, id, "Delete tenant",
-          () => at.remove(address, "#/tenants")),
-      }, "Delete tenant…"))));
-  }
-  return sections;
+  const [{ role }, { members }, guests, { invitations }, users] = await Promise.all([
+    ...["", "/members", "/guests", "/invitations"].map((part) => get(address + part, at.signal)), allUsers(at)]);
+  return [head(), memberSection(address, role, members, users ?? [], webhooks), guestSection(id, guests),
+    section("Invitations",
+      h("p", { class: "lead" }, "An invitation is a link with which one person joins, with or without an account. It is valid for 7 days, unless its issuer loses the right to invite."),
+      invitationList(at, address, undefined, invitations, roleOptions(role === "owner" ? ROLES : ROLES.slice(0, 2)))),
+    role === "owner" && await keySection(at, address, id), await webhookSection(at, address, webhooks), role === "owner" && deleteSection(address, tenant)];
 }
 
 const DOCUMENT_ROLES = [["viewer", "viewer: reads it"], ["member", "member: edits it"]];
@@ -140,64 +154,30 @@ const DOCUMENT_ROLES = [["viewer", "viewer: reads it"], ["member", "member: edit
 /** Shows and changes the access to a document of either kind. */
 export async function accessSection(at, tenant, id) {
   const { tenants } = await get("console/tenants", at.signal);
-  if (tenants.find((each) => each.id === tenant)?.configured !== false) {
-    return h("p", { class: "lead" }, "This tenant has no members. The server that signs its tokens decides who has access.");
+  const { configured } = tenants.find((each) => each.id === tenant) ?? {};
+  if (configured !== false) {
+    return h("p", { class: "lead" }, configured ? "This tenant has no members. The server that signs its tokens decides who has access."
+      : "This tenant was deleted, or is no longer in the configuration. No client can open its documents.");
   }
   const ofTenant = `accounts/${path("tenants", tenant)}`;
   const address = `${ofTenant}/${path("documents", id)}`;
-  const [{ members: everywhere }, known] = await Promise.all([get(`${ofTenant}/members`, at.signal),
-    at.session.user.administrator ? get("accounts/users", at.signal) : null]);
-  const lists = h("div");
-  const problem = h("p", { class: "error", role: "alert" });
-  const created = h("div", { "aria-live": "polite" });
+  const [{ members: everywhere }, { members: own, invitations, creator }, users] = await Promise.all([
+    get(`${ofTenant}/members`, at.signal), get(`${address}/members`, at.signal), allUsers(at)]);
   const member = (user) => `${address}/${path("members", user)}`;
-
-  async function act(action) {
-    problem.textContent = "";
-    try {
-      await action();
-      await draw();
-    } catch (error) {
-      problem.textContent = error.message;
-    }
-  }
-
-  async function draw() {
-    const { members: own, invitations: open, creator } = await get(`${address}/members`, at.signal);
-    lists.replaceChildren(h("div", null,
-      h("p", { class: "lead" }, "The tenant has ", h("a", { href: `#/${path("tenants", tenant)}` }, count(everywhere.length, "member")),
-        ", whose roles apply to all its documents. The users below have a role in this one.", creator && ` ${creator.name} created it.`),
-      table("Members of the document", [
-        { title: "User", cell: ({ name }) => name },
-        { title: "Role", cell: (user) => h("select", {
-          "aria-label": `Role of ${user.name}`, onchange: (event) => act(() => request("PUT", member(user.id), { role: event.target.value })),
-        }, DOCUMENT_ROLES.map(([value, text]) => h("option", { value, selected: value === user.role }, text))) },
-        { title: "", plain: true, cell: (user) => h("button", {
-          type: "button", onclick: () => confirmed(`Remove ${user.name}?`, "The user loses this document at once, unless they are a member of the tenant.", null,
-            "Remove member", () => act(() => request("DELETE", member(user.id)))),
-        }, "Remove") },
-      ], own, "It is not shared with anyone else."),
-      open.length > 0 && table("Open invitations", [
-        { title: "Invited as", cell: ({ role }) => role },
-        { title: "Valid until", cell: ({ expires }) => date(expires) },
-        { title: "", plain: true, cell: (invitation) => h("button", {
-          type: "button", onclick: () => act(() => request("DELETE", `${address}/${path("invitations", invitation.id)}`)),
-        }, "Withdraw") },
-      ], open)));
-  }
-
-  await draw();
   // Only administrators see all users; the others add those of the tenant, or invite.
-  const candidates = known?.users ?? everywhere;
-  return h("div", null, lists, problem,
-    candidates.length > 0 && form([field("Add a user", { name: "user" }, candidates.map((user) => [user.id, user.email ? `${user.name}, ${user.email}` : user.name])),
-      field("Role", { name: "role", value: "member" }, DOCUMENT_ROLES)], "Share", async ({ user, role }) => {
-      await request("PUT", member(user), { role });
-      await draw();
-    }, { class: "filter" }),
-    form([field("Invite as", { name: "role", value: "member" }, DOCUMENT_ROLES)], "Invite", async ({ role }) => {
-      const { invitation } = await post(`${ofTenant}/invitations`, { role, document: id });
-      created.replaceChildren(secret("Send this link. It is shown only once.", new URL(`#invitation=${invitation}`, location.href).href));
-      await draw();
-    }, { class: "filter" }), created);
+  const candidates = users ?? everywhere;
+  return h("div", null,
+    h("p", { class: "lead" }, "The tenant has ", h("a", { href: `#/${path("tenants", tenant)}` }, count(everywhere.length, "member")),
+      ", whose roles apply to all its documents. The users below have a role in this one.", creator && ` ${creator.name} created it.`),
+    table("Members of the document", [
+      { title: "User", cell: person },
+      { title: "Role", cell: ({ role }) => role },
+      { title: "", plain: true, cell: (user) => h("div", { class: "buttons" },
+        roleButton(user, DOCUMENT_ROLES, (values) => request("PUT", member(user.id), values)),
+        button("Remove…", () => confirmed(`Remove ${user.name}?`, "The user loses this document at once, unless they are a member of the tenant.", null,
+          "Remove member", () => request("DELETE", member(user.id))))) },
+    ], own, "It is not shared with anyone else."),
+    candidates.length > 0 && form([field("Add a user", { name: "user" }, userOptions(candidates)), field("Role", { name: "role", value: "member" }, DOCUMENT_ROLES)],
+      "Share", ({ user, role }) => request("PUT", member(user), { role }), { class: "filter" }),
+    invitationList(at, ofTenant, id, invitations, DOCUMENT_ROLES));
 }

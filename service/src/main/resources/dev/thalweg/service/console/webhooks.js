@@ -1,63 +1,89 @@
 /* The webhooks of a tenant: URLs that receive events about its documents. */
-import { get, path, poll, post, request } from "./api.js";
-import { confirmed, date, field, form, h, secret, table } from "./dom.js";
+import { pages, path, post, request } from "./api.js";
+import { actionButton, button, checkbox, confirmed, date, dateAndSeconds, dialog, field, form, h, number, secret, section, table } from "./dom.js";
 
-const state = ({ enabled, reason, failingSince }) => (!enabled ? `off: ${reason}` : failingSince ? ["failing since ", date(failingSince)] : "on");
+const EVENTS = ["document.created", "document.edited", "document.idle", "document.summarized"];
 
-/** Returns the section of a tenant's page. */
-export async function webhooks(at, tenant) {
-  const address = `${tenant}/webhooks`;
-  const list = h("div");
-  const created = h("div", { "aria-live": "polite" });
-  const deliveries = h("div", { "aria-live": "polite" });
+const condition = ({ enabled, reason, failingSince }) => (!enabled ? h("span", { class: "error" }, `off: ${reason}`)
+  : failingSince ? h("span", { class: "error" }, "failing since ", date(failingSince)) : "on");
 
-  let watching = new AbortController();
-  at.signal.addEventListener("abort", () => watching.abort());
+const change = (address, webhook) => dialog("Change this webhook", [
+  field("URL", { name: "url", type: "url", required: true, value: webhook.url }),
+  h("fieldset", null, h("legend", null, "Events"), EVENTS.map((event) => checkbox(event, event, webhook.events.includes(event)))),
+  h("fieldset", null, h("legend", null, "Details"), checkbox("Also for local-first documents", "localFirst", webhook.localFirst),
+    checkbox("With the users who have edited", "users", webhook.users)),
+], "Change webhook", (values) => request("PATCH", address, {
+  // An unchanged address is not checked again, so that its host need not be reachable now.
+  url: values.url === webhook.url ? undefined : values.url,
+  events: EVENTS.filter((event) => event in values),
+  localFirst: "localFirst" in values,
+  users: "users" in values,
+}));
 
-  function showDeliveries({ id, url }) {
-    watching.abort();
-    watching = new AbortController();
-    let last = "";
-    return poll(watching.signal, 1500, async () => {
-      const { deliveries: all } = await get(`${address}/${path(id)}/deliveries`, watching.signal);
-      if (last === (last = JSON.stringify(all))) return;
-      deliveries.replaceChildren(h("h3", null, `Latest deliveries to ${url}`), table("Deliveries", [
-        { title: "Event", cell: ({ type }) => type },
-        { title: "Time", cell: ({ created: then }) => date(then) },
-        { title: "State", cell: ({ state: now }) => now },
-        { title: "Response", cell: ({ status, error }) => [status, error].filter(Boolean).join(", ") || "–" },
-      ], all, "Nothing was sent yet."));
-    }, at.report);
-  }
+async function deliveryList(at, address, webhook) {
+  const { state } = at;
+  const { failed, pages: wanted } = state.deliveries;
+  const { rows, more } = await pages(`${address}/deliveries`, { failed }, "deliveries", wanted, at.signal);
+  const show = (changed) => {
+    Object.assign(state.deliveries, changed);
+    at.refresh();
+  };
+  return h("div", { key: webhook.id, class: "deliveries" }, h("h3", null, `Deliveries to ${webhook.url}`),
+    h("form", { class: "filter", oninput: (event) => show({ failed: event.target.checked, pages: 1 }) }, checkbox("Only those whose last attempt failed", "failed", failed)),
+    table("Deliveries", [
+      { title: "Event", cell: ({ type }) => type },
+      { title: "Document", cell: ({ payload }) => JSON.parse(payload).data.document ?? "–" },
+      { title: "Time", cell: ({ created }) => dateAndSeconds(created) },
+      { title: "State", cell: (delivery) => delivery.state },
+      { title: "Attempts", cell: ({ attempts }) => number(attempts) },
+      { title: "Next attempt", cell: ({ nextAttempt }) => (nextAttempt ? dateAndSeconds(nextAttempt) : "–") },
+      { title: "Response", cell: ({ status, error }) => error ?? status ?? "–" },
+      { title: "", plain: true, cell: ({ id }) => actionButton("Send again", () => post(`${address}/${path("deliveries", id)}`)) },
+    ], rows, failed ? "No delivery has failed." : "Nothing was sent in the last 7 days."),
+    more && h("p", { class: "actions" }, button("Show more", () => show({ pages: wanted + 1 }))));
+}
 
-  async function draw() {
-    const { webhooks: all } = await get(address, at.signal);
-    list.replaceChildren(table("Webhooks", [
+/**
+ * Returns the section of a tenant's page.
+ *
+ * @param tenant the address of its routes
+ */
+export async function webhookSection(at, tenant, webhooks) {
+  const { state } = at;
+  const addressOf = ({ id }) => `${tenant}/${path("webhooks", id)}`;
+  const select = ({ id }) => {
+    state.deliveries = { id, failed: false, pages: 1 };
+  };
+
+  const actions = (webhook) => h("div", { class: "buttons" },
+    webhook.enabled && actionButton("Send a test", async () => {
+      await post(`${addressOf(webhook)}/test`);
+      if (state.deliveries?.id !== webhook.id) select(webhook);
+    }),
+    button("Deliveries", () => {
+      if (state.deliveries?.id !== webhook.id) select(webhook);
+      at.refresh();
+    }),
+    actionButton(webhook.enabled ? "Switch off" : "Switch on", () => request("PATCH", addressOf(webhook), { enabled: !webhook.enabled })),
+    button("Change…", () => change(addressOf(webhook), webhook)),
+    button("Replace secret…", () => confirmed("Replace the secret?", "Events are signed with the new secret, and for one more day also with the old one.", null, "Replace secret", async () => {
+      state.secret = { id: webhook.id, ...await post(`${addressOf(webhook)}/secret`) };
+    })),
+    button("Delete…", () => confirmed("Delete this webhook?", `${webhook.url} receives no more events.`, null, "Delete webhook", () => request("DELETE", addressOf(webhook)))));
+
+  const [selected, signed] = [state.deliveries, state.secret].map((chosen) => webhooks.find(({ id }) => id === chosen?.id));
+  return section("Webhooks",
+    h("p", { class: "lead" }, "Your servers can receive an event when a document is created, edited, idle or summarized."),
+    h("div", { class: "webhooks" }, table("Webhooks", [
       { title: "URL", cell: ({ url }) => url },
-      { title: "Events", cell: ({ events }) => events.join(", ") },
-      { title: "State", cell: state },
-      { title: "", plain: true, cell: (webhook) => h("span", { class: "buttons" },
-        h("button", { type: "button", onclick: async () => {
-          await post(`${address}/${path(webhook.id, "test")}`).catch(at.report);
-          await showDeliveries(webhook);
-        } }, "Send a test"),
-        h("button", { type: "button", onclick: () => showDeliveries(webhook) }, "Deliveries"),
-        h("button", { type: "button", onclick: () => confirmed("Delete this webhook?", `${webhook.url} receives no more events.`, null, "Delete webhook", async () => {
-          // First, because a request for the deliveries of a deleted webhook would fail.
-          watching.abort();
-          deliveries.replaceChildren();
-          await request("DELETE", `${address}/${path(webhook.id)}`);
-          await draw();
-        }) }, "Delete…")) },
-    ], all, "No server receives events."));
-  }
-  await draw();
-  return h("section", null, h("h2", null, "Webhooks"),
-    h("p", { class: "lead" }, "Your servers can receive an event when a document is created, edited, idle or summarized."), list,
+      { title: "Events", cell: ({ events }) => events.map((event) => event.replace("document.", "")).join(", ") },
+      { title: "State", cell: condition },
+      { title: "", plain: true, cell: actions },
+    ], webhooks, "No server receives events.")),
+    h("div", { "aria-live": "polite" }, signed && secret(`This secret signs the events for ${signed.url}. It is shown only on this visit.`, state.secret.secret)),
     form([field("URL", { name: "url", type: "url", required: true, placeholder: "https://" })], "Add webhook", async ({ url }, shown) => {
-      const webhook = await post(address, { url });
-      created.replaceChildren(secret("This secret signs the events. It is shown only once.", webhook.secret));
+      state.secret = await post(`${tenant}/webhooks`, { url });
       shown.reset();
-      await draw();
-    }, { class: "filter" }), created, deliveries);
+    }, { class: "filter" }),
+    selected && await deliveryList(at, addressOf(selected), selected));
 }
