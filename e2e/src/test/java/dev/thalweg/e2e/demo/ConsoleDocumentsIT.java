@@ -19,7 +19,6 @@ import dev.thalweg.schema.DocumentType;
 import dev.thalweg.schema.TypedTree;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -84,7 +83,7 @@ class ConsoleDocumentsIT extends ConsoleFixture {
             assertThat(row(page, "Differences", "formatting").locator("ins")).containsText("bold");
             edit(book, text -> text.insertText(325_000, "The end"));
             compareWithCurrentState(page);
-            assertThat(page.locator("ins")).hasText(Pattern.compile("^\\[324,920 characters].* flow The end$"));
+            assertThat(page.locator("ins")).hasText("The end");
             screenshot(page, "comparison");
         }
     }

@@ -108,17 +108,17 @@ function objectChanges(from, to) {
   return old === now ? [] : [{ name, path: [from && to ? "formatting or structure" : "empty"], old, now }];
 }
 
-/* Returns the texts of two values. Of long ones, only the part that differs remains. */
+/* Shows two values as removed and inserted. Of long ones, only the part that differs is marked, with some text around it. */
 function excerpts(old, now) {
   const quoted = old !== undefined && now !== undefined && typeof old !== typeof now;
   const texts = [old, now].map((value) => (value === undefined ? "" : quoted ? JSON.stringify(value) : textOf(value)));
-  if (texts.every((text) => text.length <= 4 * CONTEXT)) return texts;
-  const [start, end] = commonEnds(...texts).map((common) => Math.max(0, common - CONTEXT));
-  const omitted = (length) => (length > 0 ? `[${number(length)} characters]` : "");
-  return texts.map((text) => {
+  const [start, end] = texts.some((text) => text.length > 2 * CONTEXT) ? commonEnds(...texts) : [0, 0];
+  return texts.map((text, index) => {
     const part = text.slice(start, text.length - end);
     const cut = part.length - MAX_CHANGE;
-    return omitted(start) + (cut > 0 ? part.slice(0, MAX_CHANGE / 2) + omitted(cut) + part.slice(-MAX_CHANGE / 2) : part) + omitted(end);
+    return [start > CONTEXT && "…", text.slice(Math.max(0, start - CONTEXT), start),
+      part !== "" && h(index === 0 ? "del" : "ins", null, cut > 0 ? `${part.slice(0, MAX_CHANGE / 2)} [${number(cut)} more characters] ${part.slice(-MAX_CHANGE / 2)}` : part),
+      text.slice(text.length - end, text.length - end + CONTEXT), end > CONTEXT && "…"];
   });
 }
 
@@ -126,8 +126,8 @@ function changeRow({ name, path, old, now }) {
   const [before, after] = excerpts(old, now);
   return h("tr", { "data-change": old === undefined ? "added" : now === undefined ? "removed" : "changed" },
     h("th", { scope: "row" }, name, path.length > 0 && h("code", null, label(path))),
-    h("td", { "data-label": "Before" }, old === undefined ? h("span", { class: "note" }, "–") : h("del", null, before)),
-    h("td", { "data-label": "After" }, now === undefined ? h("span", { class: "note" }, "removed") : h("ins", null, after)));
+    h("td", { "data-label": "Before" }, old === undefined ? h("span", { class: "note" }, "–") : before),
+    h("td", { "data-label": "After" }, now === undefined ? h("span", { class: "note" }, "removed") : after));
 }
 
 /** Returns a table of the values that differ between two states. */

@@ -148,8 +148,8 @@ async function submit(event, action) {
   const [button, error, done] = [".submit", ":scope > .error", ":scope > .done"].map((part) => shown.querySelector(part));
   if (button.ariaDisabled) return;
   button.ariaDisabled = "true";
-  error.textContent = "";
-  done.textContent = "";
+  // The outcomes of earlier actions may no longer be true.
+  for (const outcome of document.querySelectorAll("form > :is(.error, .done)")) outcome.textContent = "";
   try {
     const message = await runner.run(() => action(Object.fromEntries(new FormData(shown)), shown));
     if (typeof message === "string") done.textContent = message;

@@ -39,7 +39,7 @@ const remainingAccess = (member, webhooks) => [
   h("p", null, "The user keeps the account, but loses all documents of this tenant, also those that are open. Their invitations end."),
   h("p", null, "These stay as they are, and the user may know them:"),
   h("ul", { class: "remaining" },
-    h("li", null, `The tenant's two keys, which open all its documents. ${member.role === "owner" ? "As an owner, this user can read them" : "Owners can read them"}. To end that, replace the older key twice.`),
+    h("li", null, `The tenant's two keys, which open all its documents. ${member.role === "owner" ? "As an owner, this user can read them" : "Owners can read them"}. To make both useless, replace the older key twice.`),
     webhooks.map(({ url }) => h("li", null, "The webhook ", h("code", null, url), ", and its secret.")))];
 
 function memberSection(address, own, members, users, webhooks) {
@@ -125,7 +125,7 @@ export async function tenantView(at) {
   at.title = tenant.name;
   const address = `accounts/${path("tenants", id)}`;
   // Adding up a large tenant takes long, so the page does not wait for it.
-  const usage = await at.recent("usage", 60, () => {
+  const usage = await at.recent("usage", 15, () => {
     const later = { ...at.state.usage };
     get(`console/${path("tenants", id, "usage")}`).then((result) => Object.assign(later, result), () => {});
     return later;

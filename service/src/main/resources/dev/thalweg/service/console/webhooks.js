@@ -52,17 +52,18 @@ export async function webhookSection(at, tenant, webhooks) {
   const { state } = at;
   const addressOf = ({ id }) => `${tenant}/${path("webhooks", id)}`;
   const select = ({ id }) => {
-    state.deliveries = { id, failed: false, pages: 1 };
+    if (state.deliveries?.id !== id) state.deliveries = { id, failed: false, pages: 1 };
   };
 
   const actions = (webhook) => h("div", { class: "buttons" },
     webhook.enabled && actionButton("Send a test", async () => {
       await post(`${addressOf(webhook)}/test`);
-      if (state.deliveries?.id !== webhook.id) select(webhook);
+      select(webhook);
     }),
-    button("Deliveries", () => {
-      if (state.deliveries?.id !== webhook.id) select(webhook);
-      at.refresh();
+    button("Deliveries", async () => {
+      select(webhook);
+      await at.refresh();
+      document.querySelector(".deliveries h3")?.scrollIntoView({ block: "center" });
     }),
     actionButton(webhook.enabled ? "Switch off" : "Switch on", () => request("PATCH", addressOf(webhook), { enabled: !webhook.enabled })),
     button("Change…", () => change(addressOf(webhook), webhook)),
