@@ -92,7 +92,7 @@ public interface Change {
     /**
      * Returns what was replaced, removed or formatted, or null if there was nothing.
      *
-     * @throws IllegalStateException if it is first called after the rule has returned
+     * @throws IllegalStateException if it is first called after the rule has returned, except for a string
      */
     @Nullable
     JsonValue before();
@@ -100,7 +100,7 @@ public interface Change {
     /**
      * Returns what was set, inserted or formatted, or null if there is nothing.
      *
-     * @throws IllegalStateException if it is first called after the rule has returned
+     * @throws IllegalStateException if it is first called after the rule has returned, except for a string
      */
     @Nullable
     JsonValue after();

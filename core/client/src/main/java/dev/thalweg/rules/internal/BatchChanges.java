@@ -4,6 +4,7 @@ import dev.thalweg.dds.Handle;
 import dev.thalweg.dds.SharedObject;
 import dev.thalweg.dds.internal.ChangeSink;
 import dev.thalweg.dds.sequence.internal.Sequence;
+import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.dds.tree.internal.EditedTree;
 import dev.thalweg.json.JsonObject;
 import dev.thalweg.json.JsonValue;
@@ -258,7 +259,10 @@ public final class BatchChanges {
         }
 
         private ChangeSink.Value compute(ChangeSink.Value value) {
-            requireCurrent(this);
+            // The changes of a string have their values, which a link reads after the rules.
+            if (!(structure.object instanceof SharedString)) {
+                requireCurrent(this);
+            }
             return ChangeSink.Value.of(hidesCellKey ? withoutCellKey(value.get()) : value.get());
         }
 

@@ -94,6 +94,9 @@ final class EditWriter {
         });
         Container container = batch.replica().container();
         boolean schemaConflicts = !tree.conflicts(container).isEmpty();
+        if (!texts.isEmpty()) {
+            polls.beforeTextEdit(submission.document(), container, all);
+        }
         Row after = tree.read(container, isRefresh ? null : shown.rows, texts);
         if (isRefresh && wouldRevert(container, new Shown(after, schemaConflicts), author)) {
             return new Decision.Reject(Refresher.OTHER_RECORD);

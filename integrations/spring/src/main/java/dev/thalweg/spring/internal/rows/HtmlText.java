@@ -1,7 +1,9 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonValue;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reason;
 import dev.thalweg.richtext.RichTextFormat;
 import dev.thalweg.richtext.internal.HtmlLosses;
 import dev.thalweg.richtext.internal.markup.Boundaries;
@@ -12,6 +14,7 @@ import dev.thalweg.richtext.internal.markup.EditHistory;
 import dev.thalweg.richtext.internal.markup.JsoupVersion;
 import dev.thalweg.richtext.internal.markup.KeptMarkup;
 import java.util.List;
+import java.util.SortedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -38,10 +41,15 @@ public final class HtmlText implements TextFormat {
 
     private record Keeping(KeptMarkup markup, Boundaries boundaries, EditHistory history) implements Writer {
         @Override
-        public @Nullable Written write(String value, String before, String after, String user, boolean restores) {
+        public @Nullable Written write(String value, Edit edit) {
+            String before = edit.before();
+            String after = edit.after();
             boolean standard = value.equals(before);
             KeptMarkup.Revised revised = markup.restore(value, before, after, boundaries, history,
-                    restores ? null : user);
+                    edit.restores() ? null : edit.user());
+            if (revised == null && !standard && edit.equalAfter() > 0) {
+                revised = markup.delete(value, before, after, history, edit.equalAfter());
+            }
             // An empty last paragraph may be one that the editor has added by itself.
             if (revised == null && (!standard || after.endsWith(EMPTY_END) && !before.endsWith(EMPTY_END))) {
                 revised = markup.apply(value, before, after, boundaries, history);
@@ -53,20 +61,24 @@ public final class HtmlText implements TextFormat {
                 return null;
             }
             EditHistory longer = standard && history.isEmpty() ? history
-                    : history.with(user, value, revised.column(), before, after);
+                    : history.with(edit.user(), value, revised.column(), before, after);
             BrokenTag broken = revised.brokenTag();
             return new Written(revised.column(), new Keeping(markup, revised.boundaries(), longer),
-                    broken == null ? null : damageTo(broken));
+                    broken == null ? null : name -> rejection(name, broken));
         }
 
-        private static String damageTo(BrokenTag broken) {
-            String tag = "the template tag " + SafeLog.shorten(broken.source(), MAX_TAG_LENGTH);
-            return switch (broken.damage()) {
+        private static Rejected rejection(String name, BrokenTag broken) {
+            String source = SafeLog.shorten(broken.source(), MAX_TAG_LENGTH);
+            String tag = "the template tag " + source;
+            String sentence = "This change cannot be saved, because " + switch (broken.damage()) {
                 case DISPLACED -> "it would also change or move " + tag;
                 case ESCAPED -> tag + " would no longer work at its new place. If you have cut it, Undo puts it back";
                 case UNPAIRED -> "it would leave " + tag + " without the tag that begins its section."
                         + " Keep that tag in its place, or delete the whole section at once";
             };
+            return broken.damage() == BrokenTag.Damage.DISPLACED
+                    ? new Rejected(name, Rejected.INVALID, Reason.of(sentence, "linkTemplateTag", source))
+                    : new Rejected(name, Rejected.INVALID, sentence);
         }
 
         @Override
@@ -77,6 +89,21 @@ public final class HtmlText implements TextFormat {
         @Override
         public Writer withoutHistory() {
             return new Keeping(markup, boundaries, EditHistory.EMPTY);
+        }
+
+        @Override
+        public boolean hasRemovedMarkup() {
+            return history.hasMarkup();
+        }
+
+        @Override
+        public SortedMap<Integer, JsonValue> storedHistory() {
+            return history.toStored();
+        }
+
+        @Override
+        public Writer withStoredHistory(SortedMap<Integer, JsonValue> stored) {
+            return new Keeping(markup, boundaries, EditHistory.read(stored));
         }
     }
 

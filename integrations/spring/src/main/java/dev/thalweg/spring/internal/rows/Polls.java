@@ -1,15 +1,20 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.container.Container;
 import dev.thalweg.jvm.ServiceException;
+import dev.thalweg.rules.Change;
 import dev.thalweg.server.ServerException;
 import dev.thalweg.server.storage.DocumentKey;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Compares the open documents of one link with their rows, and refreshes those that differ. Thread-safe. */
@@ -23,6 +28,7 @@ final class Polls {
     private final Comparison comparison;
     private final Problems problems;
     private final LinkThreads threads;
+    private final MarkupHistories histories;
     private final Set<String> busyTenants = ConcurrentHashMap.newKeySet();
 
     /** @param open the documents of all links */
@@ -35,6 +41,7 @@ final class Polls {
         this.comparison = comparison;
         this.problems = problems;
         this.threads = threads;
+        histories = new MarkupHistories(tables, refresher);
     }
 
     /** Returns what is known about a document, which is nothing if it has just been unloaded. */
@@ -51,15 +58,36 @@ final class Polls {
         }
     }
 
-    /** Starts a poll for each tenant whose last one has ended. */
+    /** Called before an edit of texts is written. The container has it already. */
+    void beforeTextEdit(DocumentKey document, Container container, List<Change> changes) {
+        OpenForm form = form(document);
+        histories.read(form);
+        form.texts().editing(container, changes);
+    }
+
+    /** Starts a poll for each tenant whose last one has ended, and stores the markup that edits have removed. */
     void start() {
-        open.values().stream()
-                .filter(form -> form.document().documentId().startsWith(prefix) && tables.hasKey(form.document()))
-                .collect(Collectors.groupingBy(form -> form.document().tenantId())).forEach((tenantId, forms) -> {
-                    if (busyTenants.add(tenantId)) {
-                        threads.polls.execute(() -> poll(tenantId, forms));
-                    }
-                });
+        forms().collect(Collectors.groupingBy(form -> form.document().tenantId())).forEach((tenantId, forms) -> {
+            if (busyTenants.add(tenantId)) {
+                threads.polls.execute(() -> poll(tenantId, forms));
+            }
+        });
+        saveMarkup(MarkupHistories.DELAY, threads.refreshes);
+    }
+
+    /** Stores the markup that edits have removed, before the application stops. */
+    void stop() {
+        saveMarkup(Duration.ZERO, Runnable::run);
+    }
+
+    private Stream<OpenForm> forms() {
+        return open.values().stream()
+                .filter(form -> form.document().documentId().startsWith(prefix) && tables.hasKey(form.document()));
+    }
+
+    private void saveMarkup(Duration delay, Executor executor) {
+        forms().filter(form -> form.texts().histories.beginSave(delay)).forEach(
+                form -> executor.execute(() -> histories.save(form, () -> form.equals(open.get(form.document())))));
     }
 
     private void poll(String tenantId, List<OpenForm> forms) {

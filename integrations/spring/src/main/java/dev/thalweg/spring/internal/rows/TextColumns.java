@@ -1,7 +1,10 @@
 package dev.thalweg.spring.internal.rows;
 
+import dev.thalweg.container.Container;
 import dev.thalweg.dds.string.SharedString;
 import dev.thalweg.jvm.internal.SafeLog;
+import dev.thalweg.protocol.internal.Reason;
+import dev.thalweg.rules.Change;
 import dev.thalweg.server.storage.DocumentKey;
 import dev.thalweg.spring.RowLink;
 import java.lang.System.Logger.Level;
@@ -13,6 +16,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * once would remove the space that a user has just typed. So this class remembers pairs of an export and a value, by
  * their hashes. A pair is true whenever both occur, so it does no harm if the commit or the refresh fails. Polls and
  * refreshes run beside the writes, and may still see the pairs before the latest. The writer of a pair has the
- * history that has led to it, so the history ends when the document is unloaded, as it is for an erasure or a deletion.
+ * history that has led to it. MarkupHistories keeps that while the document is not loaded.
  */
 final class TextColumns {
     /** Other code has changed the column of an edited text. The edit is deferred until the document has that change. */
@@ -63,6 +67,9 @@ final class TextColumns {
 
     private final Map<Table.Text, Map<String, Pair>> pairs = new ConcurrentHashMap<>();
     private final Set<String> oversized = ConcurrentHashMap.newKeySet();
+    /* For the edit that is being written, see TextFormat.Edit. */
+    private final Map<String, Integer> equalAfter = new ConcurrentHashMap<>();
+    final MarkupHistories.State histories = new MarkupHistories.State();
     private final DocumentKey document;
 
     TextColumns(DocumentKey document) {
@@ -112,6 +119,23 @@ final class TextColumns {
         return changed;
     }
 
+    /** Notes where the next edit has deleted something, which its exports do not always tell. */
+    void editing(Container container, List<Change> changes) {
+        equalAfter.clear();
+        changes.stream().filter(change -> change.position() >= 0 && change.path().isEmpty())
+                .collect(Collectors.groupingBy(Change::part)).forEach((part, ofPart) -> {
+                    if (container.initialObjects().get(part) instanceof SharedString string) {
+                        equalAfter.put(part, RepeatedBlocks.afterDeletion(string, ofPart));
+                    }
+                });
+    }
+
+    /** Returns the history that has led to an export and a value, or null if these are not known to agree. */
+    MarkupHistories.@Nullable History history(Table.Text text, String export, String value) {
+        Pair pair = known(text, export, value);
+        return pair == null ? null : new MarkupHistories.History(key(export, value), pair.writer.storedHistory());
+    }
+
     /**
      * Returns the value to write for an edited text, or null if the column has it, as for an edit that a client repeats.
      *
@@ -128,29 +152,40 @@ final class TextColumns {
             }
             throw new Outdated();
         } else if (pair.writer.exceededLimit() != null) {
-            throw new Rejected(text.name(), Rejected.READ_ONLY,
-                    "This text cannot be edited here, because " + pair.writer.exceededLimit());
+            throw readOnly(text, pair.writer.exceededLimit());
         } else if (isDamaged(text, pair)) {
-            throw new Rejected(text.name(), Rejected.READ_ONLY,
-                    "This text cannot be edited here, because it would lose "
-                            + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
-                                    .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH))
-                                    .collect(Collectors.joining(", ")));
+            throw readOnly(text, "it would lose " + pair.writer.losses().stream().limit(MAX_NAMED_LOSSES)
+                    .map(loss -> SafeLog.shorten(loss, MAX_LOSS_LENGTH)).collect(Collectors.joining(", ")));
         } else if (text.format().hasAttachments(after)) {
-            throw new Rejected(text.name(), Rejected.INVALID, "This text cannot have attached images");
+            throw new Rejected(text.name(), Rejected.INVALID,
+                    Reason.of("This text cannot have attached images", "linkNoImages"));
         }
-        TextFormat.Written written = pair.writer.write(value, before, after, user, restores);
+        TextFormat.Writer writer = pair.writer;
+        MarkupHistories.History stored = histories.take(text.name());
+        if (stored != null && stored.key().equals(key(before, value))) {
+            writer = writer.withStoredHistory(stored.edits());
+            // The edit may be rejected.
+            note(text, before, value, new Pair(writer, pair.hooked));
+        }
+        TextFormat.Written written = writer.write(value,
+                new TextFormat.Edit(before, after, user, restores, equalAfter.getOrDefault(text.name(), 0)));
         if (written == null && text.simplifies()) {
             return after;
         } else if (written == null) {
-            throw new Rejected(text.name(), Rejected.INVALID,
-                    "This change cannot be saved, because it would also change formatting that this editor does not show");
+            throw new Rejected(text.name(), Rejected.INVALID, Reason.of(
+                    "This change cannot be saved, because it would also change formatting that this editor does not show",
+                    "linkMarkup"));
         } else if (written.damage() != null && !text.simplifies()) {
-            throw new Rejected(text.name(), Rejected.INVALID,
-                    "This change cannot be saved, because " + written.damage());
+            throw written.damage().apply(text.name());
         }
         note(text, after, written.value(), new Pair(written.next(), null));
+        histories.edited(written.next().hasRemovedMarkup());
         return written.value().equals(value) && !value.equals(after) ? null : written.value();
+    }
+
+    private static Rejected readOnly(Table.Text text, String why) {
+        return new Rejected(text.name(), Rejected.READ_ONLY,
+                Reason.of("This text cannot be edited here, because " + why, "linkReadOnly"));
     }
 
     /** Notes what the hooks of a write have made of the texts that it has changed. */

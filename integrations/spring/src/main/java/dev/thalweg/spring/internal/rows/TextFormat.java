@@ -1,7 +1,11 @@
 package dev.thalweg.spring.internal.rows;
 
 import dev.thalweg.dds.string.SharedString;
+import dev.thalweg.json.JsonValue;
 import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** How a column represents a shared string. Pending suggestions are not in the column. */
@@ -21,13 +25,9 @@ public sealed interface TextFormat permits PlainText, HtmlText {
             return null;
         }
 
-        /**
-         * Returns the value after a user's edit between two exports, or null if that needs other changes, too.
-         *
-         * @param restores whether the edit restores a version
-         */
-        default @Nullable Written write(String value, String before, String after, String user, boolean restores) {
-            return new Written(after, EXPORT, null);
+        /** Returns the value after an edit, or null if that needs other changes, too. */
+        default @Nullable Written write(String value, Edit edit) {
+            return new Written(edit.after, EXPORT, null);
         }
 
         /** Returns whether this has earlier values, from which removed content gets its markup again. */
@@ -38,14 +38,36 @@ public sealed interface TextFormat permits PlainText, HtmlText {
         default Writer withoutHistory() {
             return this;
         }
+
+        /** Returns whether its history has markup that the value has lost, and so is worth storing. */
+        default boolean hasRemovedMarkup() {
+            return false;
+        }
+
+        /** Returns the stored form of that history, by the numbers of its edits. */
+        default SortedMap<Integer, JsonValue> storedHistory() {
+            return new TreeMap<>();
+        }
+
+        default Writer withStoredHistory(SortedMap<Integer, JsonValue> stored) {
+            return this;
+        }
     }
+
+    /**
+     * A user's edit between two exports.
+     *
+     * @param restores   whether it restores a version
+     * @param equalAfter if it deletes blocks, how many of the next ones repeat these
+     */
+    record Edit(String before, String after, String user, boolean restores, int equalAfter) {}
 
     /**
      * A new value, and the writer for the edit after it.
      *
-     * @param damage what the value does to a template, in words that follow "because", or null
+     * @param damage returns the rejection for the name of the text if the value damages a template; otherwise null
      */
-    record Written(String value, Writer next, @Nullable String damage) {}
+    record Written(String value, Writer next, @Nullable Function<String, Rejected> damage) {}
 
     /** Returns the value for the column. */
     String export(SharedString text);
