@@ -401,8 +401,8 @@ abstract class JpaLinkTest {
         refresh();
         save(ada, form -> form.pets().add(Clinic.pet("Ida")));
         assertThat(result(backend.restore(ada.id(), point)).omitted()).containsExactlyInAnyOrder(
-                "form: the field pets, which lacks a row that other code has deleted or moved away",
-                "form: the field pets.1, which was added since, and would take data with it that the form lacks");
+                "owner: the field pets, which lacks a row that other code has deleted or moved away",
+                "owner: the field pets.1, which was added since, and would take data with it that the form lacks");
         assertThat(pets("name")).containsExactly("Leo", "Ida");
     }
 
