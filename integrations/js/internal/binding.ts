@@ -1,6 +1,6 @@
 // What the bindings of all editors share: options, read-only mode, undo, input methods, cursors and initial content.
 
-import type { Presence } from "../thalweg.js";
+import type { Container, Presence } from "../thalweg.js";
 import type { CollaborativeText, Edit, Session, TextDocument } from "../thalweg-local.js";
 import { selectionHiders } from "./adapters.js";
 import { Batches } from "./batches.js";
@@ -26,8 +26,12 @@ export type Text = CollaborativeText | { collaborative(): CollaborativeText };
 export interface EditedContainer {
     readonly presence: Presence;
     readonly disposed: boolean;
+    readonly initialObjects?: object;
+    readonly connectionState?: string;
+    readonly audience?: Container["audience"];
+    canEdit?(part: string): boolean;
     onReadOnlyChanged(listener: (readOnly: boolean) => void): () => void;
-    on(event: "closed", listener: () => void): () => void;
+    on(event: "closed" | "connected" | "channelAttached" | "connectionStateChanged", listener: () => void): () => void;
 }
 
 /** The options of all editor bindings. */
@@ -107,18 +111,10 @@ export function collaborativeText(text: Text): CollaborativeText {
     return found;
 }
 
-/** The rights to the parts of a document, and its connection. Containers have these, but {@link EditedContainer} was released without them. */
-interface Parts {
-    readonly initialObjects?: object;
-    readonly connectionState?: string;
-    canEdit?(part: string): boolean;
-    on(event: "connected" | "channelAttached" | "connectionStateChanged", listener: () => void): () => void;
-}
-
 /** Returns a function that tells whether an editor must refuse edits at present. */
 export function readOnlyCheck(options: BindingOptions, suggester?: Suggester): () => boolean {
     const text = collaborativeText(options.text);
-    const container = options.container as Parts | undefined;
+    const { container } = options;
     const objects = container?.initialObjects ?? {};
     if (options.part !== undefined && !Object.hasOwn(objects, options.part)) {
         throw Object.assign(new TypeError(`part must be an initial object of the option container, was ${options.part}`), { code: "argument" });
@@ -180,7 +176,7 @@ export class TextBinding {
                 editor.select(position);
             }
         });
-        this.#batches = new Batches(container as Parts | undefined, () => this.showBatch());
+        this.#batches = new Batches(container, () => this.showBatch());
         this.#composition = new Composition(this.text, (event, listener) => this.#listen(event, listener), () => this.#showDelayed());
         this.#ends.push(this.text.on("changed", ({ edits, origin, local }) => {
             editor.follow?.(edits);
@@ -213,9 +209,9 @@ export class TextBinding {
             this.#ends.push(container.on("closed", () => this.#followRights()));
             // A new token can be limited to other parts, and a missing part can be added.
             for (const event of ["connected", "channelAttached"] as const) {
-                this.#ends.push((container as unknown as Parts).on(event, () => this.#followRights()));
+                this.#ends.push(container.on(event, () => this.#followRights()));
             }
-            this.#ends.push((container as unknown as Parts).on("connectionStateChanged", () => this.#batches.reset()));
+            this.#ends.push(container.on("connectionStateChanged", () => this.#batches.reset()));
         }
         this.#listen("focusout", () => this.#caret?.forget());
         this.#listen("pointerdown", () => this.#caret?.confirmed());

@@ -1,6 +1,5 @@
 // Follows the connected users of a service document, so that they get different colours.
 
-import type { Container } from "../thalweg.js";
 import type { EditedContainer } from "./binding.js";
 import { setUsers } from "./colors.js";
 import { isObject } from "./json.js";
@@ -9,16 +8,13 @@ import { isObject } from "./json.js";
 export const NAMESPACE = "thalweg";
 export const SELECTION = "selection";
 
-/** {@link EditedContainer} was released without an audience. */
-type Document = EditedContainer & Partial<Pick<Container, "audience">>;
-
 class ConnectedUsers {
     /* The names on users' cursors, by the names in their tokens. They outlast the cursors. */
     readonly #shownNames = new Map<string, string>();
     #watchers = 0;
     #ends: readonly ((() => void) | undefined)[] = [];
 
-    constructor(private readonly document: Document) {}
+    constructor(private readonly document: EditedContainer) {}
 
     /** Follows the users until each caller has called the returned function. */
     watch(): () => void {
@@ -60,4 +56,4 @@ class ConnectedUsers {
 
 const users = new WeakMap<object, ConnectedUsers>();
 
-export const usersOf = (document: Document): ConnectedUsers => users.get(document) ?? users.set(document, new ConnectedUsers(document)).get(document)!;
+export const usersOf = (document: EditedContainer): ConnectedUsers => users.get(document) ?? users.set(document, new ConnectedUsers(document)).get(document)!;

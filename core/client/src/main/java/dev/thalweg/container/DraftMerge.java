@@ -225,7 +225,7 @@ final class DraftMerge {
             });
             stop();
             try {
-                container.submissions.reject(RejectedEdit.of(rejection, edits), 0);
+                container.submissions.reject(new RejectedEdit(rejection, edits), 0);
             } catch (Throwable e) {
                 container.events.failed(e);
             }

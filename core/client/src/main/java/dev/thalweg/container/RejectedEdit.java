@@ -1,44 +1,23 @@
 package dev.thalweg.container;
 
 import dev.thalweg.protocol.internal.Rejection;
-import java.util.AbstractList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An edit that the service has rejected, and that the client has therefore taken back.
  *
- * @param reason the text of the rule, for the author
- * @param edits  the operations of the edit, followed by those of the later edits that needed it
+ * @param rejection the reason with all its labels, which is not API
+ * @param edits     the operations of the edit, followed by those of the later edits that needed it
  */
-public record RejectedEdit(String reason, List<UnsentEdit> edits) {
-    /* A released record cannot get further components, so its immutable list carries the field and the code. */
-    private static final class Labeled extends AbstractList<UnsentEdit> {
-        final Rejection rejection;
-        private final List<UnsentEdit> edits;
-
-        Labeled(Rejection rejection, List<UnsentEdit> edits) {
-            this.rejection = rejection;
-            this.edits = List.copyOf(edits);
-        }
-
-        @Override
-        public UnsentEdit get(int index) {
-            return edits.get(index);
-        }
-
-        @Override
-        public int size() {
-            return edits.size();
-        }
-    }
-
+public record RejectedEdit(Rejection rejection, List<UnsentEdit> edits) {
     public RejectedEdit {
-        edits = edits instanceof Labeled ? edits : List.copyOf(edits);
+        edits = List.copyOf(edits);
     }
 
-    static RejectedEdit of(Rejection rejection, List<UnsentEdit> edits) {
-        return new RejectedEdit(rejection.reason(), new Labeled(rejection, edits));
+    /** Returns the text of the rule, for the author. */
+    public String reason() {
+        return rejection.reason();
     }
 
     /**
@@ -46,7 +25,7 @@ public record RejectedEdit(String reason, List<UnsentEdit> edits) {
      * like {@code header.amount}.
      */
     public @Nullable String field() {
-        return edits instanceof Labeled labeled ? labeled.rejection.field() : null;
+        return rejection.field();
     }
 
     /**
@@ -54,11 +33,6 @@ public record RejectedEdit(String reason, List<UnsentEdit> edits) {
      * and {@code unreadable-value} if the rule has needed an older value that the type cannot read.
      */
     public @Nullable String code() {
-        return edits instanceof Labeled labeled ? labeled.rejection.code() : null;
-    }
-
-    /** Returns the reason with all its labels. This is not API. */
-    public Rejection rejection() {
-        return edits instanceof Labeled labeled ? labeled.rejection : Rejection.of(reason);
+        return rejection.code();
     }
 }

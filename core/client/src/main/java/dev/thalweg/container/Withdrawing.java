@@ -160,7 +160,7 @@ final class Withdrawing {
         }
         if (rejection != null && !edits.isEmpty()) {
             int number = oldest;
-            container.inbound.afterMessage(() -> submissions.reject(RejectedEdit.of(rejection, edits), number));
+            container.inbound.afterMessage(() -> submissions.reject(new RejectedEdit(rejection, edits), number));
         }
     }
 
