@@ -23,4 +23,12 @@ public class Contact {
     @Email
     @Size(max = 100)
     private String email;
+
+    public String getName() {
+        return name;
+    }
+
+    public String getEmail() {
+        return email;
+    }
 }

@@ -87,6 +87,18 @@ public class Customer {
         this.discount = discount;
     }
 
+    public LocalDate getContractStart() {
+        return contractStart;
+    }
+
+    public LocalDate getContractEnd() {
+        return contractEnd;
+    }
+
+    public String getNotes() {
+        return notes;
+    }
+
     /** Returns whether the contract has no dates, or a start and a later end. */
     public boolean hasValidContract() {
         return contractStart == null ? contractEnd == null : contractEnd != null && contractEnd.isAfter(contractStart);

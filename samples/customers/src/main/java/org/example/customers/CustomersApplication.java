@@ -1,5 +1,6 @@
 package org.example.customers;
 
+import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -13,6 +14,8 @@ import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 @SpringBootApplication
 @EnableScheduling
 public class CustomersApplication {
+    static final List<String> USERS = List.of("ada", "bob");
+
     public static void main(String[] args) {
         var settings = SpringApplication.run(CustomersApplication.class, args).getEnvironment();
         System.out.println("Open http://localhost:" + settings.getProperty("local.server.port") + "/");
@@ -23,6 +26,6 @@ public class CustomersApplication {
     UserDetailsService users(@Value("${customers.password}") String password) {
         System.out.println("Log in as ada or bob with the password " + password);
         var user = User.builder().password("{noop}" + password);
-        return new InMemoryUserDetailsManager(user.username("ada").build(), user.username("bob").build());
+        return new InMemoryUserDetailsManager(USERS.stream().map(name -> user.username(name).build()).toList());
     }
 }

@@ -28,6 +28,9 @@ record Pages(Customers customers, Labels labels, NightlyJob job, RowLink forms, 
         model.addAttribute("labels", labels.findAll(Sort.by("id")));
         Customer customer = customers.findById(id).orElseThrow(() -> new ResponseStatusException(HttpStatus.NOT_FOUND));
         model.addAttribute("customer", customer);
+        model.addAttribute("ticked", customers.labelsOf(id));
+        model.addAttribute("contacts", customers.contactsOf(id));
+        model.addAttribute("users", CustomersApplication.USERS);
         // Other code may have written a script into the column. The address only lets jsoup check relative links.
         model.addAttribute("safeDescription", Jsoup.clean(Objects.toString(customer.getDescription(), ""),
                 "https://localhost/", Safelist.relaxed().addTags("s", "hr").preserveRelativeLinks(true)));
