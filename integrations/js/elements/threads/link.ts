@@ -109,7 +109,7 @@ export class PageLink {
             this.#isChosen = type === "pointerdown" || type === "input" || this.#isChosen && bound === this.#visited;
             this.#visited = bound;
             actions.select(places.itemAt(bound, actions.open()));
-        } else if (editor || type === "pointerup") {
+        } else if (editor || type === "pointerup" || type === "input") {
             // An editor can be in a row, which a new thread can then be about.
             this.#visited = editor && places.form?.contains(editor) ? boundAt(editor) : undefined;
             this.#isChosen = false;

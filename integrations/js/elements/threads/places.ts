@@ -35,7 +35,11 @@ const controlIn = (element: Element) => element.querySelector(":is(input, textar
 /* A row is named after its first text, because its position changes. A hidden field in it is no target, and must not be quoted. */
 export function labelOf(element: Element, comments: Comments, texts: Messages): string {
     const row = rowOf(element);
-    const field = element === row ? "" : originOf([element]).label ?? originOf([controlIn(element)]).label ?? editedBy.get(element)!.field!;
+    const edited = editedBy.get(element);
+    // Several checkboxes of one field have the label of their group.
+    const choices = element.matches("[type=checkbox]") ? boundIn(element.closest("fieldset, [role=group]") ?? element) : [element];
+    const controls = choices.filter((each) => editedBy.get(each) === edited);
+    const field = element === row ? "" : originOf(controls).label ?? originOf([controlIn(element)]).label ?? edited!.field!;
     if (!row) {
         return field;
     }

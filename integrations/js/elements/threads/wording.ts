@@ -55,8 +55,10 @@ function nodeInWords({ type, text, attributes, marks, containers }: SuggestedNod
         return words + (formats && ` (${formats})`);
     }
     const { id: _id, thalwegId: _clause, thalwegNumber, thalwegNoteId, ...shown } = attributes;
+    // The address of a picture tells a reader nothing.
+    const details = type === "image" ? attributes.alt : type.startsWith("thalweg") ? text : shown;
     const names = [...containers.filter(isTelling), thalwegNumber && "clause", thalwegNoteId && "thalwegNote"].map((each) => each && nameOf(each as string, texts))
-        .concat(type !== "paragraph" && withValue(type, type.startsWith("thalweg") ? text : shown, texts), formats).filter(Boolean);
+        .concat(type !== "paragraph" && withValue(type, details, texts), formats).filter(Boolean);
     return names.length > 0 ? `[${names.join(", ")}] ` : "";
 }
 
